@@ -28,9 +28,10 @@ const TONES = ["bad", "warn", "busy"];
  *   workers: Record<string, { ageMillis: number, sample: Sample }>, releases: Record<string, { version: string, level: number }>,
  *   maintenance: { draining: string[], drained: string[], warnings: string[], awaitsSalvage: boolean },
  *   certificateEndMillis?: number }} Overview
- * @typedef {{ id: string, address: string, zone: string, status: string, clockSkewMillis: number, holds: number }} Worker
+ * @typedef {{ standalone: string | null, sentinel: string | null, cluster: string | null, database: number }} RedisEndpoints
+ * @typedef {{ id: string, address: string, zone: string, status: string, clockSkewMillis: number, holds: number, redis?: RedisEndpoints }} Worker
  * @typedef {{ workers: Worker[], partitions: { detail: string }[], conditions: string[], counts: Record<string, number>,
- *   summary: Record<string, number>, controller: { id: string } }} Cluster
+ *   summary: Record<string, number>, controller: { id: string }, partitioner?: string }} Cluster
  * @typedef {{ cluster?: Cluster, workers: Worker[], query: URLSearchParams,
  *   rights: { reads: string[], writes: string[], monitor: boolean, admin: boolean } }} ViewProperties
  */

@@ -16,12 +16,32 @@ export function Redis({ workers, polled }) {
     const last = overview?.workers[id];
     return overview && last && last.ageMillis < 2 * overview.intervalMillis ? last.sample.redis : {};
   };
+  const swapped = workers.find(({ redis }) => redis?.standalone)?.redis?.database ?? 0;
   return html`<${Card} title="Redis" name="redis" aside=${html`<p class="hint">Any worker accepts any key</p>`}>
     <${PollStatus} polled=${polled} />
     <${Table} label="Redis statistics" columns=${COLUMNS}>
       ${workers.map((worker) => html`<${Row} key=${worker.id} worker=${worker} stats=${statsOf(worker)} />`)}
     <//>
-    <p class="hint">In database 1, scripts can use any keys. Database 0 is sharded across all partitions.</p>
+    <p class="hint">In database ${swapped ? 0 : 1}, scripts can use any keys. Database ${swapped} is sharded across all partitions.</p>
+  <//>`;
+}
+
+/** @param {{ cluster: import("./overview.js").Cluster }} properties */
+export function RedisAddresses({ cluster: { workers, partitioner } }) {
+  const processes = workers.flatMap(({ id, redis }) => (redis?.standalone && !id.includes("~") ? [{ id, ...redis }] : []));
+  const hasSlots = partitioner === "crc16";
+  if (!hasSlots && !processes.some(({ sentinel, cluster, database }) => sentinel || cluster || database)) {
+    return null;
+  }
+  const hint = html`<p class="hint">Keys are partitioned by ${hasSlots ? "CRC16 slots" : "SHA-256"}</p>`;
+  return html`<${Card} title="Advertised addresses" name="advertised" aside=${hint}>
+    <${Table} label="Addresses for Redis clients" columns=${["Worker", "Redis", "Sentinel", "Redis Cluster", "REDIS_DATABASE"]}>
+      ${processes.map(({ id, standalone, sentinel, cluster, database }) => html`<tr key=${id}>
+        <th scope="row">${id}</th>
+        ${[standalone, sentinel, cluster].map((at) => html`<td class="nowrap">${at ? html`<code class="url">${at}</code>` : html`<span class="muted">off</span>`}</td>`)}
+        <td class="numbers">${database}</td>
+      </tr>`)}
+    <//>
   <//>`;
 }
 
@@ -40,12 +60,12 @@ function Row({ worker, stats: { port, connections, blockedClients, subscriptions
 }
 
 /**
- * The Redis port has the same host as the worker's HTTP address, and accepts TLS if that does.
+ * The Redis port accepts TLS if the HTTP port does. Below feature level 5, its address is not advertised.
  *
  * @param {Worker} worker
  * @param {number} port
  */
-function urlOf({ address }, port) {
+function urlOf({ address, redis }, port) {
   const { protocol, hostname } = new URL(address);
-  return `${protocol === "https:" ? "rediss" : "redis"}://${hostname}:${port}/1`;
+  return `${protocol === "https:" ? "rediss" : "redis"}://${redis?.standalone ?? `${hostname}:${port}`}/${redis?.database ? 0 : 1}`;
 }

@@ -54,7 +54,7 @@ public final class TestCluster implements AutoCloseable {
      */
     private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(3);
 
-    private record Ports(int http, int peer, int redis) {}
+    private record Ports(int http, int peer, int redis, int sentinel, int cluster) {}
 
     private final Path directory = Files.createTempDirectory(Installation.directory(), "cluster-");
     private final ReservedPorts reserved = new ReservedPorts();
@@ -74,7 +74,7 @@ public final class TestCluster implements AutoCloseable {
         for (int number = 0; number <= workers; number++) {
             ports.put(
                     number == 0 ? CONTROLLER : "w" + number,
-                    new Ports(reserved.next(), reserved.next(), reserved.next()));
+                    new Ports(reserved.next(), reserved.next(), reserved.next(), reserved.next(), reserved.next()));
         }
         settings.addAll(List.of(
                 "WORKERS=" + workers,
@@ -138,7 +138,9 @@ public final class TestCluster implements AutoCloseable {
                                 "DATA_DIR=" + directory.resolve(id),
                                 "PORT=" + own.http(),
                                 "PEER_PORT=" + own.peer(),
-                                "REDIS_PORT=" + own.redis()));
+                                "REDIS_PORT=" + own.redis(),
+                                "SENTINEL_PORT=" + own.sentinel(),
+                                "CLUSTER_PORT=" + own.cluster()));
     }
 
     /** Returns a client, which is closed with the cluster. */
@@ -159,6 +161,16 @@ public final class TestCluster implements AutoCloseable {
     /** Returns the Redis address of a worker. */
     public String redisAddress(String worker) {
         return "redis://127.0.0.1:" + ports(worker).redis();
+    }
+
+    /** Returns the {@code host:port} of a worker for Sentinel clients. The default master name is {@code mymaster}. */
+    public String sentinelAddress(String worker) {
+        return "127.0.0.1:" + ports(worker).sentinel();
+    }
+
+    /** Returns the {@code host:port} of a worker for Redis Cluster clients. */
+    public String clusterAddress(String worker) {
+        return "127.0.0.1:" + ports(worker).cluster();
     }
 
     /** Returns the leader of the key's partition according to the controller, waiting until there is one. */

@@ -159,7 +159,8 @@ class ContractIT {
                     false,
                     0,
                     Watermark.NONE,
-                    1);
+                    1,
+                    Optional.empty());
             String body = new String(HeartbeatJson.write(heartbeat).toArray(), StandardCharsets.UTF_8);
             return client.sendJson("c1", "POST", "/heartbeat", body).status() == 200;
         });

@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.load;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
 import io.quorate.benchmarks.wire.Content;
 import java.io.IOException;
@@ -50,7 +51,9 @@ public final class LeaderMap {
 
     /** Throws {@link IllegalArgumentException} for a map in which a partition has no leader. */
     static Routing of(JsonNode map, int portOffset, int keys) {
-        Partitioning partitioning = new Partitioning(map.path("partitions").asInt(0));
+        Partitioning partitioning = new Partitioning(
+                map.path("partitions").asInt(0),
+                Partitioner.parse(map.path("partitioner").asString("sha256")).orElseThrow());
         Map<String, List<Integer>> byWorker = new TreeMap<>();
         ByteBuffer text = ByteBuffer.allocate(Content.KEY_BYTES);
         for (int key = 0; key < keys; key++) {

@@ -66,7 +66,7 @@ public final class ClusterControl {
         if (directory.node(id).liveProcess().isPresent()) {
             return id + " is already running";
         }
-        PortCheck.check(plan.host(), List.of(node));
+        PortCheck.check(plan, List.of(node));
         try {
             new ChildNode(plan, node, directory.node(id), (which, line) -> {}).start();
         } catch (StartupException e) {

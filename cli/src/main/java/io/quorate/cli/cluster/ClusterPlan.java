@@ -5,6 +5,7 @@ import io.quorate.cli.node.NodeOptions;
 import io.quorate.server.config.ControllerGroup;
 import io.quorate.server.config.Role;
 import io.quorate.server.config.Setting;
+import io.quorate.server.config.Settings;
 import io.quorate.server.text.Urls;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
  * @param writeQuorum WRITE_QUORUM at creation
  * @param storage STORAGE; fixed at creation
  * @param created whether the cluster has been ready at least once
- * @param settings the other settings of the last startup, by variable name
+ * @param settings the other settings of the last startup, by variable name, and PARTITIONER if it was ever given
  * @param secure whether the nodes have certificates and require TLS
  */
 public record ClusterPlan(
@@ -79,6 +80,22 @@ public record ClusterPlan(
         return first.isPresent() ? OptionalInt.of(first.getAsInt() + worker - 1) : first;
     }
 
+    /** Returns the node's SENTINEL_PORT and CLUSTER_PORT, unless they are off. They are consecutive, as Redis ports are. */
+    public Map<Setting, Integer> discoveryPorts(NodePlan node) {
+        Map<Setting, Integer> ports = new EnumMap<>(Setting.class);
+        if (node.isWorker()) {
+            int offset = node.httpPort() - port - 1;
+            NodeOptions.DISCOVERY_PORTS.forEach(
+                    setting -> Settings.port(setting(setting)).ifPresent(first -> ports.put(setting, first + offset)));
+        }
+        return ports;
+    }
+
+    /** Returns the value of one of the {@link #settings}, or its default. */
+    public String setting(Setting setting) {
+        return settings.getOrDefault(setting.variable(), setting.defaultValue());
+    }
+
     public List<NodePlan> workerNodes() {
         return nodes().stream().filter(NodePlan::isWorker).toList();
     }
@@ -114,16 +131,16 @@ public record ClusterPlan(
     }
 
     String host() {
-        return settings.getOrDefault(Setting.HOST.variable(), Setting.HOST.defaultValue());
+        return setting(Setting.HOST);
     }
 
-    private String reachableHost() {
+    public String reachableHost() {
         return NodeOptions.reachable(host());
     }
 
     /** Returns the host names that clients may use, which the certificates must cover. */
     List<String> hostNames() {
-        String others = settings.getOrDefault(Setting.ALLOWED_HOSTS.variable(), "");
+        String others = setting(Setting.ALLOWED_HOSTS) + "," + setting(Setting.ADVERTISE_REDIS);
         return Stream.concat(
                         Stream.of("localhost", "127.0.0.1", Urls.host(http(nodes().getFirst()))),
                         Stream.of(others.split(",")))
@@ -155,6 +172,7 @@ public record ClusterPlan(
                     node.redisPort().isPresent()
                             ? Integer.toString(node.redisPort().getAsInt())
                             : NodeOptions.NO_REDIS);
+            discoveryPorts(node).forEach((setting, own) -> flags.put(setting, own.toString()));
             flags.remove(Setting.WRITE_QUORUM);
         } else {
             controllerFlags(flags);

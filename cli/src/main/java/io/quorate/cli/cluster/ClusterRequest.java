@@ -5,6 +5,7 @@ import io.quorate.server.config.Role;
 import io.quorate.server.config.Setting;
 import io.quorate.server.config.Settings;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +58,14 @@ public record ClusterRequest(
                 "--storage",
                 existing.storage(),
                 settings.given(Setting.STORAGE).map(ClusterRequest::lowerCase));
+        requireUnchanged(
+                directory,
+                "--partitioner",
+                lowerCase(existing.setting(Setting.PARTITIONER)),
+                settings.given(Setting.PARTITIONER).map(ClusterRequest::lowerCase));
+        Map<String, String> retained = new TreeMap<>(existing.settings());
+        retained.keySet().retainAll(Set.of(Setting.PARTITIONER.variable()));
+        retained.putAll(explicitSettings());
         if (!existing.created()) {
             requireUnchanged(directory, "--replicas", existing.replicas(), settings.givenNumber(Setting.REPLICAS));
             requireUnchanged(
@@ -71,7 +80,7 @@ public record ClusterRequest(
                 existing.writeQuorum(),
                 existing.storage(),
                 existing.created(),
-                explicitSettings(),
+                retained,
                 secure || existing.secure()));
     }
 
@@ -115,6 +124,7 @@ public record ClusterRequest(
             throw usage(
                     "REDIS_PORT is too high: the workers use consecutive ports, and the highest is " + MAX_PORT + ".");
         }
+        checkDiscoveryPorts(plan);
         if (plan.secure() && settings.isGiven(Setting.TLS_DIR)) {
             throw usage("A cluster started with --secure creates its own certificates. Unset TLS_DIR.");
         }
@@ -123,6 +133,26 @@ public record ClusterRequest(
                     + ". Start more workers, or use --write-quorum " + plan.workers() + ".");
         }
         return plan;
+    }
+
+    private static void checkDiscoveryPorts(ClusterPlan plan) throws CommandFailedException {
+        Map<Integer, String> used = new HashMap<>();
+        plan.nodes().forEach(node -> used.putAll(node.ports()));
+        for (NodePlan node : plan.workerNodes()) {
+            for (Map.Entry<Setting, Integer> port : plan.discoveryPorts(node).entrySet()) {
+                String use = port.getKey() + " of " + node.id();
+                String other = used.put(port.getValue(), use);
+                if (node.redisPort().isEmpty()) {
+                    throw usage(port.getKey() + " is set, but REDIS_PORT is off. Set REDIS_PORT too.");
+                }
+                if (other != null || port.getValue() > MAX_PORT) {
+                    throw usage(use + " would be " + port.getValue() + ", which is "
+                            + (other == null ? "too high" : "also the " + other)
+                            + ": the workers use consecutive ports. Choose another "
+                            + port.getKey().flag() + ".");
+                }
+            }
+        }
     }
 
     private static CommandFailedException usage(String line) {

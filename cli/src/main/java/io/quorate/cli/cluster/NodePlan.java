@@ -1,6 +1,8 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.server.config.Role;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.OptionalInt;
 
 /**
@@ -11,6 +13,15 @@ import java.util.OptionalInt;
 public record NodePlan(String id, Role role, int httpPort, int peerPort, OptionalInt redisPort) {
     public NodePlan(String id, Role role, int httpPort, int peerPort) {
         this(id, role, httpPort, peerPort, OptionalInt.empty());
+    }
+
+    /** Returns each port with its description. */
+    Map<Integer, String> ports() {
+        Map<Integer, String> ports = new LinkedHashMap<>();
+        ports.put(httpPort, "HTTP port of " + id);
+        ports.put(peerPort, "peer port of " + id);
+        redisPort.ifPresent(port -> ports.put(port, "Redis port of " + id));
+        return ports;
     }
 
     public boolean isWorker() {

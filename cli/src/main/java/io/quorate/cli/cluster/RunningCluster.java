@@ -137,7 +137,7 @@ public final class RunningCluster {
                         + (changes ? " before changing ports or enabling --secure." : ", or add --processes."));
             }
         }
-        PortCheck.check(plan.host(), free);
+        PortCheck.check(plan, free);
     }
 
     private static void release(LockFile lock) {

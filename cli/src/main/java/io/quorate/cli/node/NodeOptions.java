@@ -1,12 +1,14 @@
 package io.quorate.cli.node;
 
 import io.quorate.core.cluster.Loops;
+import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.server.access.AuditLog;
 import io.quorate.server.backup.BackupSecrets;
 import io.quorate.server.config.ControllerGroup;
 import io.quorate.server.config.InvalidSettingsException;
 import io.quorate.server.config.MemoryBudget;
 import io.quorate.server.config.Setting;
+import io.quorate.server.config.SettingType;
 import io.quorate.server.config.Settings;
 import io.quorate.server.peer.HostPort;
 import io.quorate.server.text.Urls;
@@ -21,8 +23,10 @@ import io.quorate.server.wiring.worker.WorkerOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -36,6 +40,9 @@ import org.slf4j.LoggerFactory;
 public final class NodeOptions {
     /** The value of REDIS_PORT that disables the Redis protocol. */
     public static final String NO_REDIS = "off";
+
+    /** The ports at which Redis clients discover the other workers. */
+    public static final List<Setting> DISCOVERY_PORTS = List.of(Setting.SENTINEL_PORT, Setting.CLUSTER_PORT);
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeOptions.class);
 
@@ -142,7 +149,7 @@ public final class NodeOptions {
             peer = Optional.of(
                     new HostPort(first.get().host(), portOfLoop(first.get().port(), number)).toString());
         }
-        return new WorkerOptions(
+        WorkerOptions options = new WorkerOptions(
                 settings,
                 id.map(own -> Loops.id(own, number)),
                 DataDirectory.ofLoop(process.dataDir(), number),
@@ -162,6 +169,38 @@ public final class NodeOptions {
                 audit(),
                 backupSecrets(),
                 process);
+        checkDiscoveryPorts(options);
+        RedisEndpoints redis = options.advertisedRedis();
+        if (number == 1 && (redis.sentinel().isPresent() || redis.cluster().isPresent())) {
+            options.tls()
+                    .ifPresent(tls -> redis.addresses()
+                            .map(SettingType.Endpoint::host)
+                            .distinct()
+                            .forEach(host -> tls.checkHost(host, "ADVERTISE_REDIS")));
+        }
+        return options;
+    }
+
+    /** Servers of one process may share a port, so binding it would not detect a duplicate. */
+    private void checkDiscoveryPorts(WorkerOptions options) throws InvalidSettingsException {
+        Map<Integer, Setting> used = new HashMap<>();
+        used.put(options.httpPort(), Setting.PORT);
+        used.put(options.peerPort(), Setting.PEER_PORT);
+        options.redisPort().ifPresent(port -> used.put(port, Setting.REDIS_PORT));
+        for (Setting setting : DISCOVERY_PORTS) {
+            OptionalInt port = Settings.port(settings.text(setting));
+            if (port.isEmpty()) {
+                continue;
+            }
+            if (options.redisPort().isEmpty()) {
+                throw new InvalidSettingsException(setting + " is set, but REDIS_PORT is off. Set REDIS_PORT too.");
+            }
+            Setting other = used.put(port.getAsInt(), setting);
+            if (other != null) {
+                throw new InvalidSettingsException(
+                        setting + " and " + other + " both use port " + port.getAsInt() + ". Choose another port.");
+            }
+        }
     }
 
     public ControllerOptions controller() throws InvalidSettingsException {
@@ -251,9 +290,7 @@ public final class NodeOptions {
      */
     public static OptionalInt redisPort(Optional<String> given, int httpPort) {
         if (given.isPresent()) {
-            return given.get().equalsIgnoreCase(NO_REDIS)
-                    ? OptionalInt.empty()
-                    : OptionalInt.of(Integer.parseInt(given.get()));
+            return Settings.port(given.get());
         }
         return httpPort > REDIS_PORT_OFFSET ? OptionalInt.of(httpPort - REDIS_PORT_OFFSET) : OptionalInt.empty();
     }

@@ -168,6 +168,29 @@ class ClusterPlanTest {
         cluster.lock().close();
     }
 
+    @Test
+    void sentinelAndClusterPortsAreConsecutiveAndMustNotOverlap() throws Exception {
+        ClusterPlan plan = request(1, 3, Map.of("SENTINEL_PORT", "26379", "CLUSTER_PORT", "7101"))
+                .create();
+
+        assertThat(plan.flags(plan.node("w3").orElseThrow(), directory))
+                .containsEntry(Setting.SENTINEL_PORT, "26381")
+                .containsEntry(Setting.CLUSTER_PORT, "7103");
+        assertThatThrownBy(request(1, 3, Map.of("CLUSTER_PORT", "7000"))::create)
+                .hasMessageContaining("CLUSTER_PORT of w2 would be 7001, which is also the Redis port of w1");
+        assertThatThrownBy(request(1, 3, Map.of("SENTINEL_PORT", "65534"))::create)
+                .hasMessageContaining("too high");
+    }
+
+    @Test
+    void thePartitionerIsRetainedAndCannotBeChanged() throws Exception {
+        ClusterPlan created = request(1, 3, Map.of("PARTITIONER", "CRC16")).create();
+        ClusterPlan reopened = request(1, 3, Map.of()).reopen(created, directory);
+
+        assertThatThrownBy(() -> request(1, 3, Map.of("PARTITIONER", "sha256")).reopen(reopened, directory))
+                .hasMessageContaining("created with --partitioner crc16, not sha256");
+    }
+
     private static ClusterRequest request(int controllers, int workers, Map<String, String> environment)
             throws Exception {
         return new ClusterRequest(

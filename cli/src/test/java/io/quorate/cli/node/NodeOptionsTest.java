@@ -1,6 +1,7 @@
 package io.quorate.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.server.config.PropertiesFile;
 import io.quorate.server.config.Role;
@@ -10,8 +11,11 @@ import io.quorate.server.wiring.controller.ControllerOptions;
 import io.quorate.server.wiring.worker.StorageKind;
 import io.quorate.server.wiring.worker.WorkerOptions;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -121,6 +125,46 @@ class NodeOptionsTest {
 
         assertThat(worker(Map.of("PORT", port, "REDIS_PORT", redis)).redisPort())
                 .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "HOST=::1, [::1]:7001 [::1]:2 [::1]:3",
+        "HOST=0.0.0.0 ADDRESS=http://app_w1:8001, app_w1:7001 app_w1:2 app_w1:3",
+        "HOST=0.0.0.0 ADVERTISE_PEER=pod:9, pod:7001 pod:2 pod:3",
+        "ADVERTISE_REDIS=nat:11 ADVERTISE_CLUSTER=[::2]:13, nat:11 nat:2 [::2]:13",
+        "ADVERTISE_REDIS=[::2] ADVERTISE_SENTINEL=10.0.0.1, [::2]:7001 10.0.0.1:2 [::2]:3"
+    })
+    void everyLoopAdvertisesTheRedisAddressesOfItsProcess(String settings, String addresses) throws Exception {
+        assertThat(twoLoops("SENTINEL_PORT=2 CLUSTER_PORT=3 " + settings))
+                .map(loop -> String.join(" ", loop.advertisedRedis().addresses().toList()))
+                .containsExactly(addresses, addresses);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SENTINEL_PORT=7001, SENTINEL_PORT and REDIS_PORT both", "CLUSTER_PORT=9002, CLUSTER_PORT and PEER_PORT both",
+                "SENTINEL_PORT=2 CLUSTER_PORT=2, CLUSTER_PORT and SENTINEL_PORT both",
+        "SENTINEL_PORT=2 REDIS_PORT=off, REDIS_PORT is off", "'SENTINEL_MASTERS=a,a=2', duplicate name",
+                "SENTINEL_MASTERS=a=256, from 0 to 255",
+        "ADVERTISE_REDIS=0.0.0.0, clients can connect to", "ADVERTISE_REDIS=6379, clients can connect to",
+                "ADVERTISE_REDIS=redis://h:1, clients can connect to"
+    })
+    void invalidRedisSettingsAreRefused(String settings, String message) {
+        assertThatThrownBy(() -> twoLoops(settings)).hasMessageContaining(message);
+    }
+
+    @Test
+    void aBareMasterNameIsTiedToDatabaseZero() throws Exception {
+        assertThat(worker(Map.of("SENTINEL_MASTERS", "mymaster, jobs=2")).sentinelMasters())
+                .containsExactly(Map.entry("mymaster", 0), Map.entry("jobs", 2));
+    }
+
+    private static List<WorkerOptions> twoLoops(String settings) throws Exception {
+        Map<String, String> environment = Stream.of(("ID=w1 LOOPS=2 " + settings).split(" "))
+                .map(each -> each.split("=", 2))
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+        return new NodeOptions(Settings.of(Role.WORKER, Map.of(), environment, PropertiesFile.NONE), false).loops();
     }
 
     private static WorkerOptions worker(Map<String, String> environment) throws Exception {

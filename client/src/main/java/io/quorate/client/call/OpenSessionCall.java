@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.api.Session;
 import io.quorate.client.Refusal;
+import io.quorate.client.http.Header;
 import io.quorate.client.http.UriEncoding;
 import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
@@ -24,8 +25,12 @@ final class OpenSessionCall implements Retryable<OpenSessionCall.Result> {
     private final WireRequest request;
     private final ReadState<Result> state = new ReadState<>(Result.Rejected::new);
 
-    OpenSessionCall(Bytes key) {
-        this.request = new WireRequest("POST", "/sessions?key=" + UriEncoding.encode(key), Map.of(), Optional.empty());
+    OpenSessionCall(Bytes key, int partition) {
+        this.request = new WireRequest(
+                "POST",
+                "/sessions?key=" + UriEncoding.encode(key),
+                Map.of(Header.PARTITION, Integer.toString(partition)),
+                Optional.empty());
     }
 
     @Override

@@ -54,8 +54,13 @@ final class SessionWrites {
 
     /** The sessions of a partition, oldest first, and the lock for opening another. */
     private static final class Partition {
+        final int number;
         final ReentrantLock opening = new ReentrantLock();
         private final List<SessionSequence> sessions = new ArrayList<>();
+
+        Partition(int number) {
+            this.number = number;
+        }
 
         synchronized Optional<SessionSequence.Slot> next(long nowNanos) {
             sessions.removeIf(session -> !session.isUsable(nowNanos));
@@ -130,8 +135,7 @@ final class SessionWrites {
         try {
             OptionalInt partition = enabled && !unsupported ? router.partition(key, deadline) : OptionalInt.empty();
             return partition.isPresent()
-                    ? allocateInSession(
-                            key, partitions.computeIfAbsent(partition.getAsInt(), any -> new Partition()), deadline)
+                    ? allocateInSession(key, partitions.computeIfAbsent(partition.getAsInt(), Partition::new), deadline)
                     : new WriteId.RandomKey();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -157,7 +161,7 @@ final class SessionWrites {
 
     private WriteId openSession(Bytes key, Partition partition, Deadline deadline) {
         long requestedNanos = timing.nanoTime();
-        OpenSessionCall.Result result = retryLoop.run(key, new OpenSessionCall(key), deadline);
+        OpenSessionCall.Result result = retryLoop.run(key, new OpenSessionCall(key, partition.number), deadline);
         if (result instanceof OpenSessionCall.Result.Opened opened) {
             partition.add(new SessionSequence(opened.session(), opened.idleMillis(), requestedNanos));
             return partition

@@ -15,6 +15,9 @@ public final class Header {
     /** Identifies a write by its sequence number in a session. */
     public static final String SESSION = "Quorate-Session";
 
+    /** The partition for which the client opens a session. */
+    public static final String PARTITION = "Quorate-Partition";
+
     /** The worker whose replica served a read. */
     public static final String SERVED_BY = "Quorate-Served-By";
 

@@ -1,6 +1,7 @@
 package io.quorate.client.routing;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
 import io.quorate.client.routing.Router.Candidates;
 import java.util.LinkedHashSet;
@@ -16,11 +17,17 @@ import java.util.Set;
  * @param cluster the cluster's UUID; empty before it is initialized
  * @param version increases with every change
  * @param partitions the number of partitions; 0 before the cluster is initialized
+ * @param partitioner empty if this release does not know it; the workers then forward the requests
  * @param routes by partition; a partition without a configuration is absent
  * @param workers by ID, in the order in which they are tried
  */
 record RouteTable(
-        String cluster, long version, int partitions, Map<Integer, Route> routes, Map<String, KnownWorker> workers) {
+        String cluster,
+        long version,
+        int partitions,
+        Optional<Partitioner> partitioner,
+        Map<Integer, Route> routes,
+        Map<String, KnownWorker> workers) {
     /**
      * The worker IDs of a partition's leader and members.
      *
@@ -33,9 +40,11 @@ record RouteTable(
         return !cluster.equals(other.cluster) || version > other.version;
     }
 
-    /** Returns the partition of a key, or empty if the cluster has no partitions yet. */
+    /** Returns the partition of a key, or empty if it cannot be computed. */
     OptionalInt partition(Bytes key) {
-        return partitions > 0 ? OptionalInt.of(new Partitioning(partitions).of(key)) : OptionalInt.empty();
+        return partitions > 0 && partitioner.isPresent()
+                ? OptionalInt.of(new Partitioning(partitions, partitioner.get()).of(key))
+                : OptionalInt.empty();
     }
 
     /** Returns the workers for a key, best first: its leader, its other replicas, and then all others. */

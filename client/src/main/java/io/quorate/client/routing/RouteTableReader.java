@@ -1,6 +1,7 @@
 package io.quorate.client.routing;
 
 import io.quorate.api.Limits;
+import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
 import io.quorate.client.http.Address;
 import io.quorate.client.json.Json;
@@ -26,10 +27,17 @@ final class RouteTableReader {
         if (partitions > 0 && !Partitioning.isValid((int) partitions)) {
             return Optional.empty();
         }
+        Optional<Partitioner> partitioner =
+                Partitioner.parse(map.text("partitioner").orElse("sha256"));
         return workers(map)
                 .flatMap(workers -> routes(map, (int) partitions)
                         .map(routes -> new RouteTable(
-                                map.text("cluster").orElse(""), version, (int) partitions, routes, workers)));
+                                map.text("cluster").orElse(""),
+                                version,
+                                (int) partitions,
+                                partitioner,
+                                routes,
+                                workers)));
     }
 
     private static Optional<Map<String, KnownWorker>> workers(Json map) {

@@ -113,7 +113,7 @@ class RetryableReadTest {
 
     @Test
     void aWorkersErrorIsRetainedWhenOpeningASessionTimesOut() {
-        OpenSessionCall opening = new OpenSessionCall(Bytes.utf8("k"));
+        OpenSessionCall opening = new OpenSessionCall(Bytes.utf8("k"), 0);
         opening.onReply(WorkerReplies.problem(Problem.NO_LEADER, "not_applied", Map.of()));
         opening.onReply(new WireReply.Lost("w1 did not respond within 700 ms"));
 

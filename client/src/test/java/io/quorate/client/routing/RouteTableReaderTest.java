@@ -59,6 +59,16 @@ class RouteTableReaderTest {
         assertThat(new Router.Candidates.Known(known.workers()).rotated(1, "")).isEqualTo(known.workers());
     }
 
+    @Test
+    void keysAreRoutedByTheMapsPartitionerIfItIsKnown() {
+        String map = MAP.replace("\"partitions\":2", "\"partitions\":16384,\"partitioner\":\"crc16\"");
+        RouteTable unknown = read(map.replace("crc16", "future")).orElseThrow();
+
+        assertThat(read(map).orElseThrow().partition(Bytes.utf8("foo"))).hasValue(12_182);
+        assertThat(unknown.partition(KEY)).isEmpty();
+        assertThat(unknown.candidates(KEY).workers()).hasSize(3);
+    }
+
     private static Bytes keyOf(int partition) {
         Partitioning two = new Partitioning(2);
         for (int i = 0; ; i++) {

@@ -1,5 +1,6 @@
 package io.quorate.core.backup;
 
+import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
 import io.quorate.core.cluster.LogPosition;
 import java.util.List;
@@ -10,14 +11,18 @@ import java.util.List;
  *
  * @param positions the last committed entry of each partition, reported by a leader that confirmed its leadership
  */
-public record RestorePoint(long startedMillis, long endedMillis, List<LogPosition> positions) {
+public record RestorePoint(long startedMillis, long endedMillis, List<LogPosition> positions, Partitioner partitioner) {
     public RestorePoint {
         positions = List.copyOf(positions);
     }
 
+    public RestorePoint(long startedMillis, long endedMillis, List<LogPosition> positions) {
+        this(startedMillis, endedMillis, positions, Partitioner.SHA256);
+    }
+
     /** Returns how the cluster mapped keys to partitions. */
     public Partitioning partitioning() {
-        return new Partitioning(positions.size());
+        return new Partitioning(positions.size(), partitioner);
     }
 
     /** The catalog page of a restore point, and its index on that page. */

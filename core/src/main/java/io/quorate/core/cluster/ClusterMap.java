@@ -1,5 +1,6 @@
 package io.quorate.core.cluster;
 
+import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
 import java.util.Collections;
 import java.util.Map;
@@ -27,7 +28,8 @@ public record ClusterMap(
         int writeQuorum,
         Map<Integer, PartitionRoute> routes,
         Map<String, WorkerAddress> workers,
-        Map<String, String> regions) {
+        Map<String, String> regions,
+        Partitioner partitioner) {
 
     /** The map of a worker that has not yet reached a controller. */
     public static final ClusterMap EMPTY = new ClusterMap(0, Optional.empty(), 0, 0, 0, Map.of(), Map.of());
@@ -46,11 +48,20 @@ public record ClusterMap(
             int writeQuorum,
             Map<Integer, PartitionRoute> routes,
             Map<String, WorkerAddress> workers) {
-        this(version, cluster, partitions, replicas, writeQuorum, routes, workers, Map.of());
+        this(version, cluster, partitions, replicas, writeQuorum, routes, workers, Map.of(), Partitioner.SHA256);
     }
 
     public ClusterMap withRegions(Map<String, String> known) {
-        return new ClusterMap(version, cluster, partitions, replicas, writeQuorum, routes, workers, known);
+        return new ClusterMap(version, cluster, partitions, replicas, writeQuorum, routes, workers, known, partitioner);
+    }
+
+    public ClusterMap withWorkers(Map<String, WorkerAddress> addresses) {
+        return new ClusterMap(
+                version, cluster, partitions, replicas, writeQuorum, routes, addresses, regions, partitioner);
+    }
+
+    public ClusterMap withPartitioner(Partitioner chosen) {
+        return new ClusterMap(version, cluster, partitions, replicas, writeQuorum, routes, workers, regions, chosen);
     }
 
     /** Returns a newer map, of which only the changed routes and workers are given. */
@@ -65,7 +76,8 @@ public record ClusterMap(
                 changes.writeQuorum,
                 RouteTable.of(routes).with(changes.routes),
                 overlay(workers, changes.workers),
-                overlay(kept, changes.regions));
+                overlay(kept, changes.regions),
+                changes.partitioner);
     }
 
     private static <K, V> Map<K, V> overlay(Map<K, V> older, Map<K, V> newer) {
@@ -82,7 +94,7 @@ public record ClusterMap(
      * the result.
      */
     public Partitioning partitioning() {
-        return new Partitioning(partitions);
+        return new Partitioning(partitions, partitioner);
     }
 
     /** Returns the partition's route, or empty if it has no configuration yet. */

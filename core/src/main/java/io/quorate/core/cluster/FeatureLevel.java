@@ -24,7 +24,7 @@ public final class FeatureLevel {
     /** The feature level that release 0.3.0 introduces. */
     public static final int V0_3 = 4;
 
-    /** The feature level of release 0.4.0. It adds large Redis requests. */
+    /** The feature level of release 0.4.0. It adds large Redis requests, Redis endpoints and the CRC16 partitioner. */
     public static final int V0_4 = 5;
 
     /** The feature level of this release. */

@@ -1,5 +1,6 @@
 package io.quorate.core.controller;
 
+import io.quorate.api.Partitioner;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Security;
 import io.quorate.core.backup.RoundId;
@@ -256,6 +257,7 @@ final class ActiveController {
         if (wasUnreachable && tracker.up()) {
             effects.accept(events.workerEvent(tracker.id, Kind.BACK, "", now));
         }
+        registrations.accepted(heartbeat);
         balanceNeeded |= !heartbeat.reports().isEmpty();
         effects.accept(new HeartbeatReply(
                 requestId,
@@ -428,6 +430,7 @@ final class ActiveController {
                 partitions.propose(now, batch);
                 balance(now, batch);
             }
+            registrations.proposeEndpoints(batch);
             watermarks.propose(now, batch);
         }
         List<MetadataRecord> records = batch.records();
@@ -456,7 +459,8 @@ final class ActiveController {
         return new ClusterSettings(
                 settings.partitions().orElse(ControllerSettings.DEFAULT_PARTITIONS),
                 settings.replicas().orElse(ControllerSettings.DEFAULT_REPLICAS),
-                settings.writeQuorum());
+                settings.writeQuorum(),
+                settings.partitioner().orElse(Partitioner.SHA256));
     }
 
     /** Replies to all pending requests, because this controller is no longer active. */

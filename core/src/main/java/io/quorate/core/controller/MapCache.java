@@ -1,5 +1,6 @@
 package io.quorate.core.controller;
 
+import io.quorate.api.Partitioner;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.PartitionRoute;
 import io.quorate.core.cluster.Zones;
@@ -40,7 +41,8 @@ final class MapCache {
                 state.settings().map(ClusterSettings::effectiveWriteQuorum).orElse(0),
                 routes,
                 state.addresses(),
-                regions);
+                regions,
+                state.settings().map(ClusterSettings::partitioner).orElse(Partitioner.SHA256));
     }
 
     private static PartitionRoute route(PartitionState partition) {

@@ -74,7 +74,8 @@ final class MapHistory {
                 last.writeQuorum(),
                 routes,
                 workers,
-                regions);
+                regions,
+                last.partitioner());
     }
 
     private static <K, V> Map<K, V> changed(Map<K, V> current, Map<K, Long> changedIn, long version) {

@@ -1,11 +1,14 @@
 package io.quorate.core.controller;
 
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.controller.liveness.Admission;
 import io.quorate.core.controller.liveness.Admission.Verdict;
 import io.quorate.core.controller.state.ClusterSettings;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.MetadataBatch;
+import io.quorate.core.controller.state.MetadataRecord.RedisAdvertised;
 import io.quorate.core.controller.state.MetadataRecord.SettingsChanged;
 import io.quorate.core.controller.state.MetadataRecord.WorkerRegistered;
 import io.quorate.core.message.Heartbeat;
@@ -22,6 +25,9 @@ import java.util.function.Consumer;
 
 /**
  * Heartbeats of workers that await registration. Each gets its response once the registration is committed or rejected.
+ *
+ * <p>Redis endpoints are registered afterwards, because a worker may have registered below the feature level that
+ * stores them.
  */
 final class PendingRegistrations {
     private record Waiting(long requestId, Heartbeat heartbeat) {}
@@ -29,6 +35,8 @@ final class PendingRegistrations {
     private final ClusterState state;
     private final Admission admission;
     private final SortedMap<String, Waiting> waiting = new TreeMap<>();
+    /** The latest reported endpoints of registered workers, until they are in the state. */
+    private final SortedMap<String, RedisEndpoints> endpoints = new TreeMap<>();
 
     PendingRegistrations(ClusterState state, Admission admission) {
         this.state = state;
@@ -79,6 +87,21 @@ final class PendingRegistrations {
         }
     }
 
+    /** Notes the Redis endpoints in an accepted heartbeat. */
+    void accepted(Heartbeat heartbeat) {
+        if (state.level() >= FeatureLevel.V0_4) {
+            endpoints.put(heartbeat.worker(), heartbeat.address().redis());
+        }
+    }
+
+    void proposeEndpoints(MetadataBatch batch) {
+        endpoints
+                .entrySet()
+                .removeIf(each -> state.worker(each.getKey()).isEmpty()
+                        || state.redisOf(each.getKey()).equals(each.getValue()));
+        endpoints.forEach((worker, redis) -> batch.add(new RedisAdvertised(worker, redis)));
+    }
+
     private void drop(Waiting each, HeartbeatResponse response, Consumer<ControllerEffect> effects) {
         waiting.remove(each.heartbeat.worker());
         respond(each.requestId, response, effects);
@@ -91,7 +114,7 @@ final class PendingRegistrations {
             boolean done = state.worker(heartbeat.worker())
                     .filter(worker -> worker.disk().equals(heartbeat.disk())
                             && worker.incarnation() == heartbeat.incarnation()
-                            && worker.address().equals(heartbeat.address()))
+                            && worker.address().isSameNode(heartbeat.address()))
                     .isPresent();
             if (done) {
                 waiting.remove(heartbeat.worker());

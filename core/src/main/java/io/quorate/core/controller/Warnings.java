@@ -1,5 +1,6 @@
 package io.quorate.core.controller;
 
+import io.quorate.core.cluster.Loops;
 import io.quorate.core.cluster.Zones;
 import io.quorate.core.controller.liveness.WorkerTracker;
 import io.quorate.core.controller.state.ClusterState;
@@ -7,7 +8,10 @@ import io.quorate.core.controller.state.ControllerSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Conditions that need an operator, each as one line with its remedy. */
 final class Warnings {
@@ -16,6 +20,7 @@ final class Warnings {
     static List<String> all(ControllerSettings settings, ClusterState state, ActiveController active) {
         List<String> lines = new ArrayList<>();
         leaderRegion(settings, state).ifPresent(lines::add);
+        redisDatabases(state).ifPresent(lines::add);
         SortedSet<String> awaited = active.partitions().replacement().unreplacedInRegion();
         if (!awaited.isEmpty()) {
             lines.add("the replicas on " + String.join(", ", awaited)
@@ -29,6 +34,21 @@ final class Warnings {
                         id + " is drained and unreachable: once it has stopped permanently, run \"quorate forget " + id
                                 + "\""));
         return lines;
+    }
+
+    private static Optional<String> redisDatabases(ClusterState state) {
+        SortedMap<Integer, List<String>> workers = state.workers().keySet().stream()
+                .filter(id ->
+                        Loops.number(id) == 1 && state.redisOf(id).standalone().isPresent())
+                .collect(Collectors.groupingBy(id -> state.redisOf(id).database(), TreeMap::new, Collectors.toList()));
+        if (workers.size() < 2) {
+            return Optional.empty();
+        }
+        String values = workers.entrySet().stream()
+                .map(each -> each.getKey() + " on " + String.join(", ", each.getValue()))
+                .collect(Collectors.joining("; "));
+        return Optional.of("the workers disagree on REDIS_DATABASE (" + values
+                + "), so their Redis clients see different keys in database 0: restart them with the same value");
     }
 
     /** Present if the cluster has partitions but no worker in LEADER_REGION. */

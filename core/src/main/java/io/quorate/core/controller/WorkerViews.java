@@ -49,7 +49,7 @@ final class WorkerViews {
         WorkerTracker tracker = active.workers().tracker(worker.id(), now);
         return new WorkerView(
                 worker.id(),
-                worker.address(),
+                worker.address().withRedis(state.redisOf(worker.id())),
                 worker.disk(),
                 worker.incarnation(),
                 worker.zone(),

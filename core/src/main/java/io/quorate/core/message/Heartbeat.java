@@ -1,5 +1,6 @@
 package io.quorate.core.message;
 
+import io.quorate.api.Partitioner;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.Watermark;
@@ -29,6 +30,7 @@ import java.util.UUID;
  * @param diskLow whether the disk is nearly full, so that the worker rejects writes that add data
  * @param accessVersion the version of the worker's access rules
  * @param loops the number of loops of the worker's process; its disk has no replicas of any further loop
+ * @param partitioner PARTITIONER, if it is set on this worker
  */
 public record Heartbeat(
         String worker,
@@ -52,7 +54,8 @@ public record Heartbeat(
         boolean diskLow,
         long accessVersion,
         Watermark watermark,
-        int loops) {
+        int loops,
+        Optional<Partitioner> partitioner) {
     public Heartbeat {
         reports = List.copyOf(reports);
         unreachable = List.copyOf(unreachable);

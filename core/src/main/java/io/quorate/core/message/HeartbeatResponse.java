@@ -45,7 +45,7 @@ public sealed interface HeartbeatResponse {
             DUPLICATE_ID,
             /** The disk is stale, because its incarnation was seen before. The worker needs a new disk UUID. */
             OLD_COPY,
-            /** WRITE_QUORUM conflicts with the cluster's setting. */
+            /** WRITE_QUORUM or PARTITIONER conflicts with the cluster's setting. */
             OTHER_SETTINGS
         }
     }

@@ -18,6 +18,7 @@ import static io.quorate.core.wire.Codecs.UUID128;
 import static io.quorate.core.wire.Codecs.ZIGZAG;
 
 import io.quorate.api.Limits;
+import io.quorate.api.Partitioner;
 import io.quorate.core.backup.BackupFile;
 import io.quorate.core.backup.BackupFile.FullBackup;
 import io.quorate.core.backup.BackupFile.Increment;
@@ -74,14 +75,10 @@ public final class BackupCodecV1 {
         return file.field(rest, whole -> whole);
     });
 
-    private static final Codec<RestorePoint> RESTORE_POINT = record(f -> new RestorePoint(
-            f.field(ZIGZAG, RestorePoint::startedMillis),
-            f.field(ZIGZAG, RestorePoint::endedMillis),
-            f.field(list(Limits.MAX_PARTITIONS, POSITION), RestorePoint::positions)));
+    public static final Codec<CatalogPage> PAGE = page(false);
 
-    public static final Codec<CatalogPage> PAGE = record(f -> new CatalogPage(
-            f.field(list(MAX_ITEMS, FILE), CatalogPage::files),
-            f.field(list(MAX_ITEMS, RESTORE_POINT), CatalogPage::restorePoints)));
+    /** A page of version 2, in which each restore point ends with its partitioner. */
+    public static final Codec<CatalogPage> PAGE_WITH_PARTITIONER = page(true);
 
     private static final Codec<BackupPlan> PLAN = record(f -> new BackupPlan(
             f.field(TEXT, BackupPlan::target),
@@ -150,6 +147,17 @@ public final class BackupCodecV1 {
                             f.field(TEXT, RestoreProgress::problem))));
 
     private BackupCodecV1() {}
+
+    private static Codec<CatalogPage> page(boolean hasPartitioner) {
+        Codec<RestorePoint> point = record(f -> new RestorePoint(
+                f.field(ZIGZAG, RestorePoint::startedMillis),
+                f.field(ZIGZAG, RestorePoint::endedMillis),
+                f.field(list(Limits.MAX_PARTITIONS, POSITION), RestorePoint::positions),
+                f.fieldIf(hasPartitioner, Codecs.PARTITIONER, RestorePoint::partitioner, Partitioner.SHA256)));
+        return record(f -> new CatalogPage(
+                f.field(list(MAX_ITEMS, FILE), CatalogPage::files),
+                f.field(list(MAX_ITEMS, point), CatalogPage::restorePoints)));
+    }
 
     private static FullBackup fullBackup(String name, long bytes, Codec.Fields<FullBackup> f) {
         return new FullBackup(

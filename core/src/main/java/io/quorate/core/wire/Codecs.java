@@ -5,12 +5,14 @@ import static io.quorate.core.wire.Codec.record;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
+import io.quorate.api.Partitioner;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.cluster.WorkerAddress;
 import java.util.List;
 import java.util.UUID;
@@ -29,6 +31,14 @@ public final class Codecs {
     public static final Codec<String> NAME = text(WireLimits.MAX_NAME_BYTES);
     public static final Codec<WorkerAddress> ADDRESS =
             record(f -> new WorkerAddress(f.field(NAME, WorkerAddress::http), f.field(NAME, WorkerAddress::peer)));
+
+    public static final Codec<RedisEndpoints> REDIS_ENDPOINTS = record(f -> new RedisEndpoints(
+            f.field(Codec.optional(NAME), RedisEndpoints::standalone),
+                    f.field(Codec.optional(NAME), RedisEndpoints::sentinel),
+            f.field(Codec.optional(NAME), RedisEndpoints::cluster), f.field(INT, RedisEndpoints::database)));
+
+    public static final Codec<Partitioner> PARTITIONER =
+            Codec.enumeration("partitioner", 0, List.of(Partitioner.SHA256, Partitioner.CRC16));
 
     static final Codec<String> TEXT = text(WireLimits.MAX_TEXT_BYTES);
     static final Codec<Integer> PARTITION = Codec.of(ClusterCodecV1::writePartition, ClusterCodecV1::readPartition);

@@ -118,6 +118,16 @@ final class ControlCodecV1 {
                     2,
                     DirectiveReplies.class,
                     f -> new DirectiveReplies(f.field(list(WireLimits.MAX_BATCH, REPLY), DirectiveReplies::replies))),
+            // These two precede the other layouts of the map, which would omit a part of it.
+            variant(20, MapChanged.class, f -> new MapChanged(f.field(MapCodecV1.WITH_REDIS, MapChanged::map)))
+                    .when(changed -> MapCodecV1.needsRedisLayout(changed.map())),
+            variant(
+                            21,
+                            MapDelta.class,
+                            f -> new MapDelta(
+                                    f.field(LONG, MapDelta::sinceVersion),
+                                    f.field(MapCodecV1.WITH_REDIS, MapDelta::changes)))
+                    .when(delta -> MapCodecV1.needsRedisLayout(delta.changes())),
             variant(3, MapChanged.class, f -> new MapChanged(f.field(MapCodecV1.WITHOUT_REGIONS, MapChanged::map)))
                     .when(changed -> changed.map().regions().isEmpty()),
             variant(8, IdleHeartbeat.class, f -> f.field(IDLE_HEARTBEAT, idle -> idle)),

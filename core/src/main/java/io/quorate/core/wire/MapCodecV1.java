@@ -16,8 +16,11 @@ import static io.quorate.core.wire.Codecs.UUID128;
 import static io.quorate.core.wire.Codecs.text;
 
 import io.quorate.api.Limits;
+import io.quorate.api.Partitioner;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.PartitionRoute;
+import io.quorate.core.cluster.RedisEndpoints;
+import io.quorate.core.cluster.WorkerAddress;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.TreeMap;
@@ -48,19 +51,44 @@ final class MapCodecV1 {
 
     /** The map, then each worker's region or an empty text. At least one worker has a region. */
     static final Codec<ClusterMap> WITH_REGIONS = record(f -> {
+        ClusterMap map = withRegions(f);
+        if (map.regions().isEmpty()) {
+            throw new IllegalArgumentException("no worker has a region");
+        }
+        return map;
+    });
+
+    /** The map, each worker's region, each worker's Redis endpoints, and the partitioner. It needs feature level 5. */
+    static final Codec<ClusterMap> WITH_REDIS = record(f -> {
+        ClusterMap plain = withRegions(f);
+        Map<String, WorkerAddress> workers = new TreeMap<>(plain.workers());
+        workers.replaceAll((_, address) -> address.withRedis(f.field(Codecs.REDIS_ENDPOINTS, _ -> address.redis())));
+        ClusterMap map =
+                plain.withWorkers(workers).withPartitioner(f.field(Codecs.PARTITIONER, ClusterMap::partitioner));
+        if (!needsRedisLayout(map)) {
+            throw new IllegalArgumentException("the map has neither Redis endpoints nor slots");
+        }
+        return map;
+    });
+
+    private MapCodecV1() {}
+
+    /** Whether only {@link #WITH_REDIS} can hold the map. No map below feature level 5 needs it. */
+    static boolean needsRedisLayout(ClusterMap map) {
+        return map.partitioner() != Partitioner.SHA256
+                || map.workers().values().stream()
+                        .anyMatch(address -> !address.redis().equals(RedisEndpoints.NONE));
+    }
+
+    private static ClusterMap withRegions(Codec.Fields<ClusterMap> f) {
         ClusterMap map = f.field(WITHOUT_REGIONS, whole -> whole);
         Map<String, String> regions = new TreeMap<>();
         for (String id : map.workers().keySet()) {
             regions.put(id, f.field(REGION, whole -> whole.regions().getOrDefault(id, "")));
         }
         regions.values().removeIf(String::isEmpty);
-        if (regions.isEmpty()) {
-            throw new IllegalArgumentException("no worker has a region");
-        }
         return map.withRegions(regions);
-    });
-
-    private MapCodecV1() {}
+    }
 
     private static PartitionRoute routeOf(Map.Entry<Integer, PartitionRoute> entry) {
         if (entry.getKey() != entry.getValue().partition()) {

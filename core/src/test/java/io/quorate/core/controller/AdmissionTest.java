@@ -49,7 +49,8 @@ class AdmissionTest {
                 false,
                 0,
                 Watermark.NONE,
-                1);
+                1,
+                Optional.empty());
         Workers workers = new Workers(stage.settings, stage.state(), Map.of(), stage.now());
         StaleDisks staleDisks =
                 new StaleDisks(stage.state(), workers, new Watermarks(stage.state()), ControllerRules.STANDARD);

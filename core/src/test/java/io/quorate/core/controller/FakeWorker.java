@@ -1,5 +1,6 @@
 package io.quorate.core.controller;
 
+import io.quorate.api.Partitioner;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.FeatureLevel;
@@ -53,6 +54,7 @@ final class FakeWorker {
     long quietMillis;
     Watermark watermark = Watermark.NONE;
     WorkerAddress address;
+    Optional<Partitioner> partitioner = Optional.empty();
     Optional<UUID> cluster = Optional.empty();
     Optional<Integer> writeQuorum = Optional.empty();
     String zone = "";
@@ -141,7 +143,8 @@ final class FakeWorker {
                 diskLow,
                 access.version(),
                 watermark,
-                loops);
+                loops,
+                partitioner);
     }
 
     private List<PartitionReport> reports(TestCluster stage) {

@@ -2,6 +2,7 @@ package io.quorate.core.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.Partitioner;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
@@ -33,7 +34,8 @@ class MapHistoryTest {
     }
 
     private ClusterMap publish() {
-        maps.add(new ClusterMap(maps.size() + 1, Optional.empty(), PARTITIONS, 1, 1, routes, workers, regions));
+        maps.add(new ClusterMap(
+                maps.size() + 1, Optional.empty(), PARTITIONS, 1, 1, routes, workers, regions, Partitioner.CRC16));
         history.add(maps.getLast());
         return maps.getLast();
     }

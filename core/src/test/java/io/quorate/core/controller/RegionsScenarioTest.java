@@ -29,7 +29,8 @@ class RegionsScenarioTest {
                         6_000,
                         2_000,
                         2,
-                        "eu"),
+                        "eu",
+                        Optional.empty()),
                 0);
         add(cluster, ids);
         return cluster.run(1_500);

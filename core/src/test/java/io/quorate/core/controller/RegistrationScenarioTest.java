@@ -227,7 +227,17 @@ class RegistrationScenarioTest {
     void aControllerStartedWithOtherSettingsReportsTheStoredOnes() {
         TestCluster cluster = TestCluster.of(3, 3, 2);
         cluster.settings = new ControllerSettings(
-                "c1", Optional.empty(), Optional.of(2), Optional.empty(), 0, 200, 6_000, 2_000, 2, "");
+                "c1",
+                Optional.empty(),
+                Optional.of(2),
+                Optional.empty(),
+                0,
+                200,
+                6_000,
+                2_000,
+                2,
+                "",
+                Optional.empty());
 
         cluster.failOver();
 

@@ -17,7 +17,17 @@ class ScaleScenarioTest {
 
     private static TestCluster inThreeZones(int workers) {
         var settings = new ControllerSettings(
-                "c1", Optional.of(PARTITIONS), Optional.of(3), Optional.of(2), workers, 200, 6_000, 2_000, 2, "");
+                "c1",
+                Optional.of(PARTITIONS),
+                Optional.of(3),
+                Optional.of(2),
+                workers,
+                200,
+                6_000,
+                2_000,
+                2,
+                "",
+                Optional.empty());
         TestCluster cluster = new TestCluster(settings, 0);
         IntStream.rangeClosed(1, workers).forEach(number -> cluster.add("w" + number).zone = "z" + number % 3);
         return cluster.run(1_500);

@@ -106,7 +106,8 @@ final class TestCluster {
                 6_000,
                 2_000,
                 2,
-                "");
+                "",
+                Optional.empty());
         return new TestCluster(settings, workers).run(1_500);
     }
 

@@ -15,6 +15,7 @@ import io.quorate.api.Explanation.ReplicaTimes;
 import io.quorate.api.KeyChange;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Outcome;
+import io.quorate.api.Partitioner;
 import io.quorate.api.Problem;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.ReadRequest;
@@ -30,6 +31,7 @@ import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.PartitionRoute;
+import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.message.BackupMessage;
@@ -47,6 +49,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 
 /** Fixed samples of every kind of message, for the golden bytes. */
 final class MessageSamples {
@@ -146,6 +149,13 @@ final class MessageSamples {
     private static void addRouting(Map<String, Message> samples) {
         samples.put("map-delta", new Message.MapDelta(11, map()));
         samples.put("map-delta-with-regions", new Message.MapDelta(11, map().withRegions(Map.of("w1", "eu"))));
+        samples.put("map-delta-with-slots", new Message.MapDelta(11, map().withPartitioner(Partitioner.CRC16)));
+        var redis = new RedisEndpoints(Optional.of("h:3"), Optional.empty(), Optional.of("h:4"), 16);
+        Map<String, WorkerAddress> workers = new TreeMap<>(map().workers());
+        workers.computeIfPresent("w1", (_, address) -> address.withRedis(redis));
+        samples.put(
+                "map-with-redis",
+                new Message.MapChanged(map().withRegions(Map.of("w1", "eu")).withWorkers(workers)));
         samples.put("map-empty", new Message.MapChanged(ClusterMap.EMPTY));
         samples.put("map", new Message.MapChanged(map()));
         samples.put("map-with-regions", new Message.MapChanged(map().withRegions(Map.of("w1", "eu"))));

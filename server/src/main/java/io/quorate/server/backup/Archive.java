@@ -2,6 +2,7 @@ package io.quorate.server.backup;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
+import io.quorate.api.Partitioner;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.backup.BackupFile.FullBackup;
 import io.quorate.core.backup.BackupFile.Increment;
@@ -39,6 +40,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.ToIntBiFunction;
@@ -333,7 +335,22 @@ public final class Archive {
     }
 
     CatalogPage page(String name) {
-        return read(name, BackupCodecV1.PAGE::read);
+        return readVersioned(name, (version, in) -> pageLayout(version).read(in));
+    }
+
+    /** Writes a page in the oldest version that can hold it, and returns its size before compression. */
+    int writePage(String name, CatalogPage page) {
+        byte version = page.restorePoints().stream().allMatch(point -> point.partitioner() == Partitioner.SHA256)
+                ? BackupFormatV1.VERSION
+                : BackupFormatV1.VERSION_WITH_PARTITIONER;
+        ByteWriter content = new ByteWriter();
+        pageLayout(version).write(content, page);
+        storage.put(name, format.seal(name, content.toArray(), version));
+        return content.size();
+    }
+
+    private static Codec<CatalogPage> pageLayout(int version) {
+        return version == BackupFormatV1.VERSION ? BackupCodecV1.PAGE : BackupCodecV1.PAGE_WITH_PARTITIONER;
     }
 
     public RestorePoint restorePoint(RestorePoint.Location location) {
@@ -344,12 +361,17 @@ public final class Archive {
     }
 
     private <T> T read(String name, Function<ByteReader, T> content) {
+        return readVersioned(name, (_, in) -> content.apply(in));
+    }
+
+    private <T> T readVersioned(String name, BiFunction<Integer, ByteReader, T> content) {
         Bytes encoded = Optional.of(name)
                 .filter(NAME.asMatchPredicate())
                 .flatMap(storage::get)
                 .orElseThrow(() -> new BackupException.LostFile(name, "is missing"));
         try {
-            return content.apply(new ByteReader(format.open(name, encoded)));
+            ByteReader in = new ByteReader(format.open(name, encoded));
+            return content.apply(BackupFormatV1.version(encoded), in);
         } catch (MalformedException e) {
             throw new BackupException.LostFile(name, "is corrupt: " + e.getMessage());
         }

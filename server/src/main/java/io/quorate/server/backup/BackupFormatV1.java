@@ -31,8 +31,13 @@ import javax.crypto.spec.HKDFParameterSpec;
 final class BackupFormatV1 {
     static final int MAX_BYTES = WireLimits.MAX_ENCODED_BYTES;
 
+    static final byte VERSION = 1;
+
+    /** The same container, for a catalog page with a partitioner. Earlier releases reject it: they would assume SHA-256. */
+    static final byte VERSION_WITH_PARTITIONER = 2;
+
     private static final int MAGIC = 0x5142414B;
-    private static final byte VERSION = 1;
+
     private static final int HEADER_BYTES = 10;
     private static final int SALT_BYTES = 16;
     private static final int KEY_BYTES = 32;
@@ -49,11 +54,20 @@ final class BackupFormatV1 {
         this.key = key;
     }
 
+    /** Returns the version of a file that {@link #open} has accepted. */
+    static int version(Bytes sealed) {
+        return sealed.at(Integer.BYTES);
+    }
+
     Bytes seal(String name, byte[] content) {
+        return seal(name, content, VERSION);
+    }
+
+    Bytes seal(String name, byte[] content, byte version) {
         byte[] compressed = Zstd.compress(content, ZSTD_LEVEL);
         ByteBuffer file = ByteBuffer.allocate(
                 HEADER_BYTES + (key.isPresent() ? SALT_BYTES + TAG_BYTES : 0) + compressed.length + Integer.BYTES);
-        file.putInt(MAGIC).put(VERSION).put((byte) (key.isPresent() ? 1 : 0)).putInt(content.length);
+        file.putInt(MAGIC).put(version).put((byte) (key.isPresent() ? 1 : 0)).putInt(content.length);
         if (key.isPresent()) {
             encrypt(name, compressed, file);
         } else {
@@ -84,9 +98,10 @@ final class BackupFormatV1 {
             throw new BackupException.LostFile(name, "is corrupt: checksum mismatch");
         }
         int version = file.get();
-        if (version != VERSION) {
-            throw new BackupException("the backup has format version " + version + ", but this release reads version "
-                    + VERSION + ": use the release that wrote it, or a newer one");
+        if (version != VERSION && version != VERSION_WITH_PARTITIONER) {
+            throw new BackupException(
+                    "the backup has format version " + version + ", but this release reads up to version "
+                            + VERSION_WITH_PARTITIONER + ": use the release that wrote it, or a newer one");
         }
         boolean encrypted = file.get() != 0;
         if (encrypted != key.isPresent()) {

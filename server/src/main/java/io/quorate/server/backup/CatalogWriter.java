@@ -3,8 +3,6 @@ package io.quorate.server.backup;
 import io.quorate.core.backup.CatalogPage;
 import io.quorate.core.backup.Coverage;
 import io.quorate.core.backup.RestorePoint;
-import io.quorate.core.wire.BackupCodecV1;
-import io.quorate.core.wire.ByteWriter;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -77,12 +75,11 @@ public final class CatalogWriter {
             return;
         }
         CatalogPage longer = page.plus(more);
-        ByteWriter content = new ByteWriter();
-        BackupCodecV1.PAGE.write(content, longer);
+        int bytes;
         try {
-            archive.write(
+            bytes = archive.writePage(
                     String.format(Locale.ROOT, "%s/%010d-%016x-%06d", Archive.CATALOG, number, label.token(), attempt),
-                    content.toArray());
+                    longer);
         } catch (BackupException unknown) {
             // The failed write may still complete, so its name is never reused.
             attempt++;
@@ -90,7 +87,7 @@ public final class CatalogWriter {
             throw unknown;
         }
         page = longer;
-        if (++additions >= PAGE_ADDITIONS || content.size() >= PAGE_BYTES) {
+        if (++additions >= PAGE_ADDITIONS || bytes >= PAGE_BYTES) {
             startNextPage();
         }
     }

@@ -1,5 +1,7 @@
 package io.quorate.server.config;
 
+import java.util.List;
+
 /** Validates combinations of settings. */
 final class CrossChecks {
     private static final int HEARTBEATS_BEFORE_DOWN = 3;
@@ -16,8 +18,21 @@ final class CrossChecks {
             case CLUSTER -> {
                 checkQuorum(settings);
                 checkHeartbeats(settings);
+                checkMasters(settings);
+                if (SettingType.Endpoint.hasPort(settings.text(Setting.ADVERTISE_REDIS))) {
+                    throw new InvalidSettingsException(settings.describe(Setting.ADVERTISE_REDIS)
+                            + ", but each worker has its own port. Give only the host.");
+                }
             }
-            case WORKER -> {}
+            case WORKER -> checkMasters(settings);
+        }
+    }
+
+    private static void checkMasters(Settings settings) throws InvalidSettingsException {
+        List<String> masters = settings.list(Setting.SENTINEL_MASTERS);
+        if (masters.stream().map(SettingType.MasterName::name).distinct().count() < masters.size()) {
+            throw new InvalidSettingsException(
+                    settings.describe(Setting.SENTINEL_MASTERS) + ", which has a duplicate name. List each name once.");
         }
     }
 

@@ -77,6 +77,70 @@ public enum Setting {
                     + "PORT is 1000 or lower.",
             WORKER,
             CLUSTER),
+    REDIS_DATABASE(
+            new IntRange(0, 255),
+            "0",
+            "Database that the clients of REDIS_PORT see as their database 0, and vice versa, so that their scripts need no "
+                    + "hash tags. Must be the same on all workers.",
+            WORKER,
+            CLUSTER),
+
+    SENTINEL_PORT(
+            new Either(new IntRange(1, 65_535), new Choice(List.of("off"))),
+            "off",
+            "Port for the Redis Sentinel protocol, or 'off'; for 'up', the port of the first worker.",
+            WORKER,
+            CLUSTER),
+
+    SENTINEL_MASTERS(
+            new ListOf(new SettingType.MasterName(), 256),
+            "mymaster",
+            "Comma-separated master names for Sentinel clients. 'jobs=2' ties a name to the clients' database 2, and a "
+                    + "bare name is tied to their database 0.",
+            WORKER,
+            CLUSTER),
+
+    SENTINEL_AUTH(
+            new Bool(),
+            "yes",
+            "Whether SENTINEL_PORT requires credentials while authentication is on.",
+            WORKER,
+            CLUSTER),
+
+    SENTINEL_USER(
+            new SettingType.UserName(),
+            "default",
+            "User of a client that sends only a password to SENTINEL_PORT.",
+            WORKER,
+            CLUSTER),
+
+    CLUSTER_PORT(
+            new Either(new IntRange(1, 65_535), new Choice(List.of("off"))),
+            "off",
+            "Port for Redis Cluster clients, or 'off'; for 'up', the port of the first worker.",
+            WORKER,
+            CLUSTER),
+
+    ADVERTISE_REDIS(
+            new SettingType.Endpoint(),
+            "",
+            "Host, or host and port, at which Sentinel clients reach REDIS_PORT; for 'up', only a host. Default: the host "
+                    + "of ADDRESS.",
+            WORKER,
+            CLUSTER),
+
+    ADVERTISE_SENTINEL(
+            new SettingType.Endpoint(),
+            "",
+            "Host, or host and port, at which clients reach SENTINEL_PORT. Default: the host of ADVERTISE_REDIS.",
+            WORKER),
+
+    ADVERTISE_CLUSTER(
+            new SettingType.Endpoint(),
+            "",
+            "Host, or host and port, at which clients reach CLUSTER_PORT. Default: the host of ADVERTISE_REDIS.",
+            WORKER),
+
     STRICT_MULTIKEY(
             new Bool(),
             "no",
@@ -187,6 +251,13 @@ public enum Setting {
             "Number of partitions of a new cluster, a power of two. Cannot be changed later.",
             CONTROLLER,
             CLUSTER),
+    PARTITIONER(
+            new Choice(List.of("sha256", "crc16")),
+            "sha256",
+            "Hash function of a new cluster: 'sha256', or 'crc16' for the slots of Redis Cluster. Cannot be changed "
+                    + "later. A worker only checks it.",
+            Role.values()),
+
     REPLICAS(
             new IntRange(1, Limits.MAX_REPLICAS),
             "3",

@@ -1,5 +1,7 @@
 package io.quorate.server.config;
 
+import io.quorate.core.access.AccessRules;
+import io.quorate.core.redis.Databases;
 import io.quorate.server.text.Urls;
 import java.math.BigDecimal;
 import java.net.URI;
@@ -226,6 +228,70 @@ public sealed interface SettingType {
             return matcher.matches()
                     && Integer.parseInt(matcher.group(2)) >= 1
                     && Integer.parseInt(matcher.group(2)) <= 65_535;
+        }
+    }
+
+    /** A host that clients can connect to, with an optional port. */
+    record Endpoint() implements SettingType {
+        private static final Pattern FORM =
+                Pattern.compile("(\\[[0-9a-fA-F:.]{2,45}]|(?!\\d+(?::|$))[\\w.-]{1,253})(?::(\\d+))?");
+        private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "[::]");
+
+        @Override
+        public String expected() {
+            return "a host that clients can connect to, with an optional port, such as worker1 or 203.0.113.7:6379";
+        }
+
+        @Override
+        public boolean accepts(String text) {
+            Matcher matcher = FORM.matcher(text);
+            return matcher.matches()
+                    && !WILDCARDS.contains(matcher.group(1))
+                    && (matcher.group(2) == null || new IntRange(1, 65_535).accepts(matcher.group(2)));
+        }
+
+        /** Returns the host of a valid value. An IPv6 address keeps its brackets. */
+        public static String host(String text) {
+            return text.replaceFirst(":\\d+$", "");
+        }
+
+        public static boolean hasPort(String text) {
+            return !host(text).equals(text);
+        }
+    }
+
+    /** A Sentinel master name, optionally with a database: {@code jobs=2}. */
+    record MasterName() implements SettingType {
+        private static final Pattern FORM = Pattern.compile("[\\p{Graph}&&[^=,]]{1,128}(=\\d{1,3})?");
+
+        @Override
+        public String expected() {
+            return "a name without spaces, optionally with a database from 0 to 255, such as mymaster or jobs=2";
+        }
+
+        @Override
+        public boolean accepts(String text) {
+            return FORM.matcher(text).matches() && database(text) < Databases.COUNT;
+        }
+
+        public static String name(String text) {
+            return text.split("=", -1)[0];
+        }
+
+        public static int database(String text) {
+            return text.contains("=") ? Integer.parseInt(text.split("=", -1)[1]) : 0;
+        }
+    }
+
+    record UserName() implements SettingType {
+        @Override
+        public String expected() {
+            return "1 to 64 letters, digits, '.', '_', '@' or '-', starting with a letter or digit";
+        }
+
+        @Override
+        public boolean accepts(String text) {
+            return AccessRules.isName(text);
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,6 +111,11 @@ public final class Settings {
 
     public int number(Setting setting) {
         return amounts.containsKey(setting) ? Math.toIntExact(amount(setting)) : Integer.parseInt(text(setting));
+    }
+
+    /** Parses a port; empty for {@code off}. */
+    public static OptionalInt port(String text) {
+        return text.equalsIgnoreCase("off") ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(text));
     }
 
     public long millis(Setting setting) {

@@ -65,12 +65,18 @@ public final class NodeTls {
     public static NodeTls with(Path directory, Optional<String> host) throws InvalidCertificateException {
         NodeTls tls = new NodeTls(directory);
         tls.certificate.validityProblem(Instant.now()).ifPresent(tls::warn);
-        host.filter(name -> !tls.certificate.isFor(name))
-                .ifPresent(name -> tls.warn("is not valid for " + name
-                        + ", which this node advertises to clients. Add the name with 'quorate cert ... --name',"
-                        + " or set ADDRESS to a name in the certificate"));
+        host.ifPresent(name -> tls.checkHost(name, "ADDRESS"));
         tls.warnIfExpiring();
         return tls;
+    }
+
+    /** Logs a warning unless the certificate covers a host that the setting advertises. */
+    public void checkHost(String host, String setting) {
+        if (!certificate.isFor(host)) {
+            warn("is not valid for " + host
+                    + ", which this node advertises to clients. Add the name with 'quorate cert ... --name',"
+                    + " or set " + setting + " to a name in the certificate");
+        }
     }
 
     private void warn(String problem) {

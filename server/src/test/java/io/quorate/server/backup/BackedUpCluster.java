@@ -2,6 +2,7 @@ package io.quorate.server.backup;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
+import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
@@ -80,7 +81,7 @@ final class BackedUpCluster {
         this.directory = directory;
         this.spoolBytes = spoolBytes;
         this.random = new Random(seed);
-        this.rounds = new BackupScheduler(plan, token, PARTITIONS);
+        this.rounds = new BackupScheduler(plan, token, PARTITIONS, Partitioner.SHA256);
         this.spool = new Spool(directory, BackupSecrets.NONE, spoolBytes, 0);
         archive.claim(label());
     }
@@ -90,7 +91,7 @@ final class BackedUpCluster {
     }
 
     void failover() {
-        rounds = new BackupScheduler(plan, ++token, PARTITIONS);
+        rounds = new BackupScheduler(plan, ++token, PARTITIONS, Partitioner.SHA256);
         writer = null;
     }
 

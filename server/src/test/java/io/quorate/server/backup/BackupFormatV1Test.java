@@ -4,15 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Partitioner;
+import io.quorate.core.backup.CatalogPage;
+import io.quorate.core.backup.RestorePoint;
+import io.quorate.core.cluster.LogPosition;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BackupFormatV1Test {
     private static final Bytes CONTENT = Bytes.utf8("a secret");
@@ -73,9 +81,26 @@ class BackupFormatV1Test {
 
     @Test
     void aNewerFormatIsNotReportedAsCorruption() {
-        assertThatThrownBy(() -> PLAIN.open("a", forged(PLAIN.seal("a", CONTENT.toArray()), 4)))
+        assertThatThrownBy(() -> PLAIN.open(
+                        "a", forged(PLAIN.seal("a", CONTENT.toArray(), BackupFormatV1.VERSION_WITH_PARTITIONER), 4)))
                 .isExactlyInstanceOf(BackupException.class)
-                .hasMessageContaining("has format version 2");
+                .hasMessageContaining("has format version 3");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SHA256, 1, 00010204010305", "CRC16, 2, 0001020401030501"})
+    void onlyAPageWithCrc16HasVersionTwo(Partitioner partitioner, int version, String golden, @TempDir Path target) {
+        Archive archive = Archive.at(target.toString(), BackupSecrets.NONE);
+        archive.storage.create(List.of(Archive.CATALOG));
+        String name = "catalog/0-1";
+        var page = new CatalogPage(
+                List.of(), List.of(new RestorePoint(1, 2, List.of(new LogPosition(3, 5)), partitioner)));
+        archive.writePage(name, page);
+
+        Bytes file = archive.storage.get(name).orElseThrow();
+        assertThat(BackupFormatV1.version(file)).isEqualTo(version);
+        assertThat(HexFormat.of().formatHex(PLAIN.open(name, file).toArray())).isEqualTo(golden);
+        assertThat(archive.page(name)).isEqualTo(page);
     }
 
     /** Increments one byte and fixes up the checksum. */

@@ -90,7 +90,8 @@ final class ClusterSamples {
                 false,
                 0,
                 new Watermark(2, 700),
-                1);
+                1,
+                Optional.empty());
     }
 
     static WorkerView worker(String id, String http, WorkerView.Status status) {

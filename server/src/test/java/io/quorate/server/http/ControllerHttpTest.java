@@ -130,10 +130,11 @@ class ControllerHttpTest {
     void partitionsAreListedWithASummary() throws IOException {
         ReceivedResponse partitions = send(port, "GET", "/partitions");
         assertThat(partitions.json().path("summary").toString())
-                .isEqualTo("{\"partitions\":2,\"replicas\":3,\"writeQuorum\":2,\"underReplicated\":1,\"leaderless\":1,"
-                        + "\"moving\":1,\"mapVersion\":9,"
-                        + "\"inForce\":[{\"replicas\":3,\"writeQuorum\":2,\"partitions\":1}],\"behind\":0,\"waitsFor\":\"\","
-                        + "\"draining\":[],\"drained\":[],\"warnings\":[],\"awaitsSalvage\":false,\"salvages\":[]}");
+                .isEqualTo(
+                        "{\"partitions\":2,\"replicas\":3,\"writeQuorum\":2,\"underReplicated\":1,\"leaderless\":1,"
+                                + "\"moving\":1,\"mapVersion\":9,"
+                                + "\"inForce\":[{\"replicas\":3,\"writeQuorum\":2,\"partitions\":1}],\"behind\":0,\"waitsFor\":\"\","
+                                + "\"draining\":[],\"drained\":[],\"warnings\":[],\"awaitsSalvage\":false,\"salvages\":[],\"partitioner\":\"sha256\"}");
         assertThat(partitions
                         .json()
                         .path("partitions")
@@ -152,7 +153,7 @@ class ControllerHttpTest {
         assertThat(send(port, "GET", "/admin/settings").text())
                 .isEqualTo("{\"partitions\":1,\"replicas\":3,\"writeQuorum\":2,\"security\":\"off\",\"mapVersion\":9,"
                         + "\"inForce\":[{\"replicas\":2,\"writeQuorum\":1,\"partitions\":64}],\"behind\":64,"
-                        + "\"waitsFor\":\"1 more worker\"}");
+                        + "\"waitsFor\":\"1 more worker\",\"partitioner\":\"sha256\"}");
         assertThat(sendBody(port, "POST", "/admin/settings", "{\"writeQuorum\":3}", JSON)
                         .status())
                 .isEqualTo(200);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Outcome;
+import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.api.Revision;
@@ -65,6 +66,20 @@ class SessionHttpTest {
     void openingASessionRequiresAKey(String target) throws IOException {
         assertThat(send(port, "POST", target).status()).isEqualTo(400);
         assertThat(worker.commands).isEmpty();
+    }
+
+    @Test
+    void withCrc16ASessionIsOnlyForAClientThatKnowsThePartition() throws IOException {
+        worker.map = worker.map.withPartitioner(Partitioner.CRC16);
+
+        assertThat(send(port, "POST", "/sessions?key=foo").status()).isEqualTo(404);
+        assertThat(send(port, "POST", "/sessions?key=foo", "Quorate-Partition: 4")
+                        .status())
+                .isEqualTo(404);
+        assertThat(worker.commands).isEmpty();
+        assertThat(send(port, "POST", "/sessions?key=foo", "Quorate-Partition: 5")
+                        .status())
+                .isEqualTo(201);
     }
 
     @Test

@@ -83,7 +83,8 @@ class CompactHeartbeatsTest {
                 false,
                 0,
                 watermark,
-                1);
+                1,
+                Optional.empty());
     }
 
     /** Completes an HTTP heartbeat and delivers the controller's acknowledgement on the peer link. */

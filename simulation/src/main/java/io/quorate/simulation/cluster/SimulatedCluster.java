@@ -1,6 +1,7 @@
 package io.quorate.simulation.cluster;
 
 import io.quorate.api.Outcome;
+import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.Configuration;
@@ -61,7 +62,8 @@ public final class SimulatedCluster {
         }
         this.controllers = new SimulatedControllers(this);
         Stream<String> processes = Stream.concat(workers.stream().map(worker -> worker.id), controllers.ids().stream());
-        this.releases = new Releases(seed, this.profile.steady() ? Stream.empty() : processes);
+        boolean allCurrent = this.profile.steady() || topology.partitioner() == Partitioner.CRC16;
+        this.releases = new Releases(seed, allCurrent ? Stream.empty() : processes);
     }
 
     /** Starts all nodes and reports their events to the listener. */
@@ -80,9 +82,17 @@ public final class SimulatedCluster {
     }
 
     /** The size and settings of a cluster at the start of a run. */
-    public record Topology(int workers, int controllers, int partitions, int replicas, int writeQuorum) {
+    public record Topology(
+            int workers, int controllers, int partitions, int replicas, int writeQuorum, Partitioner partitioner) {
+        /** From this seed on, three in thirteen use CRC16. The recorded seeds of injected bugs are lower. */
+        public static final long FIRST_CRC16_SEED = 1_300_000;
+
+        public Topology(int workers, int controllers, int partitions, int replicas, int writeQuorum) {
+            this(workers, controllers, partitions, replicas, writeQuorum, Partitioner.SHA256);
+        }
+
         public Partitioning partitioning() {
-            return new Partitioning(partitions);
+            return new Partitioning(partitions, partitioner);
         }
 
         private static final int MIN_WORKERS = 4;
@@ -93,7 +103,10 @@ public final class SimulatedCluster {
             int writeQuorum = 1 + (int) Math.floorMod(seed / 5, (long) replicas);
             int spare = (int) Math.floorMod(seed / 3, 3L);
             int controllers = Math.floorMod(seed, 2L) == 0 ? 1 : 3;
-            return new Topology(Math.max(MIN_WORKERS, replicas + spare), controllers, 4, replicas, writeQuorum);
+            Partitioner partitioner =
+                    seed >= FIRST_CRC16_SEED && seed % 13 < 3 ? Partitioner.CRC16 : Partitioner.SHA256;
+            return new Topology(
+                    Math.max(MIN_WORKERS, replicas + spare), controllers, 4, replicas, writeQuorum, partitioner);
         }
     }
 

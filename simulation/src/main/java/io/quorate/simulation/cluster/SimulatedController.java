@@ -81,7 +81,8 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
                         6_000,
                         2_000,
                         2,
-                        Zones.region(cluster.zone("w1"))),
+                        Zones.region(cluster.zone("w1")),
+                        Optional.of(topology.partitioner())),
                 new UUID(topology.replicas(), time.random().nextLong()),
                 cluster.controllerRules());
         cluster.network.connect(id, this);

@@ -1,6 +1,8 @@
 package io.quorate.simulation.cluster;
 
+import io.quorate.api.Partitioner;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse;
@@ -133,7 +135,7 @@ final class SimulatedHeartbeats {
                 clusterId,
                 worker.member().disk(),
                 worker.incarnation(),
-                new WorkerAddress("http://" + worker.id, worker.id + ":1"),
+                new WorkerAddress("http://" + worker.id, worker.id + ":1", redis()),
                 cluster.zone(worker.id),
                 false,
                 Optional.empty(),
@@ -150,7 +152,16 @@ final class SimulatedHeartbeats {
                 worker.diskIsFull(),
                 0,
                 worker.watermark(core),
-                1);
+                1,
+                Optional.empty());
+    }
+
+    /** With CRC16, every incarnation advertises another address. */
+    private RedisEndpoints redis() {
+        Optional<String> address = Optional.of(worker.id + "-" + worker.incarnation() + ":2");
+        return cluster.topology().partitioner() == Partitioner.CRC16
+                ? new RedisEndpoints(address, Optional.empty(), Optional.empty(), 0)
+                : RedisEndpoints.NONE;
     }
 
     private void onResponse(long epoch, long number, HeartbeatResponse response) {

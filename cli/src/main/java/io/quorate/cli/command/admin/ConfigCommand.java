@@ -27,12 +27,13 @@ public final class ConfigCommand extends AdminCommand {
 
     private static void print(AdminApi.Settings settings, Output out) {
         out.print(
-                "PARTITIONS=%s%nREPLICAS=%s%nWRITE_QUORUM=%s%nSECURITY=%s"
+                "PARTITIONS=%s%nREPLICAS=%s%nWRITE_QUORUM=%s%nSECURITY=%s%nPARTITIONER=%s"
                         .formatted(
                                 settings.partitions(),
                                 settings.replicas(),
                                 settings.writeQuorum(),
-                                settings.security().orElse("off")),
+                                settings.security().orElse("off"),
+                                settings.partitioner().orElse("sha256")),
                 settings);
         if (!out.isJson()) {
             SettingsRollout.describe(settings).ifPresent(out::note);
@@ -84,8 +85,9 @@ public final class ConfigCommand extends AdminCommand {
                 case "REPLICAS" -> new SettingsUpdate(Optional.of(number()), Optional.empty(), Optional.empty());
                 case "WRITE_QUORUM" -> new SettingsUpdate(Optional.empty(), Optional.of(number()), Optional.empty());
                 case "SECURITY" -> new SettingsUpdate(Optional.empty(), Optional.empty(), Optional.of(mode()));
-                case "PARTITIONS" ->
-                    throw CommandFailedException.usage("PARTITIONS is fixed when a cluster is created.");
+                case "PARTITIONS", "PARTITIONER" ->
+                    throw CommandFailedException.usage(
+                            name.toUpperCase(Locale.ROOT) + " is fixed when a cluster is created.");
                 default ->
                     throw CommandFailedException.usage(
                             "'" + name

@@ -1,5 +1,6 @@
 package io.quorate.cli.command.admin;
 
+import io.quorate.api.Partitioning;
 import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.AdminCommand;
@@ -23,25 +24,29 @@ public final class MapCommand extends AdminCommand {
     protected void run(AdminClient admin, Output out) throws RequestFailedException {
         if (key == null) {
             AdminApi.Partitions partitions = admin.partitions();
-            out.print(table(partitions.partitions()), partitions);
+            out.print(table(partitions.partitions(), partitions.summary().hasSlots()), partitions);
         } else {
             AdminApi.KeyRoute route = admin.route(key);
             out.print(
                     "partition  %s%nprimary    %s%nreplicas   %s%nterm       %s"
-                            .formatted(
-                                    route.partition(),
-                                    route.primary().orElse("none"),
-                                    String.join(", ", route.replicas()),
-                                    route.term()),
+                                    .formatted(
+                                            route.partition(),
+                                            route.primary().orElse("none"),
+                                            String.join(", ", route.replicas()),
+                                            route.term())
+                            + route.slot().map("%nslot       %s"::formatted).orElse(""),
                     route);
         }
     }
 
-    private static String table(List<AdminApi.Partition> partitions) {
-        Table table = new Table("PARTITION", "TERM", "LEADER", "REPLICAS", "LEARNERS", "STATE");
+    private static String table(List<AdminApi.Partition> partitions, boolean hasSlots) {
+        Table table = new Table(
+                hasSlots ? "PARTITION (SLOTS)" : "PARTITION", "TERM", "LEADER", "REPLICAS", "LEARNERS", "STATE");
         for (AdminApi.Partition partition : partitions) {
+            int number = partition.partition();
+            int slots = Partitioning.SLOTS / partitions.size();
             table.row(
-                    partition.partition(),
+                    number + (hasSlots ? " (" + number * slots + "-" + ((number + 1) * slots - 1) + ")" : ""),
                     partition.term(),
                     partition.leader().orElse("-"),
                     workers(partition.replicas()),

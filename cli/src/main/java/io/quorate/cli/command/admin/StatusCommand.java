@@ -9,6 +9,8 @@ import io.quorate.cli.command.Output;
 import io.quorate.cli.command.Table;
 import io.quorate.cli.command.Terminal;
 import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.cluster.Loops;
+import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.server.http.controller.AdminApi;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -109,6 +111,7 @@ public final class StatusCommand extends AdminCommand {
         lines.addAll(RegionLossReport.lines(status.lostRegions()));
         lines.add("");
         lines.add(workers(status.workers()));
+        lines.addAll(redis(status.workers()));
         return String.join(System.lineSeparator(), lines);
     }
 
@@ -120,8 +123,8 @@ public final class StatusCommand extends AdminCommand {
                 ? "all healthy"
                 : summary.underReplicated() + " under-replicated, " + summary.leaderless() + " without a leader, "
                         + summary.moving() + " moving";
-        return summary.partitions() + " partitions, " + summary.replicas() + " replicas, write quorum "
-                + summary.writeQuorum() + ": " + condition;
+        return summary.partitions() + (summary.hasSlots() ? " partitions of CRC16 slots, " : " partitions, ")
+                + summary.replicas() + " replicas, write quorum " + summary.writeQuorum() + ": " + condition;
     }
 
     /** Returns the controllers' releases, and the nodes that block the next feature level. */
@@ -194,6 +197,25 @@ public final class StatusCommand extends AdminCommand {
                     release(worker));
         }
         return table.toString();
+    }
+
+    /** Returns a table of the advertised Redis endpoints, if any worker has more than a plain Redis port. */
+    private static List<String> redis(List<AdminApi.Worker> workers) {
+        Table table = new Table("WORKER", "REDIS", "SENTINEL", "CLUSTER", "REDIS_DATABASE");
+        boolean shown = false;
+        for (AdminApi.Worker worker : workers) {
+            RedisEndpoints redis = worker.redis().orElse(RedisEndpoints.NONE);
+            if (Loops.number(worker.id()) == 1 && redis.standalone().isPresent()) {
+                shown |= redis.addresses().count() > 1 || redis.database() != 0;
+                table.row(
+                        worker.id(),
+                        redis.standalone().get(),
+                        redis.sentinel().orElse("-"),
+                        redis.cluster().orElse("-"),
+                        redis.database());
+            }
+        }
+        return shown ? List.of("", table.toString()) : List.of();
     }
 
     static boolean isUnreachable(AdminApi.Node node) {

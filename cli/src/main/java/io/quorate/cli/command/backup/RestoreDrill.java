@@ -128,6 +128,7 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
         flags.put(
                 Setting.PARTITIONS,
                 Integer.toString(restorePoint.point().positions().size()));
+        flags.put(Setting.PARTITIONER, restorePoint.point().partitioner().toString());
         secrets.keyFile().ifPresent(file -> flags.put(Setting.BACKUP_KEY_FILE, file.toString()));
         secrets.s3File().ifPresent(file -> flags.put(Setting.BACKUP_S3_FILE, file.toString()));
         RunningCluster started = onFreePorts(Settings.of(Role.CLUSTER, flags, Map.of(), PropertiesFile.NONE));

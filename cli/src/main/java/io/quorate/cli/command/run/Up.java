@@ -156,6 +156,8 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
     private void printAddresses(ClusterDirectory directory, ClusterPlan plan) {
         Map<String, String> addresses = new LinkedHashMap<>();
         Map<String, String> redisAddresses = new LinkedHashMap<>();
+        Map<String, String> sentinelAddresses = addresses(plan, Setting.SENTINEL_PORT);
+        Map<String, String> clusterAddresses = addresses(plan, Setting.CLUSTER_PORT);
         StringBuilder text = new StringBuilder();
         for (NodePlan node : plan.nodes()) {
             addresses.put(node.id(), plan.http(node));
@@ -165,6 +167,13 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
                     .append(plan.http(node))
                     .append(plan.redis(node).map(address -> "   " + address).orElse(""))
                     .append(System.lineSeparator());
+        }
+        if (!sentinelAddresses.isEmpty()) {
+            text.append("sentinel       %s   masters: %s%n"
+                    .formatted(String.join(",", sentinelAddresses.values()), plan.setting(Setting.SENTINEL_MASTERS)));
+        }
+        if (!clusterAddresses.isEmpty()) {
+            text.append("redis cluster  %s%n".formatted(String.join(",", clusterAddresses.values())));
         }
         text.append("web console    ")
                 .append(plan.controllerAddresses().getFirst())
@@ -180,10 +189,23 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
                         addresses,
                         "redisAddresses",
                         redisAddresses,
+                        "sentinelAddresses",
+                        sentinelAddresses,
+                        "clusterAddresses",
+                        clusterAddresses,
                         "data",
                         directory.root().toString(),
                         "log",
                         directory.logFile().toString()));
+    }
+
+    private static Map<String, String> addresses(ClusterPlan plan, Setting port) {
+        Map<String, String> addresses = new LinkedHashMap<>();
+        for (NodePlan node : plan.workerNodes()) {
+            Optional.ofNullable(plan.discoveryPorts(node).get(port))
+                    .ifPresent(own -> addresses.put(node.id(), plan.reachableHost() + ":" + own));
+        }
+        return addresses;
     }
 
     @Override

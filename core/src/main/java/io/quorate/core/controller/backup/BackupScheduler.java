@@ -1,5 +1,6 @@
 package io.quorate.core.controller.backup;
 
+import io.quorate.api.Partitioner;
 import io.quorate.core.backup.BackupFile;
 import io.quorate.core.backup.BackupFile.FullBackup;
 import io.quorate.core.backup.BackupPlan;
@@ -80,11 +81,11 @@ public final class BackupScheduler {
     private Optional<RestorePoint> newest = Optional.empty();
 
     /** @param token a random ID that matches replies to this scheduler */
-    public BackupScheduler(BackupPlan plan, long token, int partitions) {
+    public BackupScheduler(BackupPlan plan, long token, int partitions, Partitioner partitioner) {
         this.plan = plan;
         this.token = token;
         this.partitions = Stream.generate(Partition::new).limit(partitions).toList();
-        this.restorePoints = new RestorePointBuffer(partitions);
+        this.restorePoints = new RestorePointBuffer(partitions, partitioner);
     }
 
     /** Adopts the existing catalog. Restore points are already being collected while it is opened. */

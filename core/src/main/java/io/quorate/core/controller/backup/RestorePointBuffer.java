@@ -1,5 +1,6 @@
 package io.quorate.core.controller.backup;
 
+import io.quorate.api.Partitioner;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Now;
@@ -33,6 +34,7 @@ final class RestorePointBuffer {
     private static final int MAX_OPEN_ROUNDS = 8;
 
     private final int partitions;
+    private final Partitioner partitioner;
 
     /** The positions by round and partition. */
     private final NavigableMap<Long, Map<Integer, LogPosition>> rounds = new TreeMap<>();
@@ -49,8 +51,9 @@ final class RestorePointBuffer {
     /** Whether a {@link #flush} has not been followed by a write yet. */
     private boolean flushing;
 
-    RestorePointBuffer(int partitions) {
+    RestorePointBuffer(int partitions, Partitioner partitioner) {
         this.partitions = partitions;
+        this.partitioner = partitioner;
     }
 
     /** A restore point is complete once every partition has replied in the same round, which makes it a consistent cut. */
@@ -66,7 +69,7 @@ final class RestorePointBuffer {
         long tookMillis = now.millisSince(requestedNanos);
         List<LogPosition> positions = List.copyOf(received.values());
         // Both times are rounded outwards.
-        buffered.add(new RestorePoint(now.wallMillis() - tookMillis - 1, now.wallMillis() + 1, positions));
+        buffered.add(new RestorePoint(now.wallMillis() - tookMillis - 1, now.wallMillis() + 1, positions, partitioner));
         repeats = positions.equals(lastPositions) ? repeats + 1 : 0;
         lastPositions = positions;
         rounds.headMap(requestedNanos, true).clear();

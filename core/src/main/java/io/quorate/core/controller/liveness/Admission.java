@@ -1,5 +1,6 @@
 package io.quorate.core.controller.liveness;
 
+import io.quorate.api.Partitioner;
 import io.quorate.core.cluster.Incarnation;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
@@ -145,7 +146,7 @@ public final class Admission {
     }
 
     private Verdict sameDisk(Heartbeat heartbeat, RegisteredWorker known, Now now) {
-        boolean sameAddress = heartbeat.address().equals(known.address());
+        boolean sameAddress = heartbeat.address().isSameNode(known.address());
         if (Incarnation.isLater(heartbeat.incarnation(), known.incarnation())) {
             boolean stopped = sameAddress || heartbeat.stopped() == known.incarnation();
             return stopped || hasTimedOut(known, settings.heartbeatTimeoutMillis(), now)
@@ -195,7 +196,7 @@ public final class Admission {
                     ? duplicate(heartbeat, known)
                     : new Wait("this worker ID is now registered with another disk");
         }
-        long timeoutMillis = heartbeat.address().equals(known.address())
+        long timeoutMillis = heartbeat.address().isSameNode(known.address())
                 ? SAME_ADDRESS_TIMEOUT_MILLIS
                 : settings.heartbeatTimeoutMillis();
         return hasTimedOut(known, timeoutMillis, now)
@@ -220,12 +221,19 @@ public final class Admission {
         return tracker.down() || tracker.hasNoHeartbeatFor(millis, now);
     }
 
-    /** Registers a new incarnation, unless its disk is stale or its WRITE_QUORUM conflicts with the cluster's. */
+    /** Registers a new incarnation, unless its disk is stale or its settings conflict with the cluster's. */
     private Verdict register(Heartbeat heartbeat, Now now) {
         if (staleDisks.isBehind(heartbeat)) {
             return possiblyStale(heartbeat, now);
         }
         ClusterSettings cluster = state.settings().orElseThrow();
+        Partitioner expected = heartbeat.partitioner().orElse(cluster.partitioner());
+        if (expected != cluster.partitioner()) {
+            return new Reject(
+                    Kind.OTHER_SETTINGS,
+                    "PARTITIONER is " + expected + " on worker " + heartbeat.worker() + " but " + cluster.partitioner()
+                            + " in the cluster: unset it, or create a new cluster with this setting on its controllers");
+        }
         Optional<Integer> requested = heartbeat.writeQuorum();
         if (requested.isPresent() && !stale.getAsBoolean()) {
             Optional<Integer> stored = cluster.writeQuorum();

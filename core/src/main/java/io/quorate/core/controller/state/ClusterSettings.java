@@ -1,6 +1,7 @@
 package io.quorate.core.controller.state;
 
 import io.quorate.api.Limits;
+import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
 import java.util.Optional;
 
@@ -10,8 +11,9 @@ import java.util.Optional;
  * @param partitions PARTITIONS, fixed when the cluster is created
  * @param replicas REPLICAS: N for new configurations
  * @param writeQuorum WRITE_QUORUM: W for new configurations; empty until it is set explicitly
+ * @param partitioner PARTITIONER, fixed when the cluster is created
  */
-public record ClusterSettings(int partitions, int replicas, Optional<Integer> writeQuorum) {
+public record ClusterSettings(int partitions, int replicas, Optional<Integer> writeQuorum, Partitioner partitioner) {
     /** The default W, unless REPLICAS is smaller. */
     public static final int DEFAULT_WRITE_QUORUM = 2;
 
@@ -22,6 +24,14 @@ public record ClusterSettings(int partitions, int replicas, Optional<Integer> wr
         if (!isValid(replicas, writeQuorum.orElse(1))) {
             throw new IllegalArgumentException("REPLICAS " + replicas + ", WRITE_QUORUM " + writeQuorum);
         }
+    }
+
+    public ClusterSettings(int partitions, int replicas, Optional<Integer> writeQuorum) {
+        this(partitions, replicas, writeQuorum, Partitioner.SHA256);
+    }
+
+    ClusterSettings withPartitioner(Partitioner chosen) {
+        return new ClusterSettings(partitions, replicas, writeQuorum, chosen);
     }
 
     public static boolean isValid(int replicas, int writeQuorum) {

@@ -6,6 +6,7 @@ import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Incarnation;
 import io.quorate.core.cluster.Loops;
 import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.cluster.SalvageRecord;
 import io.quorate.core.cluster.Watermark;
 import io.quorate.core.cluster.WorkerAddress;
@@ -51,6 +52,7 @@ public final class ClusterState {
     private final SortedMap<Member, Long> incarnations = new TreeMap<>();
     private final SortedMap<Member, Watermark> watermarks = new TreeMap<>();
     private final SortedMap<Integer, PartitionState> partitions = new TreeMap<>();
+    private final SortedMap<String, RedisEndpoints> redis = new TreeMap<>();
     private long mapVersion;
     private int level = FeatureLevel.FIRST;
     private AccessRules access = AccessRules.NONE;
@@ -84,6 +86,8 @@ public final class ClusterState {
         incarnations.putAll(contents.incarnations());
         watermarks.clear();
         watermarks.putAll(contents.watermarks());
+        redis.clear();
+        redis.putAll(contents.redis());
         partitions.clear();
         contents.partitions().forEach(partition -> partitions.put(partition.partition(), partition));
     }
@@ -101,7 +105,8 @@ public final class ClusterState {
             List<String> drained,
             List<SalvageRecord> salvages,
             BackupState backup,
-            SortedMap<Member, Watermark> watermarks) {}
+            SortedMap<Member, Watermark> watermarks,
+            SortedMap<String, RedisEndpoints> redis) {}
 
     Contents contents() {
         return new Contents(
@@ -116,7 +121,8 @@ public final class ClusterState {
                 List.copyOf(drained),
                 salvages,
                 backup,
-                watermarks);
+                watermarks,
+                redis);
     }
 
     /** Returns the cluster's UUID, or empty before the cluster is created. */
@@ -154,8 +160,12 @@ public final class ClusterState {
 
     public SortedMap<String, WorkerAddress> addresses() {
         SortedMap<String, WorkerAddress> addresses = new TreeMap<>();
-        workers.forEach((id, worker) -> addresses.put(id, worker.address()));
+        workers.forEach((id, worker) -> addresses.put(id, worker.address().withRedis(redisOf(id))));
         return addresses;
+    }
+
+    public RedisEndpoints redisOf(String worker) {
+        return redis.getOrDefault(worker, RedisEndpoints.NONE);
     }
 
     /** Whether the number is that of one of the cluster's partitions. */
@@ -248,6 +258,7 @@ public final class ClusterState {
             case ClusterCreated created -> create(created, changes);
             case SettingsChanged changed -> change(changed, changes);
             case WorkerRegistered registered -> register(registered.worker(), changes);
+            case MetadataRecord.RedisAdvertised advertised -> advertise(advertised, changes);
             case TermsStarted started -> started.starts().forEach(start -> start(start, changes));
             case LeadersElected elected -> elected.elections().forEach(election -> elect(election, changes));
             case LeadersEstablished established ->
@@ -271,14 +282,16 @@ public final class ClusterState {
         if (cluster.isEmpty()) {
             cluster = Optional.of(created.cluster());
             settings = Optional.of(created.settings());
+            // A snapshot at a lower feature level would lose the partitioner.
+            raise(new LevelRaised(created.level()), changes);
             changes.settings();
         }
     }
 
     private void change(SettingsChanged changed, StateChanges changes) {
         settings.filter(old -> ClusterSettings.isValid(changed.replicas(), changed.writeQuorum()))
-                .map(old ->
-                        new ClusterSettings(old.partitions(), changed.replicas(), Optional.of(changed.writeQuorum())))
+                .map(old -> new ClusterSettings(
+                        old.partitions(), changed.replicas(), Optional.of(changed.writeQuorum()), old.partitioner()))
                 .filter(next -> !settings.equals(Optional.of(next)))
                 .ifPresent(next -> {
                     settings = Optional.of(next);
@@ -337,6 +350,13 @@ public final class ClusterState {
         changes.worker(worker.id(), !sameAddress);
     }
 
+    private void advertise(MetadataRecord.RedisAdvertised advertised, StateChanges changes) {
+        if (level >= advertised.level() && workers.containsKey(advertised.worker())) {
+            redis.put(advertised.worker(), advertised.endpoints());
+            changes.redisEndpoints();
+        }
+    }
+
     private void raise(LevelRaised raised, StateChanges changes) {
         if (raised.level() > level) {
             level = raised.level();
@@ -379,6 +399,7 @@ public final class ClusterState {
     private void forget(String worker, StateChanges changes) {
         if (workers.containsKey(worker) && !needs(worker)) {
             workers.remove(worker);
+            redis.remove(worker);
             drained.remove(worker);
             changes.worker(worker, true);
         }

@@ -1,6 +1,7 @@
 package io.quorate.core.controller.state;
 
 import io.quorate.api.Limits;
+import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
 import java.util.Optional;
 
@@ -21,7 +22,8 @@ public record ControllerSettings(
         long heartbeatTimeoutMillis,
         long checkIntervalMillis,
         int maxConcurrentMoves,
-        String leaderRegion) {
+        String leaderRegion,
+        Optional<Partitioner> partitioner) {
     public static final int DEFAULT_PARTITIONS = 64;
 
     public static final int DEFAULT_REPLICAS = 3;
@@ -51,11 +53,9 @@ public record ControllerSettings(
 
     /** Returns a message if a given setting conflicts with the cluster's stored settings. */
     public Optional<String> conflict(ClusterSettings stored) {
-        return conflict(
-                        "PARTITIONS",
-                        partitions,
-                        stored.partitions(),
-                        "create a new cluster, because it cannot be changed")
+        String recreate = "create a new cluster, because it cannot be changed";
+        return conflict("PARTITIONS", partitions, stored.partitions(), recreate)
+                .or(() -> conflict("PARTITIONER", partitioner, stored.partitioner(), recreate))
                 .or(() -> conflict(
                         "REPLICAS",
                         replicas,
@@ -69,8 +69,8 @@ public record ControllerSettings(
                                 "change it with \"quorate config set write-quorum " + writeQuorum.orElse(0) + "\"")));
     }
 
-    private static Optional<String> conflict(String name, Optional<Integer> given, int stored, String change) {
-        return given.filter(value -> value != stored)
+    private static <T> Optional<String> conflict(String name, Optional<T> given, T stored, String change) {
+        return given.filter(value -> !value.equals(stored))
                 .map(value -> name + " is " + value + " on this controller but " + stored
                         + " in the cluster: unset it, or " + change);
     }

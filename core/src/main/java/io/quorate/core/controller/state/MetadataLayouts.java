@@ -12,15 +12,19 @@ import static io.quorate.core.wire.Codecs.FLAG;
 import static io.quorate.core.wire.Codecs.INT;
 import static io.quorate.core.wire.Codecs.LONG;
 import static io.quorate.core.wire.Codecs.NAME;
+import static io.quorate.core.wire.Codecs.PARTITIONER;
+import static io.quorate.core.wire.Codecs.REDIS_ENDPOINTS;
 import static io.quorate.core.wire.Codecs.UUID128;
 import static io.quorate.core.wire.Codecs.configuration;
 
 import io.quorate.api.Limits;
+import io.quorate.api.Partitioner;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.backup.BackupState;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.cluster.SalvageRecord;
 import io.quorate.core.cluster.Watermark;
 import io.quorate.core.controller.state.ClusterState.Contents;
@@ -34,6 +38,7 @@ import io.quorate.core.controller.state.MetadataRecord.LeadersEstablished.Establ
 import io.quorate.core.controller.state.MetadataRecord.LearnersChanged;
 import io.quorate.core.controller.state.MetadataRecord.LearnersChanged.LearnerChange;
 import io.quorate.core.controller.state.MetadataRecord.LevelRaised;
+import io.quorate.core.controller.state.MetadataRecord.RedisAdvertised;
 import io.quorate.core.controller.state.MetadataRecord.Salvaged;
 import io.quorate.core.controller.state.MetadataRecord.SettingsChanged;
 import io.quorate.core.controller.state.MetadataRecord.StaleDisksAccepted;
@@ -75,6 +80,9 @@ final class MetadataLayouts {
             f.field(LONG, RegisteredWorker::incarnation),
             f.field(ADDRESS, RegisteredWorker::address),
             f.field(NAME, RegisteredWorker::zone)));
+
+    private static final Codec<SortedMap<String, RedisEndpoints>> REDIS_BY_WORKER =
+            map(MAX_WORKERS, NAME, REDIS_ENDPOINTS, TreeMap::new);
 
     private static final Codec<Watermark> WATERMARK =
             record(f -> new Watermark(f.field(LONG, Watermark::confirmed), f.field(LONG, Watermark::sequence)));
@@ -131,10 +139,12 @@ final class MetadataLayouts {
     static final Codec.Union<MetadataRecord> METADATA_RECORD = union(
             "metadata record kind",
             variant(
-                    1,
-                    ClusterCreated.class,
-                    f -> new ClusterCreated(
-                            f.field(UUID128, ClusterCreated::cluster), f.field(SETTINGS, ClusterCreated::settings))),
+                            1,
+                            ClusterCreated.class,
+                            f -> new ClusterCreated(
+                                    f.field(UUID128, ClusterCreated::cluster),
+                                    f.field(SETTINGS, ClusterCreated::settings)))
+                    .when(created -> created.settings().partitioner() == Partitioner.SHA256),
             variant(
                     2,
                     SettingsChanged.class,
@@ -189,7 +199,22 @@ final class MetadataLayouts {
                     StaleDisksAccepted.class,
                     f -> new StaleDisksAccepted(
                             f.field(LONG, StaleDisksAccepted::basedOn),
-                            f.field(list(MAX_WORKERS, WORKER), StaleDisksAccepted::workers))));
+                            f.field(list(MAX_WORKERS, WORKER), StaleDisksAccepted::workers))),
+            variant(
+                    23,
+                    ClusterCreated.class,
+                    f -> new ClusterCreated(
+                            f.field(UUID128, ClusterCreated::cluster),
+                            f.field(SETTINGS, ClusterCreated::settings)
+                                    .withPartitioner(f.field(
+                                            PARTITIONER,
+                                            created -> created.settings().partitioner())))),
+            variant(
+                    24,
+                    RedisAdvertised.class,
+                    f -> new RedisAdvertised(
+                            f.field(NAME, RedisAdvertised::worker),
+                            f.field(REDIS_ENDPOINTS, RedisAdvertised::endpoints))));
 
     static final Codec<MetadataCommand> COMMAND = record(f -> new MetadataCommand(
             f.field(LONG, MetadataCommand::epoch),
@@ -209,7 +234,8 @@ final class MetadataLayouts {
             int level = f.fieldIf(hasLevel, INT, Contents::level, FeatureLevel.FIRST);
             return new Contents(
                     cluster,
-                    settings,
+                    settings.map(stored -> stored.withPartitioner(f.fieldIf(
+                            level >= FeatureLevel.V0_4, PARTITIONER, _ -> stored.partitioner(), Partitioner.SHA256))),
                     workers,
                     incarnations,
                     partitions,
@@ -223,7 +249,8 @@ final class MetadataLayouts {
                     f.fieldIf(level >= FeatureLevel.ACCESS_AND_DRAINS, WORKER_IDS, Contents::drained, List.of()),
                     f.fieldIf(level >= FeatureLevel.V0_2, list(MAX_SALVAGES, SALVAGE), Contents::salvages, List.of()),
                     f.fieldIf(level >= FeatureLevel.V0_2, BackupCodecV1.STATE, Contents::backup, BackupState.NONE),
-                    f.fieldIf(level >= FeatureLevel.V0_3, byMember(WATERMARK), Contents::watermarks, new TreeMap<>()));
+                    f.fieldIf(level >= FeatureLevel.V0_3, byMember(WATERMARK), Contents::watermarks, new TreeMap<>()),
+                    f.fieldIf(level >= FeatureLevel.V0_4, REDIS_BY_WORKER, Contents::redis, new TreeMap<>()));
         });
     }
 

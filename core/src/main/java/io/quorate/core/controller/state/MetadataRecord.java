@@ -1,10 +1,12 @@
 package io.quorate.core.controller.state;
 
+import io.quorate.api.Partitioner;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.backup.BackupState;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.cluster.SalvageRecord;
 import io.quorate.core.cluster.Watermark;
 import java.util.Collections;
@@ -25,13 +27,26 @@ public sealed interface MetadataRecord {
     }
 
     /** Creates the cluster. Only the first such record takes effect. */
-    record ClusterCreated(UUID cluster, ClusterSettings settings) implements MetadataRecord {}
+    record ClusterCreated(UUID cluster, ClusterSettings settings) implements MetadataRecord {
+        @Override
+        public int level() {
+            return settings.partitioner() == Partitioner.SHA256 ? FeatureLevel.FIRST : FeatureLevel.V0_4;
+        }
+    }
 
     /** Changes REPLICAS and WRITE_QUORUM. */
     record SettingsChanged(int replicas, int writeQuorum) implements MetadataRecord {}
 
     /** Registers a worker, if its incarnation is the latest of its disk. */
     record WorkerRegistered(RegisteredWorker worker) implements MetadataRecord {}
+
+    /** Replaces the Redis endpoints of a worker, if it is registered. */
+    record RedisAdvertised(String worker, RedisEndpoints endpoints) implements MetadataRecord {
+        @Override
+        public int level() {
+            return FeatureLevel.V0_4;
+        }
+    }
 
     record TermsStarted(List<Start> starts) implements MetadataRecord {
         public TermsStarted {

@@ -33,6 +33,10 @@ public final class StateChanges {
         map = true;
     }
 
+    void redisEndpoints() {
+        map = true;
+    }
+
     void level() {
         level = true;
         settings();
@@ -83,6 +87,6 @@ public final class StateChanges {
 
     /** Whether nothing changed, apart from watermarks. */
     public boolean isEmpty() {
-        return partitions.isEmpty() && workers.isEmpty() && !settings && !access;
+        return !map && workers.isEmpty() && !access;
     }
 }

@@ -33,7 +33,8 @@ record LeaderContext(
 
     /** As {@link #owns}, with a {@link Partitioning} of its own: that of the event loop is not thread-safe. */
     Predicate<Bytes> ownsOnAnotherThread() {
-        Partitioning own = new Partitioning(partitioning().partitions());
+        Partitioning own =
+                new Partitioning(partitioning().partitions(), partitioning().partitioner());
         int partition = replica.partition;
         return key -> own.of(key) == partition;
     }

@@ -2,6 +2,7 @@ package io.quorate.core.controller.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.Partitioner;
 import io.quorate.core.backup.BackupPlan;
 import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.ClusterMap;
@@ -17,7 +18,7 @@ class BackupProblemsTest {
     private static final long TOKEN = 7;
 
     private final BackupScheduler rounds =
-            new BackupScheduler(new BackupPlan("/backup", 3_600_000, 1 << 20, 0), TOKEN, 3);
+            new BackupScheduler(new BackupPlan("/backup", 3_600_000, 1 << 20, 0), TOKEN, 3, Partitioner.SHA256);
     private long millis;
 
     private void run(int count, Integer... answering) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Partitioner;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.AccessRules.Token;
 import io.quorate.core.access.AccessRules.User;
@@ -12,6 +13,7 @@ import io.quorate.core.access.Security;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.cluster.SalvageRecord;
 import io.quorate.core.cluster.Watermark;
 import io.quorate.core.cluster.WorkerAddress;
@@ -215,6 +217,30 @@ class MetadataCodecTest {
     }
 
     @Test
+    void theBytesOfThePartitionerAndOfRedisEndpointsNeverChange() {
+        MetadataCommand command = new MetadataCommand(
+                8,
+                List.of(
+                        new ClusterCreated(
+                                new UUID(10, 11), new ClusterSettings(64, 3, Optional.empty(), Partitioner.CRC16)),
+                        COMMAND.records().get(2),
+                        new MetadataRecord.RedisAdvertised(
+                                "w1",
+                                new RedisEndpoints(Optional.of("h:3"), Optional.empty(), Optional.of("h:4"), 16))));
+        ClusterState state = new ClusterState();
+        state.apply(command, 8);
+        String goldenCommand =
+                "060100080317000000000000000a000000000000000b400300010302773100000000000000010000000000000002090a687474703a2f2f683a3103683a32017a180277310103683a33000103683a3410b810fffc";
+        String goldenState =
+                "060201027731000000000000000100000000000000020101000000000000000a000000000000000b014003000102773100000000000000010000000000000002090a687474703a2f2f683a3103683a32017a0100090005010000010561646d696e030677726974653a076d6f6e69746f720561646d696e000000000000000000010277310103683a33000103683a3410417c6635";
+
+        assertThat(List.of(hex(MetadataCodec.encode(command)), hex(MetadataCodec.encode(state))))
+                .containsExactly(goldenCommand, goldenState);
+        assertThat(MetadataCodec.decodeCommand(bytes(goldenCommand))).isEqualTo(command);
+        assertThat(MetadataCodec.decodeState(bytes(goldenState)).contents()).isEqualTo(state.contents());
+    }
+
+    @Test
     void anyCorruptionOfACommandIsDetected() {
         byte[] good = MetadataCodec.encode(COMMAND).toArray();
         Random random = new Random(Long.getLong("quorate.seed", 1));
@@ -264,7 +290,7 @@ class MetadataCodecTest {
     @Test
     void everyRecordTypeHasALayoutAndAUniqueTag() {
         var variants = MetadataLayouts.METADATA_RECORD.variants();
-        assertThat(variants.stream().<Class<?>>map(Codec.Variant::type))
+        assertThat(variants.stream().<Class<?>>map(Codec.Variant::type).distinct())
                 .containsExactlyInAnyOrder(MetadataRecord.class.getPermittedSubclasses());
         assertThat(variants.stream().map(Codec.Variant::tag)).doesNotHaveDuplicates();
     }

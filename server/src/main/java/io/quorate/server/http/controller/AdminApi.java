@@ -6,6 +6,8 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.quorate.api.Partitioner;
+import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.port.ControllerService.ReplicaView;
 import io.quorate.core.port.ControllerService.SettingsProgress.InForce;
 import java.util.List;
@@ -93,7 +95,8 @@ public final class AdminApi {
             Optional<Boolean> diskLow,
             Optional<String> version,
             Optional<Integer> level,
-            Optional<Boolean> certified)
+            Optional<Boolean> certified,
+            Optional<RedisEndpoints> redis)
             implements Node {
         public boolean up() {
             return status.equals("up");
@@ -129,8 +132,13 @@ public final class AdminApi {
             Optional<List<String>> drained,
             Optional<List<String>> warnings,
             Optional<Boolean> awaitsSalvage,
-            Optional<List<PastSalvage>> salvages)
+            Optional<List<PastSalvage>> salvages,
+            Optional<String> partitioner)
             implements Rollout {
+        public boolean hasSlots() {
+            return partitioner.equals(Optional.of(Partitioner.CRC16.toString()));
+        }
+
         public boolean healthy() {
             return underReplicated + leaderless + moving == 0;
         }
@@ -148,7 +156,8 @@ public final class AdminApi {
             Optional<String> primaryId,
             List<String> replicaIds,
             List<String> learnerIds,
-            long mapVersion) {}
+            long mapVersion,
+            @JsonInclude(NON_ABSENT) Optional<Integer> slot) {}
 
     /** {@code GET /ui/api/events}. */
     public record Events(List<Event> events) {}
@@ -170,7 +179,8 @@ public final class AdminApi {
             long mapVersion,
             Optional<List<InForce>> inForce,
             Optional<Integer> behind,
-            Optional<String> waitsFor)
+            Optional<String> waitsFor,
+            Optional<String> partitioner)
             implements Rollout {}
 
     /** The request of {@code POST /admin/drain}. The response is the {@code AdminRequest.Drain} that was committed. */

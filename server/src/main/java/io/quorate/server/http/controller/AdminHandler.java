@@ -69,7 +69,8 @@ final class AdminHandler {
                 map.version(),
                 Optional.of(rollout.inForce()),
                 Optional.of(rollout.behind()),
-                Optional.of(rollout.waitsFor()));
+                Optional.of(rollout.waitsFor()),
+                Optional.of(map.partitioner().toString()));
         respond(exchange, settings);
     }
 

@@ -67,6 +67,7 @@ final class ClusterDocument {
         json.writeNumberProperty("mapVersion", view.mapVersion());
 
         json.writeEndObject();
+        json.writeStringProperty("partitioner", service.map().partitioner().toString());
         ResponseJson.objects(json, "workers", workers, worker -> worker(json, worker));
         partitions(json, view.partitions(), positions(workers));
     }
@@ -89,6 +90,8 @@ final class ClusterDocument {
         json.writeNumberProperty("clockSkewMillis", worker.clockSkewMillis() / SKEW_STEP_MILLIS * SKEW_STEP_MILLIS);
         json.writeNumberProperty("leads", worker.leads());
         json.writeNumberProperty("holds", worker.holds());
+        json.writeName("redis");
+        json.writeRawValue(AdminJson.write(worker.address().redis()));
     }
 
     private static void partitions(JsonGenerator json, List<PartitionView> partitions, Map<String, Integer> positions) {

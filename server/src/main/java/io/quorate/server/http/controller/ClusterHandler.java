@@ -97,7 +97,8 @@ final class ClusterHandler {
                 Optional.of(view.diskLow()),
                 Optional.of(view.software().version()),
                 Optional.of(view.software().level()),
-                Optional.of(view.software().certified()));
+                Optional.of(view.software().certified()),
+                Optional.of(view.address().redis()));
     }
 
     void partitions(Exchange exchange) {
@@ -121,7 +122,8 @@ final class ClusterHandler {
                 Optional.of(maintenance.awaitsSalvage()),
                 Optional.of(maintenance.salvages().stream()
                         .map(ClusterHandler::salvage)
-                        .toList()));
+                        .toList()),
+                Optional.of(service.map().partitioner().toString()));
         respond(
                 exchange,
                 new AdminApi.Partitions(

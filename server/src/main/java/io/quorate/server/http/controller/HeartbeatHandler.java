@@ -9,12 +9,14 @@ import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.core.port.ControllerService;
+import io.quorate.core.redis.Databases;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.ProblemException;
 import io.quorate.server.http.exchange.Problems;
 import io.quorate.server.http.exchange.Routes;
 import io.quorate.server.http.outgoing.HeartbeatJson;
 import io.quorate.server.http.outgoing.HttpAddress;
+import io.quorate.server.peer.HostPort;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
@@ -82,7 +84,13 @@ final class HeartbeatHandler {
         return HttpAddress.parse(address.http()).isPresent()
                 && address.http().length() <= MAX_ADDRESS_CHARS
                 && !address.peer().isBlank()
-                && address.peer().length() <= MAX_ADDRESS_CHARS;
+                && address.peer().length() <= MAX_ADDRESS_CHARS
+                && address.redis()
+                        .addresses()
+                        .allMatch(at -> at.length() <= MAX_ADDRESS_CHARS
+                                && HostPort.parse(at).isPresent())
+                && address.redis().database() >= 0
+                && address.redis().database() < Databases.COUNT;
     }
 
     private static boolean isPartition(int partition) {

@@ -1,6 +1,8 @@
 package io.quorate.server.http.exchange;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Partitioner;
+import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Member;
@@ -43,16 +45,8 @@ public final class MapHandler {
 
     private static ClusterMap withAddresses(ClusterMap map, UnaryOperator<String> clientAddress) {
         Map<String, WorkerAddress> workers = new HashMap<>(map.workers());
-        workers.replaceAll((_, at) -> new WorkerAddress(clientAddress.apply(at.http()), at.peer()));
-        return new ClusterMap(
-                map.version(),
-                map.cluster(),
-                map.partitions(),
-                map.replicas(),
-                map.writeQuorum(),
-                map.routes(),
-                workers,
-                map.regions());
+        workers.replaceAll((_, at) -> new WorkerAddress(clientAddress.apply(at.http()), at.peer(), at.redis()));
+        return map.withWorkers(workers);
     }
 
     private static PartitionRoute route(ClusterMap map, Bytes key) {
@@ -94,6 +88,9 @@ public final class MapHandler {
                 "learnerIds",
                 route.learners().stream().map(Member::worker).toList());
         json.writeNumberProperty("mapVersion", map.version());
+        if (map.partitioner() == Partitioner.CRC16) {
+            json.writeNumberProperty("slot", Partitioning.slot(key));
+        }
     }
 
     private static Optional<String> address(ClusterMap map, String worker) {

@@ -3,6 +3,8 @@ package io.quorate.server.http.outgoing;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.quorate.api.Bytes;
+import io.quorate.api.Partitioner;
+import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.Watermark;
 import io.quorate.core.message.Heartbeat;
@@ -43,6 +45,7 @@ public final class HeartbeatJson {
             .put("accessVersion", 0)
             .put("loops", 1)
             .putNull("levelProblem")
+            .putNull("partitioner")
             .set("watermark", MAPPER.valueToTree(Watermark.NONE))
             .set("software", MAPPER.valueToTree(Software.FIRST_RELEASE));
 
@@ -72,6 +75,12 @@ public final class HeartbeatJson {
 
     public static Bytes write(Heartbeat heartbeat) {
         ObjectNode members = MAPPER.valueToTree(heartbeat);
+        if (heartbeat.partitioner().isEmpty()) {
+            members.remove("partitioner");
+        }
+        if (heartbeat.address().redis().equals(RedisEndpoints.NONE)) {
+            members.withObjectProperty("address").remove("redis");
+        }
         return versioned(heartbeat.loops() == 1 ? members.without("loops") : members);
     }
 
@@ -117,10 +126,17 @@ public final class HeartbeatJson {
                 members.putIfAbsent(TERM_ENDS, members.arrayNode());
             }
         }
-        if (received.path("software") instanceof ObjectNode members && !members.has(CERTIFIED)) {
-            members.put(CERTIFIED, false);
-        }
+        addDefault(received.path("software"), CERTIFIED, false);
+        addDefault(received.path("address"), "redis", RedisEndpoints.NONE);
+        addDefault(received.path("map"), "partitioner", Partitioner.SHA256);
+        received.path("map").path("workers").forEach(address -> addDefault(address, "redis", RedisEndpoints.NONE));
         return DEFAULTS.deepCopy().setAll(received);
+    }
+
+    private static void addDefault(JsonNode object, String name, Object value) {
+        if (object instanceof ObjectNode members && !members.has(name)) {
+            members.set(name, MAPPER.valueToTree(value));
+        }
     }
 
     private static <T> Optional<T> read(Bytes body, Class<T> type) {

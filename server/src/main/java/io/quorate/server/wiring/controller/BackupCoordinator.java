@@ -184,6 +184,11 @@ final class BackupCoordinator implements BackupService {
         if (partitions != state.partitions().size()) {
             callback.accept(Optional.of("The backup has " + partitions + " partitions, but this cluster has "
                     + state.partitions().size() + ". Create the new cluster with PARTITIONS=" + partitions + "."));
+        } else if (point.partitioner() != loop.core().map().partitioner()) {
+            callback.accept(
+                    Optional.of("The backup has the partitioner " + point.partitioner() + ", but this cluster has "
+                            + loop.core().map().partitioner() + ". Create the new cluster with PARTITIONER="
+                            + point.partitioner() + ", or copy the keys with --prefix ''."));
         } else if (before.filter(last -> !last.isFinished() && last.stage() != Restore.Stage.INSTALLING)
                 .isPresent()) {
             callback.accept(Optional.of("Another restore is starting. Try again in a few seconds."));

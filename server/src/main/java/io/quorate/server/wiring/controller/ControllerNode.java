@@ -1,6 +1,7 @@
 package io.quorate.server.wiring.controller;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Partitioner;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.controller.ControllerCore;
@@ -108,7 +109,8 @@ public final class ControllerNode {
                 options.settings().millis(Setting.HEARTBEAT_TIMEOUT),
                 options.settings().millis(Setting.CHECK_INTERVAL),
                 MAX_CONCURRENT_MOVES,
-                options.settings().text(Setting.LEADER_REGION));
+                options.settings().text(Setting.LEADER_REGION),
+                options.settings().given(Setting.PARTITIONER).flatMap(Partitioner::parse));
         this.loop = new ControllerLoop(
                 vertx,
                 context,

@@ -104,6 +104,7 @@ public final class HeartbeatCache {
                 false,
                 before.accessVersion(),
                 before.watermark().max(new Watermark(0, durableSequence)),
-                before.loops());
+                before.loops(),
+                before.partitioner());
     }
 }

@@ -52,7 +52,8 @@ final class RunningBackup {
         this.loop = loop;
         this.secrets = secrets;
         this.timeline = new TimelineCache(loop, () -> Archive.at(plan.target(), secrets));
-        this.scheduler = new BackupScheduler(plan, token, loop.core().map().partitions());
+        this.scheduler = new BackupScheduler(
+                plan, token, loop.core().map().partitions(), loop.core().map().partitioner());
         write();
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.server.wiring.worker;
 
+import io.quorate.api.Partitioner;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Software;
@@ -206,7 +207,8 @@ final class HeartbeatSender {
                 health.diskLow(),
                 authenticator.rules().version(),
                 new Watermark(self.confirmed(), loop.core().durableSequence()),
-                options.process().loops());
+                options.process().loops(),
+                options.settings().given(Setting.PARTITIONER).flatMap(Partitioner::parse));
     }
 
     private void handleResponse(HeartbeatClient.Reply reply) {

@@ -236,8 +236,8 @@ public final class WorkerNode {
         int peerPort = opened.listeningAt().map(HostPort::port).orElse(options.peerPort());
         String host = localHost();
         httpAddress = options.advertisedHttp().orElse("http://" + host + ":" + ports.http());
-        WorkerAddress address =
-                new WorkerAddress(httpAddress, options.advertisedPeer().orElse(host + ":" + peerPort));
+        WorkerAddress address = new WorkerAddress(
+                httpAddress, options.advertisedPeer().orElse(host + ":" + peerPort), options.advertisedRedis());
         HeartbeatSender sender = new HeartbeatSender(
                 vertx,
                 new HeartbeatClient(vertx, secure.controllers(), options.controllers(), HEARTBEAT_TIMEOUT_MILLIS),

@@ -1,15 +1,22 @@
 package io.quorate.server.wiring.worker;
 
+import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.server.access.AuditLog;
 import io.quorate.server.backup.BackupSecrets;
 import io.quorate.server.config.MemoryBudget;
+import io.quorate.server.config.Setting;
+import io.quorate.server.config.SettingType.Endpoint;
+import io.quorate.server.config.SettingType.MasterName;
 import io.quorate.server.config.Settings;
 import io.quorate.server.http.worker.LoopServers;
+import io.quorate.server.text.Urls;
 import io.quorate.server.tls.NodeTls;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -62,5 +69,57 @@ public record WorkerOptions(
     public WorkerOptions {
         controllers = List.copyOf(controllers);
         allowedHosts = Set.copyOf(allowedHosts);
+    }
+
+    /** Present only together with {@link #redisPort}. */
+    public OptionalInt sentinelPort() {
+        return Settings.port(settings.text(Setting.SENTINEL_PORT));
+    }
+
+    /** Present only together with {@link #redisPort}. */
+    public OptionalInt clusterPort() {
+        return Settings.port(settings.text(Setting.CLUSTER_PORT));
+    }
+
+    /** Returns each master name with its database, as the clients number it. */
+    public SequencedMap<String, Integer> sentinelMasters() {
+        SequencedMap<String, Integer> masters = new LinkedHashMap<>();
+        settings.list(Setting.SENTINEL_MASTERS)
+                .forEach(entry -> masters.put(MasterName.name(entry), MasterName.database(entry)));
+        return masters;
+    }
+
+    public boolean sentinelAuth() {
+        return settings.isTrue(Setting.SENTINEL_AUTH);
+    }
+
+    public String sentinelUser() {
+        return settings.text(Setting.SENTINEL_USER);
+    }
+
+    public int redisDatabase() {
+        return settings.number(Setting.REDIS_DATABASE);
+    }
+
+    public RedisEndpoints advertisedRedis() {
+        return redisPort.isEmpty()
+                ? RedisEndpoints.NONE
+                : new RedisEndpoints(
+                        advertised(Setting.ADVERTISE_REDIS, redisPort),
+                        advertised(Setting.ADVERTISE_SENTINEL, sentinelPort()),
+                        advertised(Setting.ADVERTISE_CLUSTER, clusterPort()),
+                        redisDatabase());
+    }
+
+    private Optional<String> advertised(Setting override, OptionalInt port) {
+        if (port.isEmpty()) {
+            return Optional.empty();
+        }
+        String at = settings.given(override)
+                .or(() -> settings.given(Setting.ADVERTISE_REDIS).map(Endpoint::host))
+                .or(() -> advertisedHttp.map(Urls::host))
+                .or(() -> advertisedPeer.map(Endpoint::host))
+                .orElse(host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host);
+        return Optional.of(Endpoint.hasPort(at) ? at : at + ":" + port.getAsInt());
     }
 }
