@@ -37,7 +37,7 @@ class PackageStructureTest {
                             + "replica.rules replica.table replica.state replica.evaluation replica.follow "
                             + "replica.catchup replica.lease replica.lock replica.poll replica.lead replica worker"),
             Map.entry("server.http", "exchange kv outgoing watch monitor controller worker"),
-            Map.entry("server.redis", "protocol peers pubsub stats execution function command ."),
+            Map.entry("server.redis", "protocol peers discovery pubsub stats execution function command ."),
             Map.entry("server.peer", "frame ."),
             Map.entry("server.store", ". json rocksdb"),
             Map.entry("server.log", "disk block ."),

@@ -11,10 +11,12 @@ import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.command.BlockingCommand;
 import io.quorate.server.redis.command.ClientState;
+import io.quorate.server.redis.command.ClusterCommands;
 import io.quorate.server.redis.command.CommandTable;
 import io.quorate.server.redis.command.Preparation;
 import io.quorate.server.redis.command.Prepared;
 import io.quorate.server.redis.command.PubSubCommands;
+import io.quorate.server.redis.discovery.ServerMode;
 import io.quorate.server.redis.execution.Call;
 import io.quorate.server.redis.execution.Cluster;
 import io.quorate.server.redis.execution.Deliveries;
@@ -26,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Dispatches the decoded commands of one connection, independently of the socket.
@@ -41,6 +44,7 @@ final class CommandDispatcher {
     private static final Set<String> ALLOWED_BEFORE_AUTH = Set.of("AUTH", "HELLO", "QUIT", "RESET");
 
     private final Cluster cluster;
+    private final ServerMode mode;
     private final ClientState client;
     private final Pipeline pipeline;
     private final Deliveries deliveries;
@@ -53,6 +57,7 @@ final class CommandDispatcher {
         this.deliveries = deliveries;
         this.cluster = client.cluster();
         this.client = client;
+        this.mode = client.settings().mode();
         this.pipeline = pipeline;
 
         this.calls = new KeyCalls(cluster, client, pipeline);
@@ -66,7 +71,7 @@ final class CommandDispatcher {
 
     void dispatch(List<Bytes> args, int bytes) {
         Arguments arguments = new Arguments(args);
-        CommandSpec<Preparation> spec = CommandTable.find(arguments.at(0)).orElse(null);
+        CommandSpec<Preparation> spec = CommandTable.find(mode, arguments.at(0)).orElse(null);
         String name = spec != null
                 ? spec.name()
                 : arguments.at(0).length() > RedisLimits.SMALL_BYTES ? "" : arguments.keyword(0);
@@ -78,7 +83,7 @@ final class CommandDispatcher {
         client.recordCommand(spec == null ? "NULL" : name);
         try {
             Permissions permissions = client.permissions();
-            if (!permissions.allowsAnything() && !ALLOWED_BEFORE_AUTH.contains(name)) {
+            if (!permissions.allowsAnything() && !client.isAdmitted() && !ALLOWED_BEFORE_AUTH.contains(name)) {
                 throw notAllowed(name);
             }
             if (spec == null) {
@@ -106,16 +111,32 @@ final class CommandDispatcher {
                 // These involve the other workers, which only the map names.
                 cluster.requirePartitioning();
             }
+            Optional<Reply> moved =
+                    mode == ServerMode.CLUSTER ? ClusterCommands.redirect(spec, arguments, client) : Optional.empty();
+            if (moved.isPresent()) {
+                refuse(spec, moved.get());
+                return;
+            }
             observe(spec, arguments);
             run(spec, arguments, bytes + args.size() * CommandDecoder.ARGUMENT_BYTES);
         } catch (CommandException refused) {
-            client.transaction().ifPresent(ClientState.Transaction::abort);
-            pipeline.addReply(spec, refused.reply());
+            refuse(spec, refused.reply());
         }
     }
 
+    private void refuse(@Nullable CommandSpec<?> spec, Reply error) {
+        client.transaction().ifPresent(ClientState.Transaction::abort);
+        pipeline.addReply(spec, error);
+    }
+
     private void observe(CommandSpec<?> spec, Arguments arguments) {
-        client.settings().shared().monitors().record(client.database(), client.remote(), spec.name(), arguments);
+        if (mode == ServerMode.SENTINEL) {
+            return;
+        }
+        client.settings()
+                .shared()
+                .monitors()
+                .record(client.settings().swapped(client.database()), client.remote(), spec.name(), arguments);
         Tracker tracker = client.tracker();
         if (tracker != null
                 && client.transaction()
@@ -127,8 +148,7 @@ final class CommandDispatcher {
 
     /** Answers a command that was skipped because of its size. */
     void rejectOversized() {
-        client.transaction().ifPresent(ClientState.Transaction::abort);
-        pipeline.addReply(
+        refuse(
                 null,
                 Errors.failure("OOM the command needs more than "
                         + client.settings().memory().maxRequestBytes()

@@ -11,6 +11,7 @@ public interface CommandMeter {
             "EXECABORT",
             "LOADING",
             "MISCONF",
+            "MOVED",
             "NOAUTH",
             "NOPERM",
             "NOPROTO",

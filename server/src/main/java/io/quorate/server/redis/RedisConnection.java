@@ -7,12 +7,12 @@ import io.quorate.core.port.WorkerService;
 import io.quorate.core.redis.Reply;
 import io.quorate.server.redis.command.ClientRegistry;
 import io.quorate.server.redis.command.ClientState;
-import io.quorate.server.redis.command.ScanPositions;
 import io.quorate.server.redis.execution.Cluster;
 import io.quorate.server.redis.execution.Deliveries;
 import io.quorate.server.redis.execution.Redelivery;
 import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.redis.execution.RedisSettings;
+import io.quorate.server.redis.peers.ScanPositions;
 import io.quorate.server.redis.protocol.CommandDecoder;
 import io.quorate.server.redis.protocol.CommandDecoder.Decoded;
 import io.quorate.server.redis.protocol.ReplyBuffer;
@@ -99,7 +99,8 @@ final class RedisConnection implements ClientMemory.Holder {
 
     private long stalledSinceNanos = System.nanoTime();
 
-    RedisConnection(Shared shared, NetSocket socket, Runnable whenClosed) {
+    /** @param ofPort the settings of the port that has accepted the socket */
+    RedisConnection(Shared shared, RedisSettings ofPort, NetSocket socket, Runnable whenClosed) {
         this.shared = shared;
         this.socket = (NetSocketInternal) socket;
         this.memory = shared.settings().memory().open(this);
@@ -110,8 +111,7 @@ final class RedisConnection implements ClientMemory.Holder {
                 String.valueOf(socket.remoteAddress()),
                 String.valueOf(socket.localAddress()),
                 shared.clients(),
-                caller -> new Cluster(
-                        shared.service(), shared.settings(), caller, shared.timer(), () -> open, this::fail),
+                caller -> new Cluster(shared.service(), ofPort, caller, shared.timer(), () -> open, this::fail),
                 shared.positions(),
                 memory,
                 new Messages());
@@ -463,8 +463,7 @@ final class RedisConnection implements ClientMemory.Holder {
     private void closed() {
         if (open) {
             open = false;
-            deliveries.confirm();
-            deliveries.abandon();
+            deliveries.closed();
             memory.close();
             updatePermits();
             shared.clients().remove(client);

@@ -4,14 +4,14 @@ import io.quorate.api.Bytes;
 import io.quorate.core.cluster.AlignedTicks;
 import io.quorate.core.port.ClientMemory;
 import io.quorate.core.port.WorkerService;
-import io.quorate.core.redis.delivery.DeliveryTracker;
 import io.quorate.server.redis.command.ClientCommands;
 import io.quorate.server.redis.command.ClientRegistry;
-import io.quorate.server.redis.command.PositionSource;
-import io.quorate.server.redis.command.ScanPositions;
+import io.quorate.server.redis.discovery.Discovery;
 import io.quorate.server.redis.execution.Redelivery;
 import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.redis.execution.RedisSettings;
+import io.quorate.server.redis.peers.PositionSource;
+import io.quorate.server.redis.peers.ScanPositions;
 import io.quorate.server.redis.pubsub.Tracking;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -25,11 +25,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A worker's Redis server. It calls the service on the worker's event loop and expects callbacks on that loop.
@@ -37,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link #start}, {@link #close} and {@link #connections} may be called from any thread.
  */
 public final class WorkerRedis {
+    private static final Logger LOG = LoggerFactory.getLogger(WorkerRedis.class);
     private static final long TICK_MILLIS = 2_000;
 
     /** Client IDs stay exact as the numbers of JavaScript. */
@@ -53,7 +56,7 @@ public final class WorkerRedis {
     private final RedisConnection.Shared shared;
     private final Set<RedisConnection> connections = new LinkedHashSet<>();
     private volatile int open;
-    private @Nullable NetServer server;
+    private final List<NetServer> servers = new ArrayList<>();
     private long timer = -1;
     private boolean closing;
 
@@ -92,7 +95,7 @@ public final class WorkerRedis {
                 new ClientRegistry(System::nanoTime, new SecureRandom().nextLong(MAX_FIRST_ID)),
                 new ScanPositions(System::nanoTime, positions),
                 new CommandPermits(limits.commands(), step -> context.runOnContext(_ -> step.run()), delays),
-                new Redelivery(service, settings),
+                new Redelivery(service, settings, System::nanoTime),
                 new Pipeline.Shared(this::schedule, meter),
                 ByteBuffer.allocate(RedisConnection.INPUT_BYTES));
         ClientCommands.serve(settings.shared().peers(), shared.clients());
@@ -102,17 +105,27 @@ public final class WorkerRedis {
     public Future<Integer> start() {
         Promise<Integer> bound = Promise.promise();
         context.runOnContext(_ -> {
-            NetServer started = vertx.createNetServer(options()).connectHandler(this::connected);
-            server = started;
             sweep();
-            started.listen()
+            discover();
+            Future<Integer> port = listen(settings);
+            List<Future<Integer>> all = new ArrayList<>(List.of(port));
+            discovery().settings().ports().forEach((mode, other) -> all.add(listen(settings.forPort(mode, other))));
+            Future.all(all)
                     .onSuccess(_ -> timer = vertx.setPeriodic(
                             AlignedTicks.untilNextMillis(System.nanoTime(), TICK_MILLIS), TICK_MILLIS, _ -> tick()))
-                    .map(NetServer::actualPort)
-                    .recover(cause -> Future.failedFuture(new IOException(cannotListen(cause), cause)))
+                    .compose(_ -> port)
                     .onComplete(bound);
         });
         return bound.future();
+    }
+
+    private Future<Integer> listen(RedisSettings ofPort) {
+        NetServer server =
+                vertx.createNetServer(options(ofPort.port())).connectHandler(socket -> connected(ofPort, socket));
+        servers.add(server);
+        return server.listen()
+                .map(NetServer::actualPort)
+                .recover(cause -> Future.failedFuture(new IOException(cannotListen(ofPort, cause), cause)));
     }
 
     private void schedule(long millis, Runnable step) {
@@ -123,10 +136,10 @@ public final class WorkerRedis {
         }
     }
 
-    private NetServerOptions options() {
+    private NetServerOptions options(int port) {
         NetServerOptions options = new NetServerOptions()
                 .setHost(settings.host())
-                .setPort(settings.port())
+                .setPort(port)
                 .setAcceptBacklog(ACCEPT_BACKLOG)
                 .setTcpNoDelay(true);
         options.setTcpKeepAlive(true)
@@ -136,26 +149,27 @@ public final class WorkerRedis {
         return options;
     }
 
-    private String cannotListen(Throwable cause) {
-        String where = settings.host() + ":" + settings.port();
+    private static String cannotListen(RedisSettings ofPort, Throwable cause) {
+        String setting = ofPort.mode().setting();
+        String where = ofPort.host() + ":" + ofPort.port();
         String reason = String.valueOf(cause.getMessage()).contains("in use")
                 ? "the port is already in use"
                 : String.valueOf(cause.getMessage());
-        return "Cannot listen on " + where + " for Redis clients: " + reason
-                + ". Choose another port with REDIS_PORT, or disable the Redis protocol with REDIS_PORT=off.";
+        return "Cannot listen on " + where + " for Redis clients: " + reason + ". Choose another port with " + setting
+                + ", or disable it with " + setting + "=off.";
     }
 
-    private void connected(NetSocket socket) {
+    private void connected(RedisSettings ofPort, NetSocket socket) {
         settings.connectionHook()
                 .accept(((NetSocketInternal) socket).channelHandlerContext().pipeline());
-        if (closing) {
+        if (closing || !discovery().accepts(ofPort.mode())) {
             socket.close();
         } else if (connections.size() >= shared.limits().connections()) {
             shared.clients().stats().rejectedConnections++;
             RedisConnection.reject(socket, "ERR max number of clients reached");
         } else {
             RedisConnection[] created = new RedisConnection[1];
-            created[0] = new RedisConnection(shared, socket, () -> removed(created[0]));
+            created[0] = new RedisConnection(shared, ofPort, socket, () -> removed(created[0]));
             connections.add(created[0]);
             open = connections.size();
         }
@@ -169,8 +183,40 @@ public final class WorkerRedis {
     private void sweep() {
         if (!closing && !settings.redeliver().isEmpty()) {
             shared.redelivery().poll();
-            vertx.setTimer(DeliveryTracker.SWEEP_MILLIS / 4, _ -> sweep());
+            vertx.setTimer(Redelivery.POLL_MILLIS, _ -> sweep());
         }
+    }
+
+    private void discover() {
+        if (!closing && !discovery().settings().ports().isEmpty()) {
+            discovery().tick(new Announcer());
+            vertx.setTimer(Discovery.TICK_MILLIS, _ -> discover());
+        }
+    }
+
+    private final class Announcer implements Discovery.Listener {
+        @Override
+        public void announce(String channel, String message) {
+            LOG.debug("Sentinel event {} {}", channel, message);
+            shared.clients().announce(channel, message);
+        }
+
+        @Override
+        public void cutOff(boolean isCutOff) {
+            String worker = settings.shared().peers().self();
+            if (isCutOff) {
+                LOG.warn(
+                        "Worker {} cannot reach most partitions. It is closing its Redis connections, so that clients use other workers.",
+                        worker);
+                List.copyOf(connections).forEach(RedisConnection::abort);
+            } else {
+                LOG.info("Worker {} accepts Redis connections again", worker);
+            }
+        }
+    }
+
+    public Discovery discovery() {
+        return settings.discovery();
     }
 
     /** The number of pops that this worker has undone. Thread-safe. */
@@ -227,6 +273,8 @@ public final class WorkerRedis {
 
     private void closeServer(Promise<Void> closed) {
         List.copyOf(connections).forEach(RedisConnection::abort);
-        (server == null ? Future.<Void>succeededFuture() : server.close()).onComplete(closed);
+        Future.join(servers.stream().map(NetServer::close).toList())
+                .<Void>mapEmpty()
+                .onComplete(closed);
     }
 }

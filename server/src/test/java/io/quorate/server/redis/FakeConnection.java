@@ -3,6 +3,7 @@ package io.quorate.server.redis;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.quorate.api.Bytes;
+import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.ClientMemory;
 import io.quorate.core.redis.Reply;
@@ -10,14 +11,17 @@ import io.quorate.core.redis.ScriptEngine;
 import io.quorate.lua.LuaEngine;
 import io.quorate.server.redis.command.ClientRegistry;
 import io.quorate.server.redis.command.ClientState;
-import io.quorate.server.redis.command.PositionSource;
-import io.quorate.server.redis.command.ScanPositions;
+import io.quorate.server.redis.discovery.Discovery;
+import io.quorate.server.redis.discovery.DiscoverySettings;
+import io.quorate.server.redis.discovery.ServerMode;
 import io.quorate.server.redis.execution.Cluster;
 import io.quorate.server.redis.execution.Deliveries;
 import io.quorate.server.redis.execution.Redelivery;
 import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.redis.execution.RedisSettings;
 import io.quorate.server.redis.execution.SharedState;
+import io.quorate.server.redis.peers.PositionSource;
+import io.quorate.server.redis.peers.ScanPositions;
 import io.quorate.server.redis.protocol.InlineParser;
 import io.quorate.server.redis.protocol.ReplyWriter;
 import io.quorate.server.redis.pubsub.Subscriber;
@@ -26,6 +30,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -66,6 +71,27 @@ final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
             AccessService access,
             SharedState shared,
             ClientMemory memory) {
+        var off = new DiscoverySettings(Map.of(), Map.of(), 0, true, "default");
+        return settings(
+                port,
+                strictMultikey,
+                allowFlush,
+                access,
+                shared,
+                memory,
+                new Discovery(off, () -> ClusterMap.EMPTY, shared.peers()),
+                List.of());
+    }
+
+    static RedisSettings settings(
+            int port,
+            boolean strictMultikey,
+            boolean allowFlush,
+            AccessService access,
+            SharedState shared,
+            ClientMemory memory,
+            Discovery discovery,
+            List<Integer> redeliver) {
         return new RedisSettings(
                 "127.0.0.1",
                 port,
@@ -75,12 +101,14 @@ final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
                 strictMultikey,
                 allowFlush,
                 60,
-                List.of(),
+                redeliver,
                 memory,
                 _ -> {},
                 access,
                 _ -> Optional.empty(),
-                shared);
+                shared,
+                ServerMode.STANDALONE,
+                discovery);
     }
 
     FakeConnection(FakeKeyspace cluster) {
@@ -118,7 +146,8 @@ final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
                         ReplyWriter.write(reply, version, out);
                     }
                 });
-        dispatcher = new CommandDispatcher(client, pipeline, new Deliveries(new Redelivery(cluster, settings)));
+        dispatcher = new CommandDispatcher(
+                client, pipeline, new Deliveries(new Redelivery(cluster, settings, System::nanoTime)));
     }
 
     /** Sends a space-separated command and returns the {@link #replies}. */

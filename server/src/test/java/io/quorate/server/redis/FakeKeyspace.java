@@ -101,7 +101,8 @@ final class FakeKeyspace implements WorkerService {
     int acks = 2;
     int level = FeatureLevel.CURRENT;
     int partitions = PARTITIONS;
-    private final Partitioning partitioning = new Partitioning(PARTITIONS);
+    Optional<ClusterMap> map = Optional.empty();
+    Partitioning partitioning = new Partitioning(PARTITIONS);
     private final Map<Bytes, Bytes> collectionPages = new TreeMap<>();
     private long index = 40;
 
@@ -362,7 +363,7 @@ final class FakeKeyspace implements WorkerService {
         Map<String, WorkerAddress> workers = Map.of(
                 "w1", new WorkerAddress("http://127.0.0.1:8001", "127.0.0.1:9001"),
                 "w2", new WorkerAddress("http://127.0.0.1:8002", "127.0.0.1:9002"));
-        return new ClusterMap(1, Optional.empty(), partitions, 3, 2, Map.of(), workers);
+        return map.orElse(new ClusterMap(1, Optional.empty(), partitions, 3, 2, Map.of(), workers));
     }
 
     @Override

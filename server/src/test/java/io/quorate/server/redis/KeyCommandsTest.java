@@ -2,14 +2,15 @@ package io.quorate.server.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.transaction.TransactionPlan;
 import io.quorate.server.redis.command.ClientRegistry;
-import io.quorate.server.redis.command.ScanPositions;
 import io.quorate.server.redis.execution.RedisSettings;
+import io.quorate.server.redis.peers.ScanPositions;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -187,7 +188,8 @@ class KeyCommandsTest {
 
     @Test
     void anExpiredCursorIsAnError() {
-        long own = new ScanPositions(System::nanoTime, (_, _, _) -> {}).store("w1", ScanPositions.Position.BEGIN);
+        long own = new ScanPositions(System::nanoTime, (_, _, _) -> {})
+                .store("w1", new ScanPositions.Position(0, Bytes.EMPTY));
         assertThat(connection.call("SCAN " + own)).startsWith("-ERR this SCAN cursor is not kept any more");
         assertThat(connection.call("SCAN 17")).startsWith("-ERR this SCAN cursor is not kept any more");
     }
@@ -196,7 +198,8 @@ class KeyCommandsTest {
     void aCursorOfAnotherWorkerIsFetchedFromThatWorker() {
         cluster.store("{t}a", "v");
         cluster.store("{t}b", "v");
-        long other = new ScanPositions(System::nanoTime, (_, _, _) -> {}).store("w2", ScanPositions.Position.BEGIN);
+        long other = new ScanPositions(System::nanoTime, (_, _, _) -> {})
+                .store("w2", new ScanPositions.Position(0, Bytes.EMPTY));
         connection.positionElsewhere = java.util.Optional.of(
                 new ScanPositions.Position(cluster.partition("{t}b"), io.quorate.api.Bytes.utf8("{t}b")).encoded());
         assertThat(connection.call("SCAN " + other + " MATCH {t}*")).isEqualTo("*2 $1 0 *1 $4 {t}b");

@@ -2,6 +2,7 @@ package io.quorate.server.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.Partitioner;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Authorizer;
 import io.quorate.core.access.Caller;
@@ -13,9 +14,10 @@ import io.quorate.core.access.Security;
 import io.quorate.core.port.AccessService;
 import io.quorate.server.redis.command.ClientRegistry;
 import io.quorate.server.redis.command.ClientState;
-import io.quorate.server.redis.command.ScanPositions;
+import io.quorate.server.redis.discovery.ServerMode;
 import io.quorate.server.redis.execution.Cluster;
 import io.quorate.server.redis.execution.RedisSettings;
+import io.quorate.server.redis.peers.ScanPositions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -68,6 +70,35 @@ class RedisAuditTest {
         assertThat(connection.call("CLIENT LIST")).startsWith("-NOPERM");
 
         assertThat(noted).containsExactly("refused nobody HELLO", "refused ann CLIENT LIST");
+    }
+
+    @Test
+    void theSentinelPortHasCredentialsOfItsOwn() {
+        FakeWorkers workers = new FakeWorkers(Partitioner.SHA256, new Audited(), true);
+        FakeConnection sentinel = workers.connect("w1", ServerMode.SENTINEL);
+        FakeConnection data = workers.connect("w1", ServerMode.STANDALONE);
+
+        assertThat(sentinel.call("SENTINEL masters")).startsWith("-NOAUTH");
+        List.of(sentinel, data).forEach(each -> each.call("AUTH secret"));
+
+        assertThat(sentinel.call("SENTINEL masters")).contains("mymaster");
+        assertThat(data.call("GET key")).startsWith("-NOPERM");
+    }
+
+    @Test
+    void anOpenSentinelPortReachesNoDataAndNoOtherClient() {
+        FakeWorkers workers = new FakeWorkers(Partitioner.SHA256, new Audited(), false);
+        FakeConnection sentinel = workers.connect("w1", ServerMode.SENTINEL);
+
+        assertThat(List.of("HELLO 3", "SENTINEL masters", "INFO"))
+                .map(sentinel::call)
+                .allMatch(reply -> reply.contains("sentinel"));
+        assertThat(List.of("GET a", "PUBLISH a b", "MONITOR", "MULTI", "CLIENT UNBLOCK 1", "CLIENT TRACKING on BCAST"))
+                .map(sentinel::call)
+                .allMatch(reply -> reply.startsWith("-ERR unknown"));
+        assertThat(List.of(ServerMode.STANDALONE, ServerMode.CLUSTER))
+                .map(mode -> workers.connect("w1", mode).call("PING"))
+                .allMatch(reply -> reply.startsWith("-NOAUTH"));
     }
 
     @Test

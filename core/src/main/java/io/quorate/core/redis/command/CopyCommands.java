@@ -16,8 +16,10 @@ import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 
 /** Commands that give a value, with its expiry time and content type, to another key. */
 public final class CopyCommands {
@@ -65,6 +67,17 @@ public final class CopyCommands {
             throw new CommandException(Errors.NO_SUCH_DATABASE);
         }
         return (int) database;
+    }
+
+    /** Replaces the valid database numbers in a MOVE or COPY, whose options have no other numbers. */
+    public static Arguments renumbered(Arguments arguments, IntUnaryOperator stored) {
+        List<Bytes> argv = new ArrayList<>(arguments.argv());
+        argv.subList(arguments.keyword(0).equals("MOVE") ? 2 : 3, argv.size())
+                .replaceAll(word -> Arguments.number(word)
+                        .filter(number -> number >= 0 && number < Databases.COUNT)
+                        .map(number -> Bytes.utf8(Integer.toString(stored.applyAsInt(number.intValue()))))
+                        .orElse(word));
+        return new Arguments(argv);
     }
 
     /** Returns the stored key that a valid MOVE or COPY writes in another database. */

@@ -13,6 +13,7 @@ import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
+import io.quorate.server.redis.discovery.ServerMode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Supplier;
@@ -43,7 +44,11 @@ final class AuthCommands {
         return switch (arguments.count()) {
             case 2 ->
                 authenticate(
-                        client, client.protocol(), credentials(DEFAULT_USER, arguments.at(1)), ok, () -> NO_PASSWORD);
+                        client,
+                        client.protocol(),
+                        credentials(client, DEFAULT_USER, arguments.at(1)),
+                        ok,
+                        () -> NO_PASSWORD);
             case 3 -> authenticate(client, client.protocol(), arguments.from(1), ok);
             default -> throw Errors.syntax();
         };
@@ -58,7 +63,7 @@ final class AuthCommands {
         return authenticate(
                 client,
                 protocol,
-                credentials(credentials.getFirst(), credentials.get(1)),
+                credentials(client, credentials.getFirst(), credentials.get(1)),
                 onSuccess,
                 isDefault ? onSuccess : () -> WRONG);
     }
@@ -90,8 +95,10 @@ final class AuthCommands {
                                         })));
     }
 
-    private static Credentials credentials(Bytes user, Bytes secret) {
-        return new Credentials(text(user), text(secret));
+    private static Credentials credentials(ClientState client, Bytes user, Bytes secret) {
+        boolean isSentinelUser = client.settings().mode() == ServerMode.SENTINEL && user.equals(DEFAULT_USER);
+        return new Credentials(
+                isSentinelUser ? client.settings().discovery().settings().sentinelUser() : text(user), text(secret));
     }
 
     private static String text(Bytes given) {

@@ -137,7 +137,13 @@ final class CatalogCommands {
         return new Reply.Array(infos);
     }
 
-    private static Reply info(CommandSpec<Preparation> spec) {
+    private static Reply info(CommandSpec<Preparation> command) {
+        // Cluster clients route a shard channel like a key.
+        CommandSpec<Preparation> spec = switch (command.name()) {
+            case "SPUBLISH" -> command.withKeys(1, 1, 1);
+            case "SSUBSCRIBE", "SUNSUBSCRIBE" -> command.withKeys(1, -1, 1);
+            default -> command;
+        };
         Reply none = new Reply.Array(List.of());
         return new Reply.Array(List.of(
                 Reply.bulk(lower(spec)),

@@ -1,10 +1,15 @@
 package io.quorate.server.redis.command;
 
+import io.quorate.api.Bytes;
+import io.quorate.server.redis.discovery.ServerMode;
 import io.quorate.server.redis.function.FunctionStore;
+import io.quorate.server.redis.pubsub.SentinelEvents;
 import io.quorate.server.redis.stats.CommandStats;
 import io.quorate.server.redis.stats.ProcessUsage;
 import java.math.BigInteger;
 import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -24,7 +29,7 @@ public final class ClientRegistry {
     final ScanQueue pages = new ScanQueue(MAX_PAGES);
 
     private final Map<Long, ClientState> clients = new TreeMap<>();
-    private final KeyCount keyCount = new KeyCount(System::nanoTime);
+    private final Map<ServerMode, KeyCount> keyCounts = new EnumMap<>(ServerMode.class);
     final FunctionStore functions = new FunctionStore();
     final String runId =
             new BigInteger(160, ThreadLocalRandom.current()).setBit(159).toString(16);
@@ -106,7 +111,16 @@ public final class ClientRegistry {
         return slowLog;
     }
 
-    KeyCount keyCount() {
-        return keyCount;
+    KeyCount keyCount(ServerMode mode) {
+        return keyCounts.computeIfAbsent(mode, _ -> new KeyCount(System::nanoTime));
+    }
+
+    /** Publishes an event to the subscribers on the Sentinel port. */
+    public void announce(String channel, String message) {
+        for (ClientState client : List.copyOf(all())) {
+            if (client.settings().mode() == ServerMode.SENTINEL && client.isAdmitted()) {
+                SentinelEvents.deliver(client.subscriber(), Bytes.utf8(channel), Bytes.utf8(message));
+            }
+        }
     }
 }

@@ -9,12 +9,15 @@ import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
+import io.quorate.server.redis.discovery.ServerMode;
 import io.quorate.server.redis.execution.AckTracker;
 import io.quorate.server.redis.execution.Cluster;
 import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.redis.execution.RedisSettings;
+import io.quorate.server.redis.peers.ScanPositions;
 import io.quorate.server.redis.protocol.CommandDecoder;
 import io.quorate.server.redis.protocol.ReplyWriter;
+import io.quorate.server.redis.pubsub.NotificationView;
 import io.quorate.server.redis.pubsub.Subscriber;
 import io.quorate.server.redis.pubsub.Subscriptions;
 import io.quorate.server.redis.pubsub.Topic;
@@ -174,7 +177,9 @@ public final class ClientState {
         this.positions = positions;
         this.memory = memory;
         this.blocking = new BlockingState(registry);
-        this.subscriber = new Subscriber(output, this::permissions);
+        this.subscriber =
+                new Subscriber(output, this::permissions, new NotificationView(settings.discovery(), settings.mode()));
+        this.database = settings.swapped(0);
         this.caller = Caller.anonymous(address());
     }
 
@@ -205,6 +210,13 @@ public final class ClientState {
     /** Returns the client's current permissions. */
     public Permissions permissions() {
         return settings.access().of(caller);
+    }
+
+    /** Whether the client may do more than authenticate. */
+    public boolean isAdmitted() {
+        return permissions().allowsAnything()
+                || (settings.mode() == ServerMode.SENTINEL
+                        && !settings.discovery().settings().sentinelAuth());
     }
 
     /** The name of the user, as Redis shows it. */
@@ -287,6 +299,7 @@ public final class ClientState {
         return invalidDatabase;
     }
 
+    /** The selected database, by its stored number. */
     public int database() {
         return database;
     }
@@ -391,7 +404,7 @@ public final class ClientState {
         silence(0);
         protocol = ReplyWriter.RESP2;
         name = Bytes.EMPTY;
-        select(0);
+        select(settings.swapped(0));
         caller = Caller.anonymous(address());
     }
 
@@ -401,7 +414,7 @@ public final class ClientState {
         return "id=" + id + " addr=" + remote + " laddr=" + local + " name="
                 + name.asUtf8().orElseThrow() + " age="
                 + ageSeconds() + " flags=" + flags()
-                + " db=" + database + " sub=" + subscriber.count(Topic.Kind.CHANNEL) + " psub="
+                + " db=" + settings.swapped(database) + " sub=" + subscriber.count(Topic.Kind.CHANNEL) + " psub="
                 + subscriber.count(Topic.Kind.PATTERN) + " ssub=" + subscriber.count(Topic.Kind.SHARD_CHANNEL)
                 + " multi=" + queued + " watch="
                 + watched.revisions().size() + " cmd="

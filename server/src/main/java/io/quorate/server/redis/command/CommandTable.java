@@ -4,7 +4,9 @@ import io.quorate.api.Bytes;
 import io.quorate.core.redis.CommandIndex;
 import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.LeaderCommand;
+import io.quorate.core.redis.command.CopyCommands;
 import io.quorate.core.redis.command.LeaderCommands;
+import io.quorate.server.redis.discovery.ServerMode;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,7 @@ public final class CommandTable {
     private static final List<CommandSpec<Preparation>> SORTED = List.copyOf(byName().values());
 
     private static final CommandIndex<Preparation> INDEX = new CommandIndex<>(SORTED);
+    private static final CommandIndex<Preparation> SENTINEL = new CommandIndex<>(SentinelCommands.all(SORTED));
 
     private CommandTable() {}
 
@@ -30,6 +33,7 @@ public final class CommandTable {
                         AuthCommands.all(),
                         ClientCommands.all(),
                         ServerCommands.all(),
+                        ClusterCommands.all(),
                         CatalogCommands.all(),
                         ListingCommands.all(),
                         ScriptCommands.all(),
@@ -45,9 +49,10 @@ public final class CommandTable {
 
     /** A command such as PING, which needs no partition, runs at the gateway. */
     private static Preparation forwarded(CommandSpec<LeaderCommand> spec) {
-        if (spec.name().equals("MOVE")) {
-            // Its one key does not tell all its partitions.
-            return (arguments, _) -> new Prepared.Keyed(spec, arguments, Optional.empty());
+        if (spec.name().equals("MOVE") || spec.name().equals("COPY")) {
+            // They can name another database, so their keys do not tell all their partitions.
+            return (arguments, client) -> new Prepared.Keyed(
+                    spec, CopyCommands.renumbered(arguments, client.settings()::swapped), Optional.empty());
         }
         if (spec.hasKeys() || spec.mayWrite()) {
             return new Preparation.None(spec);
@@ -58,6 +63,11 @@ public final class CommandTable {
 
     public static Optional<CommandSpec<Preparation>> find(Bytes name) {
         return INDEX.find(name);
+    }
+
+    /** Finds a command that this kind of port serves. */
+    public static Optional<CommandSpec<Preparation>> find(ServerMode mode, Bytes name) {
+        return (mode == ServerMode.SENTINEL ? SENTINEL : INDEX).find(name);
     }
 
     public static Collection<CommandSpec<Preparation>> all() {

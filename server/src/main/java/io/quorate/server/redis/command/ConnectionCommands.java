@@ -11,6 +11,7 @@ import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.command.KeylessCommands;
+import io.quorate.server.redis.discovery.ServerMode;
 import io.quorate.server.redis.protocol.ReplyWriter;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,7 @@ final class ConnectionCommands {
     /** Records a failed SELECT, because a client that ignored the error would go on to modify the wrong database. */
     private static Prepared select(Arguments arguments, ClientState client) throws CommandException {
         long database = arguments.integer(1);
-        if (database == client.database()) {
+        if (database == client.settings().swapped(client.database())) {
             client.select(client.database());
             return Prepared.ofReply(Reply.OK);
         }
@@ -53,11 +54,14 @@ final class ConnectionCommands {
             throw new CommandException("ERR a transaction cannot change the database");
         }
         client.selectFailed();
+        if (client.settings().mode() == ServerMode.CLUSTER) {
+            throw new CommandException("ERR SELECT is not allowed in cluster mode");
+        }
         if (database < 0 || database >= Databases.COUNT) {
             throw new CommandException(Errors.NO_SUCH_DATABASE);
         }
 
-        client.select((int) database);
+        client.select(client.settings().swapped((int) database));
         return Prepared.ofReply(Reply.OK);
     }
 
@@ -84,7 +88,7 @@ final class ConnectionCommands {
         int chosen = version;
         Bytes wanted = name;
         Supplier<Reply> reply = () -> {
-            if (!client.permissions().allowsAnything()) {
+            if (!client.isAdmitted()) {
                 client.auditDenial("HELLO");
                 return NOT_AUTHENTICATED;
             }
@@ -112,8 +116,16 @@ final class ConnectionCommands {
                 pair("version", Reply.bulk(KeylessCommands.REDIS_VERSION)),
                 pair("proto", new Reply.Int(client.protocol())),
                 pair("id", new Reply.Int(client.id())),
-                pair("mode", Reply.bulk("standalone")),
-                pair("role", Reply.bulk("master")),
+                pair("mode", Reply.bulk(client.settings().mode().label())),
+                pair(
+                        "role",
+                        Reply.bulk(
+                                client.settings()
+                                                .discovery()
+                                                .replicaOf(client.settings().mode())
+                                                .isPresent()
+                                        ? "replica"
+                                        : "master")),
                 pair("modules", new Reply.Array(List.of()))));
     }
 

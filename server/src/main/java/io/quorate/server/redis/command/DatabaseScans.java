@@ -1,9 +1,13 @@
 package io.quorate.server.redis.command;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Consistency;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Limits;
+import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
+import io.quorate.api.ReadOutcome;
+import io.quorate.api.Revision;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
@@ -16,6 +20,7 @@ import io.quorate.core.scan.AtomicPage;
 import io.quorate.core.scan.MergedScan;
 import io.quorate.core.scan.PartitionScans;
 import io.quorate.server.redis.execution.Cluster;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -24,6 +29,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Scans the keys of one database as its clients see them: without the prefix of the database, and without markers. A
@@ -36,15 +42,21 @@ final class DatabaseScans implements AtomicPage.Host {
     /** The steps of matching, a few milliseconds, after which the event loop does other work. */
     private static final long SLICE_STEPS = 1_000_000;
 
+    private static final ScanOutcome NO_KEYS = new ScanOutcome.Page(
+            List.of(), 0, Optional.empty(), new ReadOutcome.Served("", "", Consistency.LINEARIZABLE, Revision.NONE));
+
     private final Cluster cluster;
     private final int database;
     private final Permissions permissions;
+    private final Optional<BitSet> slots;
     private final SortedSet<Integer> skipped = new TreeSet<>();
 
     /** Whether the current attempt of an {@link AtomicPage} runs without pausing transactions. */
     private boolean avoidsTransactions;
 
-    DatabaseScans(Cluster cluster, int database, Permissions permissions) {
+    /** @param slots limits database 0 to the keys of these slots */
+    DatabaseScans(Cluster cluster, int database, Permissions permissions, Optional<BitSet> slots) {
+        this.slots = slots;
         this.cluster = cluster;
         this.database = database;
         this.permissions = permissions;
@@ -52,7 +64,30 @@ final class DatabaseScans implements AtomicPage.Host {
 
     /** Scans the database that the client has selected now. */
     static DatabaseScans of(ClientState client) {
-        return new DatabaseScans(client.cluster(), client.database(), client.permissions());
+        return of(client, client.settings().slots());
+    }
+
+    static DatabaseScans of(ClientState client, Optional<BitSet> slots) {
+        return new DatabaseScans(client.cluster(), client.database(), client.permissions(), slots);
+    }
+
+    /** Returns the first partition from this one on that can have keys of the slots. */
+    OptionalInt nextPartition(int from) {
+        return IntStream.range(from, database > 0 ? 1 : cluster.map().partitions())
+                .filter(partition -> share(partition) > 0)
+                .findFirst();
+    }
+
+    /** Returns the fraction of a partition's slots that are scanned. With SHA-256, every partition has all slots. */
+    private double share(int partition) {
+        if (slots.isEmpty()) {
+            return 1;
+        }
+        int width = cluster.map().partitioner() == Partitioner.CRC16
+                ? Partitioning.SLOTS / cluster.map().partitions()
+                : Partitioning.SLOTS;
+        int first = partition * width % Partitioning.SLOTS;
+        return (double) slots.get().get(first, first + width).cardinality() / width;
     }
 
     Partitioning partitioning() {
@@ -146,6 +181,33 @@ final class DatabaseScans implements AtomicPage.Host {
 
     /** Reads a page, which may be empty although it is not the last. The request's prefix must be possible. */
     void scan(ScanRequest request, Consumer<ScanOutcome> callback) {
+        double share = share(request.partition());
+        if (share == 1) {
+            scanDatabase(request, callback);
+        } else if (share == 0) {
+            cluster.after(1, () -> callback.accept(NO_KEYS));
+        } else {
+            var keys = new ScanRequest(
+                    request.partition(),
+                    request.prefix(),
+                    request.from(),
+                    request.limit(),
+                    request.maxBytes(),
+                    ScanDetail.KEYS);
+            scanDatabase(
+                    keys,
+                    outcome -> callback.accept(outcome instanceof ScanOutcome.Page page ? inSlots(page) : outcome));
+        }
+    }
+
+    private ScanOutcome inSlots(ScanOutcome.Page page) {
+        List<KeyedRecord> records = page.records().stream()
+                .filter(each -> slots.orElseThrow().get(Partitioning.slot(each.key())))
+                .toList();
+        return new ScanOutcome.Page(records, records.size(), page.next(), page.served());
+    }
+
+    private void scanDatabase(ScanRequest request, Consumer<ScanOutcome> callback) {
         if (database > 0) {
             scanStored(
                     stored(request),

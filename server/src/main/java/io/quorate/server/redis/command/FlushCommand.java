@@ -16,6 +16,7 @@ import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.command.Interpreter;
+import io.quorate.server.redis.discovery.ServerMode;
 import io.quorate.server.redis.execution.AckTracker;
 import io.quorate.server.redis.execution.Cluster;
 import java.util.BitSet;
@@ -24,10 +25,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * FLUSHALL and FLUSHDB: clears each partition with one log entry, several partitions at a time. FLUSHALL removes
- * all keys. For FLUSHDB, each leader decides which keys belong to the database.
+ * all keys. For FLUSHDB, each leader decides which keys belong to the database. On the cluster port, both clear
+ * database 0 in the partitions that the worker owns.
  *
  * <p>After the first failure no further partition is started, and completed deletions are not rolled back.
  */
@@ -62,6 +65,11 @@ public final class FlushCommand {
         this.caller = caller;
         this.database = database;
         this.callback = callback;
+        cluster.settings()
+                .slots()
+                .ifPresent(slots -> IntStream.range(0, partitions)
+                        .filter(partition -> !slots.get(partition * Partitioning.SLOTS / partitions))
+                        .forEach(started::set));
     }
 
     static Prepared of(Arguments arguments, ClientState client) throws CommandException {
@@ -77,7 +85,7 @@ public final class FlushCommand {
         Caller caller = client.caller();
         int selected = client.database();
         return new Prepared.Exclusive((cluster, ackTracker, callback) -> {
-            if (arguments.keyword(0).equals("FLUSHALL")) {
+            if (arguments.keyword(0).equals("FLUSHALL") && client.settings().mode() != ServerMode.CLUSTER) {
                 new FlushCommand(cluster, ackTracker, caller, OptionalInt.empty(), callback).advance();
             } else if (Databases.mayFlush(selected, client.settings().access().of(caller))) {
                 new FlushCommand(cluster, ackTracker, caller, OptionalInt.of(selected), callback).advance();

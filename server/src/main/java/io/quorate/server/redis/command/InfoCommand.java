@@ -9,8 +9,10 @@ import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.command.KeylessCommands;
+import io.quorate.server.redis.discovery.ServerMode;
 import io.quorate.server.redis.execution.Cluster;
 import io.quorate.server.redis.execution.RedisLimits;
+import io.quorate.server.redis.execution.RedisSettings;
 import io.quorate.server.redis.execution.SharedState;
 import io.quorate.server.redis.pubsub.SubscriptionCounts;
 import io.quorate.server.redis.pubsub.Topic;
@@ -19,6 +21,7 @@ import io.quorate.server.redis.stats.ProcessUsage;
 import java.lang.management.ManagementFactory;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -48,10 +51,13 @@ final class InfoCommand {
         Prepared.Task task = (cluster, _, callback) -> {
             InfoCommand info = new InfoCommand(wanted);
             info.process(client, cluster.status());
+            info.resources(client);
             info.statistics(client);
-            info.cluster(cluster.map(), cluster.status());
+            info.cluster(client.settings(), cluster.map(), cluster.status());
             info.countKeys(
-                    client, counts -> callback.accept(info.keyspace(counts)), () -> callback.accept(info.reply()));
+                    client,
+                    counts -> callback.accept(info.keyspace(client.settings(), counts)),
+                    () -> callback.accept(info.reply()));
         };
         return Prepared.query(client.cluster(), client.ackTracker(), task);
     }
@@ -68,6 +74,7 @@ final class InfoCommand {
                     .toList();
             if (!wanted.contains(KEYSPACE)
                     || readable.isEmpty()
+                    || client.settings().mode() == ServerMode.CLUSTER
                     || cluster.partitioning().isEmpty()) {
                 otherwise.run();
             } else {
@@ -75,9 +82,10 @@ final class InfoCommand {
                         client, done -> KeyCount.countEach(cluster, readable, new ArrayList<>(), done), onCounted);
             }
         } else if (wanted.contains(KEYSPACE)) {
-            registry.listings.run(client, done -> registry.keyCount().count(cluster, done), onCounted);
+            registry.listings.run(
+                    client, done -> registry.keyCount(client.settings().mode()).count(cluster, done), onCounted);
         } else if (isWanted(KEYSPACE)) {
-            registry.keyCount().recent(cluster, onCounted);
+            registry.keyCount(client.settings().mode()).recent(cluster, onCounted);
         } else {
             otherwise.run();
         }
@@ -104,10 +112,11 @@ final class InfoCommand {
         long uptimeMillis = ManagementFactory.getRuntimeMXBean().getUptime();
         section("Server", """
                 redis_version:%s
-                redis_mode:standalone
+                redis_mode:%s
                 server_name:quorate
                 quorate_version:%s
                 quorate_worker:%s
+                quorate_redis_database:%d
                 os:%s
                 process_id:%d
                 run_id:%s
@@ -116,8 +125,10 @@ final class InfoCommand {
                 uptime_in_days:%d
                 """.formatted(
                         KeylessCommands.REDIS_VERSION,
+                        client.settings().mode().label(),
                         status.software().version(),
                         status.worker(),
+                        client.settings().swapped(0),
                         System.getProperty("os.name"),
                         ProcessHandle.current().pid(),
                         registry.runId,
@@ -138,9 +149,12 @@ final class InfoCommand {
                                 .filter(each -> each.subscriber().isSubscribed())
                                 .count(),
                         client.settings().shared().tracking().clients()));
+    }
+
+    private void resources(ClientState client) {
         section(
                 "Memory",
-                registry.usage().memory() + "maxmemory:0\nmaxmemory_policy:noeviction\nmem_clients_normal:"
+                client.registry().usage().memory() + "maxmemory:0\nmaxmemory_policy:noeviction\nmem_clients_normal:"
                         + client.settings().memory().usage().bytes() + "\n");
         section("Persistence", """
                 loading:0
@@ -174,13 +188,18 @@ final class InfoCommand {
         section("Latencystats", stats.latencyInfo());
     }
 
-    private void cluster(ClusterMap map, WorkerStatus status) {
+    private void cluster(RedisSettings settings, ClusterMap map, WorkerStatus status) {
+        String role = settings.discovery()
+                .replicaOf(settings.mode())
+                .map(master -> "slave\nmaster_host:" + master.host() + "\nmaster_port:" + master.port()
+                        + "\nmaster_link_status:up")
+                .orElse("master");
         // Clients pass this number to WAIT, which must not stall while a replica is down.
         section("Replication", """
-                role:master
+                role:%s
                 connected_slaves:%d
-                """.formatted(Math.max(0, map.writeQuorum() - 1)));
-        section("Cluster", "cluster_enabled:0\n");
+                """.formatted(role, Math.max(0, map.writeQuorum() - 1)));
+        section("Cluster", "cluster_enabled:" + (settings.mode() == ServerMode.CLUSTER ? 1 : 0) + "\n");
         section("Quorate", """
                 partitions:%d
                 partitions_held:%d
@@ -197,13 +216,14 @@ final class InfoCommand {
                         map.version()));
     }
 
-    private Reply keyspace(Optional<List<KeyCount.Count>> counts) {
+    private Reply keyspace(RedisSettings settings, Optional<List<KeyCount.Count>> counts) {
         section(
                 "Keyspace",
                 counts.orElse(List.of()).stream()
                         .filter(count -> count.keys() > 0)
-                        .map(count -> "db" + count.database() + ":keys=" + count.keys() + ",expires=" + count.expiring()
-                                + ",avg_ttl=0\n")
+                        .sorted(Comparator.comparingInt(count -> settings.swapped(count.database())))
+                        .map(count -> "db" + settings.swapped(count.database()) + ":keys=" + count.keys() + ",expires="
+                                + count.expiring() + ",avg_ttl=0\n")
                         .collect(Collectors.joining()));
         return reply();
     }

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ScanDetail;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.scan.CountScan;
+import io.quorate.server.redis.discovery.ServerMode;
 import io.quorate.server.redis.execution.Cluster;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +59,8 @@ public final class KeyCount {
             return;
         }
         int database = databases.getFirst();
-        DatabaseScans scans = new DatabaseScans(cluster, database, Permissions.ALL);
+        DatabaseScans scans = new DatabaseScans(
+                cluster, database, Permissions.ALL, cluster.settings().slots());
         CountScan scan = new CountScan(scans.partitioning(), Bytes.EMPTY, ScanDetail.KEYS);
         scans.scan(scan, () -> {
             if (scan.failure().isPresent()) {
@@ -66,8 +68,9 @@ public final class KeyCount {
                 return;
             }
             counted.add(new Count(database, scan.count(), scan.expiring()));
-            List<Integer> others =
-                    database == 0 ? List.copyOf(scans.skipped()) : databases.subList(1, databases.size());
+            List<Integer> others = database == 0 && cluster.settings().mode() != ServerMode.CLUSTER
+                    ? List.copyOf(scans.skipped())
+                    : databases.subList(1, databases.size());
             countEach(cluster, others, counted, callback);
         });
     }

@@ -34,7 +34,7 @@ final class ListingCommands {
         return List.of(
                 alsoAtLeader("SCAN", ScanCommand::of),
                 alsoAtLeader("KEYS", ListingCommands::keys),
-                alsoAtLeader("DBSIZE", (arguments, client) -> count(client)),
+                alsoAtLeader("DBSIZE", (arguments, client) -> count(client, DatabaseScans.of(client))),
                 LISTING.keyless("RANDOMKEY", 1, "Returns a random key.", (arguments, client) -> randomKey(client)),
                 flush("FLUSHALL", "Deletes the keys of all databases."),
                 flush("FLUSHDB", "Deletes the keys of the database."));
@@ -63,8 +63,7 @@ final class ListingCommands {
                 .inTurn(client, (cluster, ackTracker, callback) -> RandomKey.find(scans, callback));
     }
 
-    private static Prepared count(ClientState client) {
-        DatabaseScans scans = DatabaseScans.of(client);
+    static Prepared count(ClientState client, DatabaseScans scans) {
         return client.registry().listings.inTurn(client, (cluster, ackTracker, callback) -> {
             CountScan scan = new CountScan(scans.partitioning(), Bytes.EMPTY);
             scans.scan(
@@ -75,14 +74,16 @@ final class ListingCommands {
     }
 
     private static Prepared keys(Arguments arguments, ClientState client) {
-        Glob glob = new Glob(arguments.at(1));
-        DatabaseScans scans = DatabaseScans.of(client);
+        return keys(client, DatabaseScans.of(client), new Glob(arguments.at(1)), Long.MAX_VALUE);
+    }
+
+    static Prepared keys(ClientState client, DatabaseScans scans, Glob glob, long limit) {
         return client.registry()
                 .listings
                 .inTurn(
                         client,
                         (cluster, ackTracker, callback) ->
-                                new KeysScan(client, scans, glob, callback).page(Bytes.EMPTY));
+                                new KeysScan(client, scans, glob, limit, callback).page(Bytes.EMPTY));
     }
 
     /** Collects the reply to KEYS page by page. */
@@ -90,11 +91,13 @@ final class ListingCommands {
         private final DatabaseScans scans;
         private final ClientState client;
         private final Glob glob;
+        private final long limit;
         private final Consumer<Reply> callback;
         private final List<Reply> found = new ArrayList<>();
         private long bytes;
 
-        KeysScan(ClientState client, DatabaseScans scans, Glob glob, Consumer<Reply> callback) {
+        KeysScan(ClientState client, DatabaseScans scans, Glob glob, long limit, Consumer<Reply> callback) {
+            this.limit = limit;
             this.client = client;
             this.scans = scans;
             this.glob = glob;
@@ -132,6 +135,8 @@ final class ListingCommands {
             client.listingBytes(bytes > UNCOUNTED_KEYS_BYTES ? bytes : 0);
             if (client.listingBytes() > 0 && !client.memory().mayKeep()) {
                 callback.accept(Errors.failure("OOM there are too many such keys: use SCAN, or raise CLIENT_MEMORY"));
+            } else if (found.size() >= limit) {
+                callback.accept(new Reply.Array(found.subList(0, (int) limit)));
             } else {
                 scan.next().ifPresentOrElse(this::page, () -> callback.accept(new Reply.Array(found)));
             }

@@ -8,7 +8,9 @@ import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
+import io.quorate.server.redis.discovery.ServerMode;
 import io.quorate.server.redis.protocol.ReplyWriter;
+import io.quorate.server.redis.pubsub.SentinelEvents;
 import io.quorate.server.redis.pubsub.SubscriptionCounts;
 import io.quorate.server.redis.pubsub.Topic;
 import io.quorate.server.redis.pubsub.Topic.Kind;
@@ -74,6 +76,10 @@ public final class PubSubCommands {
 
     private static CommandSpec<Preparation> subscribe(String name, Kind kind, String summary) {
         return row(name, -2, summary, (arguments, client) -> {
+            if (client.settings().mode() == ServerMode.SENTINEL) {
+                return new Prepared.Exclusive((_, _, callback) -> callback.accept(
+                        SentinelEvents.subscribe(client.subscriber(), topics(kind, arguments.from(1)))));
+            }
             List<Topic> topics = allowed(topics(kind, arguments.from(1)), name, client);
             return new Prepared.Exclusive((cluster, _, callback) -> client.subscriptions()
                     .subscribe(client.subscriber(), topics, cluster.map().partitions(), callback));
@@ -85,8 +91,14 @@ public final class PubSubCommands {
                 name,
                 -1,
                 summary,
-                (arguments, client) -> new Prepared.Exclusive((_, _, callback) -> client.subscriptions()
-                        .unsubscribe(client.subscriber(), kind, topics(kind, arguments.from(1)), callback)));
+                (arguments, client) -> new Prepared.Exclusive((_, _, callback) -> {
+                    List<Topic> topics = topics(kind, arguments.from(1));
+                    if (client.settings().mode() == ServerMode.SENTINEL) {
+                        callback.accept(SentinelEvents.unsubscribe(client.subscriber(), kind, topics));
+                    } else {
+                        client.subscriptions().unsubscribe(client.subscriber(), kind, topics, callback);
+                    }
+                }));
     }
 
     private static CommandSpec<Preparation> row(String name, int arity, String summary, Preparation handler) {

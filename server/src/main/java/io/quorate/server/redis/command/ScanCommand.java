@@ -9,13 +9,18 @@ import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.command.ScanOptions;
+import io.quorate.server.redis.discovery.ServerMode;
 import io.quorate.server.redis.execution.Cluster;
+import io.quorate.server.redis.execution.RedisSettings;
+import io.quorate.server.redis.peers.PositionSource;
+import io.quorate.server.redis.peers.ScanPositions;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 
 /**
@@ -33,7 +38,11 @@ final class ScanCommand {
                     + " minutes, and none over a restart):"
                     + " begin again with 0");
 
+    private static final Reply.ErrorReply SLOTS_MOVED = Errors.failure(
+            "ERR slots have moved between the masters, so this SCAN could miss keys: begin again with 0 at every master, or use CLUSTERSCAN");
+
     private final Cluster cluster;
+    private final short layout;
     private final DatabaseScans scans;
     private final ScanPositions positions;
     private final ScanOptions options;
@@ -47,7 +56,9 @@ final class ScanCommand {
             DatabaseScans scans,
             ScanPositions positions,
             ScanOptions options,
+            short layout,
             Consumer<Reply> callback) {
+        this.layout = layout;
         this.scans = scans;
         this.cluster = cluster;
         this.positions = positions;
@@ -57,9 +68,19 @@ final class ScanCommand {
     }
 
     static Prepared of(Arguments arguments, ClientState client) throws CommandException {
+        RedisSettings settings = client.settings();
+        short layout = settings.mode() == ServerMode.CLUSTER
+                ? settings.discovery().topology(ServerMode.CLUSTER).layout()
+                : 0;
+        return of(arguments, client, DatabaseScans.of(client), layout);
+    }
+
+    /** @param layout see {@link ScanPositions.Position} */
+    static Prepared of(Arguments arguments, ClientState client, DatabaseScans scans, short layout)
+            throws CommandException {
         long cursor = cursor(arguments.at(1));
         ScanOptions options = ScanOptions.of(arguments);
-        DatabaseScans scans = DatabaseScans.of(client);
+
         return !scans.isPossible(options.glob().prefix())
                 ? Prepared.ofReply(reply(0, List.of()))
                 : client.registry()
@@ -67,7 +88,7 @@ final class ScanCommand {
                         .inTurn(
                                 client,
                                 (cluster, ackTracker, callback) -> new ScanCommand(
-                                                cluster, scans, client.positions(), options, callback)
+                                                cluster, scans, client.positions(), options, layout, callback)
                                         .find(cursor));
     }
 
@@ -117,10 +138,14 @@ final class ScanCommand {
     /** Starts at the first partition, or at the only matching one if the prefix contains a complete hash tag. */
     private void start() {
         var only = scans.partitionOf(options.glob().prefix());
-        scanPartition(new ScanPositions.Position(only.orElse(0), Bytes.EMPTY));
+        scanPartition(new ScanPositions.Position(only.orElse(0), Bytes.EMPTY, layout));
     }
 
     private void scanPartition(ScanPositions.Position position) {
+        if (position.layout() != layout) {
+            callback.accept(SLOTS_MOVED);
+            return;
+        }
         ScanRequest request = new ScanRequest(
                 position.partition(),
                 options.glob().prefix(),
@@ -171,11 +196,12 @@ final class ScanCommand {
     private Optional<ScanPositions.Position> next(ScanPositions.Position position, Optional<Bytes> inPartition) {
         int partition = position.partition();
         if (inPartition.isPresent()) {
-            return inPartition.map(from -> new ScanPositions.Position(partition, from));
+            return inPartition.map(from -> new ScanPositions.Position(partition, from, layout));
         }
-        boolean last = partition + 1 >= scans.partitioning().partitions()
-                || scans.partitionOf(options.glob().prefix()).isPresent();
-        return last ? Optional.empty() : Optional.of(new ScanPositions.Position(partition + 1, Bytes.EMPTY));
+        OptionalInt next = scans.nextPartition(partition + 1);
+        boolean last =
+                next.isEmpty() || scans.partitionOf(options.glob().prefix()).isPresent();
+        return last ? Optional.empty() : Optional.of(new ScanPositions.Position(next.getAsInt(), Bytes.EMPTY, layout));
     }
 
     private void reply(Optional<ScanPositions.Position> next) {

@@ -11,6 +11,7 @@ import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Glob;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.Reply;
+import io.quorate.server.redis.discovery.ServerMode;
 import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.redis.pubsub.Monitors;
 import io.quorate.server.redis.pubsub.Subscriptions;
@@ -44,8 +45,8 @@ final class ServerCommands {
                 answer(
                         "ROLE",
                         1,
-                        "Returns master, because every worker accepts writes.",
-                        _ -> new Reply.Array(List.of(Reply.bulk("master"), Reply.ZERO, new Reply.Array(List.of())))),
+                        "Returns the role that Sentinel reports. Every worker accepts writes.",
+                        ServerCommands::role),
                 answer(
                         "LOLWUT",
                         -1,
@@ -64,6 +65,19 @@ final class ServerCommands {
         return SERVER.keyless(name, arity, summary, (_, client) -> Prepared.ofReply(reply.apply(client)));
     }
 
+    private static Reply role(ClientState client) {
+        return new Reply.Array(client.settings()
+                .discovery()
+                .replicaOf(client.settings().mode())
+                .map(master -> List.of(
+                        Reply.bulk("slave"),
+                        Reply.bulk(master.host()),
+                        new Reply.Int(master.port()),
+                        Reply.bulk("connected"),
+                        Reply.ZERO))
+                .orElse(List.of(Reply.bulk("master"), Reply.ZERO, new Reply.Array(List.of()))));
+    }
+
     private static Prepared monitor(Arguments arguments, ClientState client) throws CommandException {
         client.require(Monitors.isAllowed(client.permissions()), "MONITOR");
         client.cluster().requireUpgrade("MONITOR");
@@ -77,7 +91,7 @@ final class ServerCommands {
     }
 
     private static Map<String, String> fixedValues(ClientState client) {
-        return new TreeMap<>(Map.of(
+        Map<String, String> values = new TreeMap<>(Map.of(
                 "appendonly",
                 "yes",
                 "databases",
@@ -98,6 +112,10 @@ final class ServerCommands {
                 Integer.toString(client.settings().keepAliveSeconds()),
                 "timeout",
                 "0"));
+        if (client.settings().mode() == ServerMode.CLUSTER) {
+            values.putAll(Map.of("databases", "1", "cluster-enabled", "yes", "cluster-require-full-coverage", "no"));
+        }
+        return values;
     }
 
     private static Prepared config(Arguments arguments, ClientState client) throws CommandException {

@@ -29,6 +29,16 @@ final class SubcommandHelp {
             CLIENT TRACKING (ON|OFF) [REDIRECT <id>] [BCAST] [PREFIX <prefix> ...] [OPTIN|OPTOUT] [NOLOOP]
             CLIENT TRACKINGINFO
             CLIENT UNBLOCK <id> [TIMEOUT|ERROR]
+            CLUSTER COUNTKEYSINSLOT <slot>
+            CLUSTER GETKEYSINSLOT <slot> <count>
+            CLUSTER INFO
+            CLUSTER KEYSLOT <key>
+            CLUSTER MYID
+            CLUSTER MYSHARDID
+            CLUSTER NODES
+            CLUSTER REPLICAS <id>
+            CLUSTER SHARDS
+            CLUSTER SLOTS
             COMMAND COUNT
             COMMAND DOCS [<command> ...]
             COMMAND GETKEYS <command> [<arg> ...]
@@ -65,6 +75,13 @@ final class SubcommandHelp {
             SCRIPT KILL
             SCRIPT LOAD <script>
             SCRIPT SHOW <sha1>
+            SENTINEL CKQUORUM <name>
+            SENTINEL GET-MASTER-ADDR-BY-NAME <name>
+            SENTINEL MASTER <name>
+            SENTINEL MASTERS
+            SENTINEL MYID
+            SENTINEL REPLICAS <name>
+            SENTINEL SENTINELS <name>
             SLOWLOG GET [<count>]
             SLOWLOG LEN
             SLOWLOG RESET

@@ -98,6 +98,14 @@ public final class Deliveries {
         }
     }
 
+    /** After a pause of this worker, the client may have timed out and closed the connection before a reply was written. */
+    public void closed() {
+        if (!redelivery.wasPaused()) {
+            confirm();
+        }
+        abandon();
+    }
+
     /** Gives up all others, because the connection has failed or ended. */
     public void abandon() {
         open.forEach(each -> each.tracker.abandon(each.number));

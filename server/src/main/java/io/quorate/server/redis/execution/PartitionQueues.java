@@ -124,6 +124,7 @@ public final class PartitionQueues {
     public WorkerService.BlockedCommand block(Call call, ObjLongConsumer<Reply> callback) {
         RedisBatch request =
                 request(call, call.mode.kind().writes(), List.of(call.atomicCommand()), List.of(), lastPublished);
+        cluster.settings().discovery().sent(call.partition, 1);
         return cluster.block(call.mode.caller(), request, outcome -> {
             track(call.partition, outcome);
             callback.accept(reply(outcome, 0), outcome instanceof RedisOutcome.Done done ? done.waitedNanos() : 0);
@@ -310,6 +311,7 @@ public final class PartitionQueues {
         @Override
         protected void send(List<AtomicCommand> batch) {
             try {
+                cluster.settings().discovery().sent(partition(), batch.size());
                 cluster.runOnce(
                         first().mode.caller(), request(first(), writes, batch, scripts, after), timeoutMillis, this);
             } catch (RuntimeException failure) {

@@ -13,17 +13,29 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the commands of a worker's {@link DeliveryTracker}s, one for each database in REDELIVER. Confined to the event loop. */
 public final class Redelivery {
 
+    public static final long POLL_MILLIS = DeliveryTracker.SWEEP_MILLIS / 4;
+
+    /** A longer time between two polls is a pause. */
+    private static final long PAUSE_MILLIS = 3 * POLL_MILLIS;
+
     private final WorkerService service;
     private final RedisSettings settings;
     private final Map<Integer, DeliveryTracker> trackers = new TreeMap<>();
+    private final LongSupplier nanos;
     private volatile long redelivered;
+    private long polledMillis;
+    private long resumedMillis;
 
-    public Redelivery(WorkerService service, RedisSettings settings) {
+    public Redelivery(WorkerService service, RedisSettings settings, LongSupplier nanos) {
+        this.nanos = nanos;
+        this.polledMillis = nowMillis();
+        this.resumedMillis = polledMillis - PAUSE_MILLIS;
         this.service = service;
         this.settings = settings;
         settings.redeliver()
@@ -42,8 +54,16 @@ public final class Redelivery {
                 && service.map().partitions() > 0;
     }
 
-    /** Sends the sweeps and confirmations that are due. */
+    /** Whether the worker has just resumed from a pause. */
+    boolean wasPaused() {
+        return nowMillis() - polledMillis > PAUSE_MILLIS || nowMillis() - resumedMillis < PAUSE_MILLIS;
+    }
+
+    /** Sends the sweeps and confirmations that are due. Must be called at least every {@link #POLL_MILLIS}. */
     public void poll() {
+        long now = nowMillis();
+        resumedMillis = now - polledMillis > PAUSE_MILLIS ? now : resumedMillis;
+        polledMillis = now;
         if (isOn()) {
             trackers.forEach((database, tracker) ->
                     tracker.next(nowMillis()).ifPresent(command -> send(database, tracker, command)));
@@ -81,7 +101,7 @@ public final class Redelivery {
         return redelivered;
     }
 
-    private static long nowMillis() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    private long nowMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong());
     }
 }

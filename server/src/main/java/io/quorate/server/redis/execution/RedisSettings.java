@@ -4,13 +4,17 @@ import io.netty.channel.ChannelPipeline;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.ClientMemory;
 import io.quorate.core.redis.ScriptEngine;
+import io.quorate.server.redis.discovery.Discovery;
+import io.quorate.server.redis.discovery.DiscoverySettings;
+import io.quorate.server.redis.discovery.ServerMode;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * The settings of the Redis server.
+ * The settings of one port of the Redis server.
  *
  * @param host the bind address
  * @param port 0 picks a free port
@@ -38,7 +42,40 @@ public record RedisSettings(
         Consumer<ChannelPipeline> connectionHook,
         AccessService access,
         Function<ChannelPipeline, Optional<String>> user,
-        SharedState shared) {
+        SharedState shared,
+        ServerMode mode,
+        Discovery discovery) {
+    /** Returns the settings of another port of the same worker. */
+    public RedisSettings forPort(ServerMode otherMode, int otherPort) {
+        return new RedisSettings(
+                host,
+                otherPort,
+                requestTimeoutMillis,
+                commandTimeoutMillis,
+                maxValueBytes,
+                strictMultikey,
+                allowFlush,
+                keepAliveSeconds,
+                redeliver,
+                memory,
+                connectionHook,
+                access,
+                user,
+                shared,
+                otherMode,
+                discovery);
+    }
+
+    /** See {@link DiscoverySettings#swapped}. */
+    public int swapped(int database) {
+        return discovery.settings().swapped(mode, database);
+    }
+
+    /** Returns the slots to which commands on the whole keyspace are limited, if they are. */
+    public Optional<BitSet> slots() {
+        return mode == ServerMode.CLUSTER ? Optional.of(discovery.slots()) : Optional.empty();
+    }
+
     public ScriptEngine scripts() {
         return shared.scripts().engine();
     }

@@ -12,6 +12,7 @@ import io.quorate.core.replica.state.Responder;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -67,6 +68,9 @@ public final class PeerQueries {
     /** The workers for which a call of {@link #onMissed} is scheduled. */
     private final Set<String> missed = new TreeSet<>();
 
+    /** The workers that have sent a query or a reply since {@link #takeHeard}. */
+    private final Set<String> heard = new HashSet<>();
+
     private Consumer<String> onMissed = _ -> {};
     private long lastId;
 
@@ -101,6 +105,18 @@ public final class PeerQueries {
     /** Sends the query to one worker, and ignores its reply. */
     public void sendOneWay(String worker, PeerQuery query) {
         send(worker, new Message.Query(++lastId, query));
+    }
+
+    /** Asks for a sign of life, with a query that has no effect. */
+    public void ping(String worker) {
+        network.send(worker, new Message.Query(++lastId, new PeerQuery(PeerQuery.Kind.HAS_SCRIPTS, List.of())));
+    }
+
+    /** Returns the workers that have sent anything since the last call. */
+    public Set<String> takeHeard() {
+        Set<String> taken = Set.copyOf(heard);
+        heard.clear();
+        return taken;
     }
 
     /** Sends the query to the connected workers, and ignores their replies. */
@@ -205,6 +221,7 @@ public final class PeerQueries {
     }
 
     public void received(String worker, Message.Query query) {
+        heard.add(worker);
         Handler handler = handlers.get(query.query().kind());
         Reply reply;
         try {
@@ -218,6 +235,7 @@ public final class PeerQueries {
     }
 
     public void received(String worker, Message.QueryReply answer) {
+        heard.add(worker);
         unresponsive.remove(worker);
         Pending query = pending.get(answer.id());
         if (query != null) {

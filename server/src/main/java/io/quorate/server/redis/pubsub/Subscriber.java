@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** The subscriptions of one connection. Only {@link Subscriptions} changes them. */
+/** The subscriptions of one connection. Only {@link Subscriptions} changes them, or on the Sentinel port {@link SentinelEvents}. */
 public final class Subscriber {
     /** The connection, for what is written outside the order of its commands. */
     public interface Output {
@@ -25,6 +25,7 @@ public final class Subscriber {
     }
 
     final Output output;
+    final NotificationView view;
     final Supplier<Permissions> permissions;
     Set<Topic> topics = new LinkedHashSet<>();
     int patternCost;
@@ -36,7 +37,8 @@ public final class Subscriber {
     private int patterns;
     private int shardChannels;
 
-    public Subscriber(Output output, Supplier<Permissions> permissions) {
+    public Subscriber(Output output, Supplier<Permissions> permissions, NotificationView view) {
+        this.view = view;
         this.output = output;
         this.permissions = permissions;
     }
@@ -73,6 +75,17 @@ public final class Subscriber {
         shardChannels += topic.kind() == Topic.Kind.SHARD_CHANNEL ? delta : 0;
         patternCost += delta * topic.cost();
         return isChanged;
+    }
+
+    /** Returns the given topics, or else all of that kind. If there are none, it confirms that. */
+    List<Topic> toEnd(Topic.Kind kind, List<Topic> given) {
+        List<Topic> ended = given.isEmpty()
+                ? topics.stream().filter(topic -> topic.kind() == kind).toList()
+                : given;
+        if (ended.isEmpty()) {
+            confirm(kind, "unsubscribe", Reply.NULL);
+        }
+        return ended;
     }
 
     /** Removes all topics, and returns them. */

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,6 +60,9 @@ public final class Subscriptions {
 
     private final Set<Subscriber> subscribers = new LinkedHashSet<>();
 
+    /** One for each port that has had a subscriber. */
+    private final Set<NotificationView> views = new LinkedHashSet<>();
+
     /** Includes the subscriptions that have been admitted, and wait for their slice. */
     private long memoryBytes;
 
@@ -92,6 +96,7 @@ public final class Subscriptions {
 
     /** Subscribes to all topics or to none, and calls back with {@link #CONFIRMED} or an error. */
     public void subscribe(Subscriber subscriber, List<Topic> topics, int partitions, Consumer<Reply> callback) {
+        views.add(subscriber.view);
         feed.sync(partitions, () -> {
             Optional<String> exceeded = exceededLimit(subscriber, topics);
             if (exceeded.isPresent() || subscriber.isClosed) {
@@ -168,14 +173,7 @@ public final class Subscriptions {
 
     /** Unsubscribes from the topics, or from all of that kind if none is given. */
     public void unsubscribe(Subscriber subscriber, Topic.Kind kind, List<Topic> topics, Consumer<Reply> callback) {
-        List<Topic> ended = topics.isEmpty()
-                ? subscriber.topics.stream()
-                        .filter(topic -> topic.kind() == kind)
-                        .toList()
-                : topics;
-        if (ended.isEmpty()) {
-            subscriber.confirm(kind, "unsubscribe", Reply.NULL);
-        }
+        List<Topic> ended = subscriber.toEnd(kind, topics);
         Consumer<Topic> step = topic -> {
             change(subscriber, topic, false);
             subscriber.confirm(kind, "unsubscribe", new Reply.Bulk(topic.name()));
@@ -262,7 +260,7 @@ public final class Subscriptions {
         subscriber.output.abort();
     }
 
-    private void push(Topic topic, Publication publication) {
+    private void push(Topic topic, Publication publication, Predicate<Subscriber> audience) {
         Set<Subscriber> ofTopic = byTopic.get(topic);
         if (ofTopic == null) {
             return;
@@ -274,17 +272,11 @@ public final class Subscriptions {
             List.copyOf(ofTopic).forEach(subscriber -> disconnect(subscriber, Reason.GAP));
             return;
         }
-        Reply type = Reply.bulk(topic.kind().prefix + "message");
-        Reply channel = new Reply.Bulk(publication.channel());
-        Reply payload = new Reply.Bulk(publication.message());
-        Reply message = new Reply.Push(
-                topic.kind() == Topic.Kind.PATTERN
-                        ? List.of(type, new Reply.Bulk(topic.name()), channel, payload)
-                        : List.of(type, channel, payload));
+        Reply message = topic.message(publication.channel(), publication.message());
         long bytes = Reply.size(message);
         for (Subscriber subscriber : List.copyOf(ofTopic)) {
             checkPermissions(subscriber);
-            if (!subscriber.topics.contains(topic)) {
+            if (!subscriber.topics.contains(topic) || !audience.test(subscriber)) {
                 continue;
             }
             subscriber.output.push(message, ofTopic.size());
@@ -319,21 +311,31 @@ public final class Subscriptions {
     }
 
     private final class Delivery implements FeedDriver.Listener {
-        /** One step for the channel, and one for each pattern. */
         @Override
         public Iterator<Runnable> deliver(Publication publication) {
+            if (!NotificationView.concerns(publication)) {
+                return steps(publication, _ -> true).iterator();
+            }
+            return List.copyOf(views).stream()
+                    .flatMap(view -> view.of(publication).stream()
+                            .flatMap(shown -> steps(shown, subscriber -> subscriber.view.equals(view))))
+                    .iterator();
+        }
+
+        /** One step for the channel, and one for each pattern. */
+        private Stream<Runnable> steps(Publication publication, Predicate<Subscriber> audience) {
             Bytes channel = publication.channel();
             List<Topic> patterns = publication.isShard() ? List.of() : counts.localPatterns();
-            Runnable toChannel = () -> push(Topic.channel(channel, publication.isShard()), publication);
+            Runnable toChannel = () -> push(Topic.channel(channel, publication.isShard()), publication, audience);
             if (patterns.isEmpty()) {
-                return List.of(toChannel).iterator();
+                return Stream.of(toChannel);
             }
             Stream<Runnable> toPatterns = patterns.stream().map(pattern -> () -> {
                 if (new Glob(pattern.name()).matches(channel)) {
-                    push(pattern, publication);
+                    push(pattern, publication, audience);
                 }
             });
-            return Stream.concat(Stream.of(toChannel), toPatterns).iterator();
+            return Stream.concat(Stream.of(toChannel), toPatterns);
         }
 
         @Override

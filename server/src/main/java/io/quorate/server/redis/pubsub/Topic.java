@@ -2,6 +2,7 @@ package io.quorate.server.redis.pubsub;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Glob;
+import io.quorate.core.redis.Reply;
 import java.util.List;
 
 /** What a client can subscribe to. It is comparable so that names with colliding hashes cannot slow a hash table. */
@@ -49,6 +50,15 @@ public record Topic(Kind kind, Bytes name) implements Comparable<Topic> {
             start++;
         }
         return kind == Kind.PATTERN ? Math.max(1, name.length() - start) : 0;
+    }
+
+    /** Returns what its subscribers receive for a message. */
+    Reply message(Bytes channel, Bytes payload) {
+        Reply type = Reply.bulk(kind.prefix + "message");
+        return new Reply.Push(
+                kind == Kind.PATTERN
+                        ? List.of(type, new Reply.Bulk(name), new Reply.Bulk(channel), new Reply.Bulk(payload))
+                        : List.of(type, new Reply.Bulk(channel), new Reply.Bulk(payload)));
     }
 
     /** Returns one byte for the kind, followed by the name. */

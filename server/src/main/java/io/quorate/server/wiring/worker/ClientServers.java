@@ -9,15 +9,20 @@ import io.quorate.server.http.exchange.HttpSettings;
 import io.quorate.server.http.outgoing.ScanPositionClient;
 import io.quorate.server.http.worker.WorkerHttp;
 import io.quorate.server.redis.WorkerRedis;
-import io.quorate.server.redis.command.PositionSource;
+import io.quorate.server.redis.discovery.Discovery;
+import io.quorate.server.redis.discovery.DiscoverySettings;
+import io.quorate.server.redis.discovery.ServerMode;
 import io.quorate.server.redis.execution.RedisSettings;
 import io.quorate.server.redis.execution.SharedState;
+import io.quorate.server.redis.peers.PositionSource;
 import io.quorate.server.redis.pubsub.PubSubMetrics;
 import io.quorate.server.wiring.SecureLinks;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.Optional;
 
 /** A worker's HTTP server and its optional Redis server. */
@@ -110,7 +115,9 @@ final class ClientServers {
                 secure::enableRedisTls,
                 access,
                 secure::userAt,
-                shared);
+                shared,
+                ServerMode.STANDALONE,
+                new Discovery(discovery(options), service::map, shared.peers()));
         PositionSource source = (address, cursor, callback) -> positions.fetch(
                 address,
                 cursor,
@@ -121,6 +128,18 @@ final class ClientServers {
                             case ScanPositionClient.Result.Unreachable _ -> new PositionSource.Result.Unreachable();
                         }));
         return Optional.of(new WorkerRedis(vertx, context, service, settings, instrumentation.redis(), source));
+    }
+
+    private static DiscoverySettings discovery(WorkerOptions options) {
+        Map<ServerMode, Integer> ports = new EnumMap<>(ServerMode.class);
+        options.sentinelPort().ifPresent(port -> ports.put(ServerMode.SENTINEL, port));
+        options.clusterPort().ifPresent(port -> ports.put(ServerMode.CLUSTER, port));
+        return new DiscoverySettings(
+                ports,
+                options.sentinelMasters(),
+                options.redisDatabase(),
+                options.sentinelAuth(),
+                options.sentinelUser());
     }
 
     /** Binds the ports, or fails with a message for the operator. */
@@ -153,7 +172,10 @@ final class ClientServers {
                 longRequests,
                 redis.map(WorkerRedis::redelivered).orElse(0L),
                 redis.map(server -> server.tracking().clients()).orElse(0),
-                redis.map(server -> server.tracking().flushes()).orElse(0L));
+                redis.map(server -> server.tracking().flushes()).orElse(0L),
+                redis.map(server -> server.discovery().forwarded()).orElse(0L),
+                redis.map(server -> server.discovery().switches()).orElse(0L),
+                redis.filter(server -> server.discovery().isCutOff()).isPresent());
         return stats.with(memory.usage(), http.watches(), ofRedis, pubSub, service.storeStats());
     }
 }

@@ -62,6 +62,7 @@ public final class WorkerMeters {
         meters.bindClients();
         meters.bindRedis();
         meters.bindPubSub();
+        meters.bindDiscovery();
         meters.bindTransactions();
         meters.counter("quorate.watch.changes", "Changes sent to watches.", WorkerStats::changesWatched);
     }
@@ -146,6 +147,21 @@ public final class WorkerMeters {
                 "quorate.redis.tracking.flushes",
                 "Times that this worker told its Redis clients to empty their caches.",
                 current -> current.redis().trackingFlushes());
+    }
+
+    private void bindDiscovery() {
+        counter(
+                "quorate.redis.forwarded",
+                "Redis commands of this worker's clients for partitions that it did not lead.",
+                current -> current.redis().forwarded());
+        counter(
+                "quorate.redis.master.switches",
+                "Changes of a Sentinel master that this worker has announced.",
+                current -> current.redis().masterSwitches());
+        gauge(
+                "quorate.redis.cut.off",
+                "1 while this worker refuses Redis connections because it cannot reach most partitions.",
+                current -> current.redis().isCutOff() ? 1 : 0);
     }
 
     private void bindTransactions() {

@@ -59,7 +59,10 @@ public record WorkerStats(
             long longRequests,
             long redelivered,
             int trackingClients,
-            long trackingFlushes) {}
+            long trackingFlushes,
+            long forwarded,
+            long masterSwitches,
+            boolean isCutOff) {}
 
     /** The statistics before the first sample. */
     public static final WorkerStats NONE = new WorkerStats(
@@ -78,7 +81,7 @@ public record WorkerStats(
             0,
             0,
             new ClientMemory.Usage(0, 0, 0, 0, 0),
-            new Redis(0, 0, 0, 0, 0, 0, 0, 0, 0),
+            new Redis(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false),
             new PubSubMetrics(),
             StoreStats.NONE,
             TransactionCounts.Totals.NONE);

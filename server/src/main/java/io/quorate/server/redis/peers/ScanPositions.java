@@ -1,4 +1,4 @@
-package io.quorate.server.redis.command;
+package io.quorate.server.redis.peers;
 
 import io.quorate.api.Bytes;
 import java.nio.ByteBuffer;
@@ -19,9 +19,9 @@ import java.util.zip.CRC32C;
  */
 public final class ScanPositions {
     /** When the table is full, the oldest position is evicted. */
-    static final int SLOTS = 8_192;
+    public static final int SLOTS = 8_192;
 
-    static final long TTL_MINUTES = 10;
+    public static final long TTL_MINUTES = 10;
 
     private static final int SLOT_BITS = 13;
     private static final int NONCE_BITS = 16;
@@ -42,7 +42,7 @@ public final class ScanPositions {
         this.slots = new ArrayList<>(Collections.nCopies(SLOTS, Optional.empty()));
     }
 
-    PositionSource source() {
+    public PositionSource source() {
         return source;
     }
 
@@ -79,20 +79,25 @@ public final class ScanPositions {
      * The partition and key at which a SCAN resumes.
      *
      * @param from the inclusive lower bound
+     * @param layout on the cluster port, a checksum of the slots' owners when the scan began; otherwise 0
      */
-    public record Position(int partition, Bytes from) {
-        public static final Position BEGIN = new Position(0, Bytes.EMPTY);
+    public record Position(int partition, Bytes from, short layout) {
+        public Position(int partition, Bytes from) {
+            this(partition, from, (short) 0);
+        }
 
-        /** Encodes the position for another worker: the partition in four bytes, then the key. */
+        /** Encodes the position for another worker: the layout and the partition in two bytes each, then the key. */
         public Bytes encoded() {
             ByteBuffer buffer = ByteBuffer.allocate(Integer.BYTES + from.length());
-            buffer.putInt(partition);
+            buffer.putShort(layout).putShort((short) partition);
             from.putTo(buffer);
             return Bytes.wrap(buffer.array());
         }
 
-        static Position decoded(Bytes encoded) {
-            return new Position(encoded.asBuffer().getInt(), encoded.slice(Integer.BYTES, encoded.length()));
+        public static Position decoded(Bytes encoded) {
+            int head = encoded.asBuffer().getInt();
+            return new Position(
+                    (short) head, encoded.slice(Integer.BYTES, encoded.length()), (short) (head >> Short.SIZE));
         }
     }
 }

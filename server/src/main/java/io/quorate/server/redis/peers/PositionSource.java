@@ -1,4 +1,4 @@
-package io.quorate.server.redis.command;
+package io.quorate.server.redis.peers;
 
 import io.quorate.api.Bytes;
 import io.quorate.server.redis.WorkerRedis;

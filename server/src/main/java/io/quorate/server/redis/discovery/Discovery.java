@@ -1,0 +1,219 @@
+package io.quorate.server.redis.discovery;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.Loops;
+import io.quorate.core.cluster.PartitionRoute;
+import io.quorate.core.redis.Databases;
+import io.quorate.server.redis.peers.PeerQueries;
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+
+/** A worker's current {@link Topology} for each kind of port, and its changes. Confined to the event loop. */
+public final class Discovery {
+    public static final long TICK_MILLIS = 200;
+
+    /** A worker serves the slots that it has lost for this long, while their new owner may still redirect to it. */
+    static final int GRACE_TICKS = 3;
+
+    /** A partition that still has no leader when the map is this old leaves its last owner. */
+    static final int ELECTION_TICKS = 15;
+
+    /** Receives what a tick has found. */
+    public interface Listener {
+        /** Publishes an event of Sentinel. */
+        void announce(String channel, String message);
+
+        /** The worker has lost most of the cluster, or has regained it. */
+        void cutOff(boolean isCutOff);
+    }
+
+    private final DiscoverySettings settings;
+    private final Supplier<ClusterMap> maps;
+    private final PeerQueries peers;
+    private final String self;
+    private final Reachability reachability;
+    private final Map<ServerMode, Topology> topologies = new EnumMap<>(ServerMode.class);
+    private final Deque<Topology> recentSlots = new ArrayDeque<>();
+    private final Map<String, Node> announcedMasters = new HashMap<>();
+    private final Set<String> announcedDown = new HashSet<>();
+    private final LongAdder forwarded = new LongAdder();
+    private final LongAdder switches = new LongAdder();
+    private ClusterMap map = ClusterMap.EMPTY;
+    private long mapTicks;
+    private volatile boolean isCutOff;
+
+    public Discovery(DiscoverySettings settings, Supplier<ClusterMap> maps, PeerQueries peers) {
+        this.settings = settings;
+        this.maps = maps;
+        this.peers = peers;
+        this.self = Loops.process(peers.self());
+        this.reachability = new Reachability(peers);
+    }
+
+    public DiscoverySettings settings() {
+        return settings;
+    }
+
+    public Topology topology(ServerMode mode) {
+        if (maps.get().version() != map.version()) {
+            map = maps.get();
+            mapTicks = 0;
+            topologies.replaceAll((each, previous) -> Topology.of(map, each, previous));
+        }
+        Topology known = topologies.get(mode);
+        return known != null ? known : topologies.computeIfAbsent(mode, _ -> Topology.of(map, mode, Topology.EMPTY));
+    }
+
+    /** Returns this worker's port, once the map has it. */
+    public Optional<Node> self(ServerMode mode) {
+        return Optional.ofNullable(topology(mode).nodes().get(self));
+    }
+
+    public boolean isSelf(Node node) {
+        return node.worker().equals(self);
+    }
+
+    public boolean isDown(Node node) {
+        return reachability.isSilent(node.worker());
+    }
+
+    /** Whether a port takes connections. Clients try another worker after a closed connection, but not after an error. */
+    public boolean accepts(ServerMode mode) {
+        return !isCutOff && (mode == ServerMode.STANDALONE || self(mode).isPresent());
+    }
+
+    /** Resolves a master name. That of the sharded database is hashed like a key. */
+    public Optional<Node> master(String name) {
+        Topology topology = topology(ServerMode.STANDALONE);
+        return Optional.ofNullable(settings.masters().get(name))
+                .filter(_ -> map.partitions() > 0)
+                .map(database -> Databases.stored(settings.swapped(ServerMode.STANDALONE, database), Bytes.utf8(name)))
+                .flatMap(key -> topology.owner(map.partitioning().of(key)));
+    }
+
+    public SortedMap<String, Node> masters() {
+        SortedMap<String, Node> masters = new TreeMap<>();
+        settings.masters().keySet().forEach(name -> master(name).ifPresent(master -> masters.put(name, master)));
+        return masters;
+    }
+
+    /** Returns the workers to which no master name resolves. */
+    public List<Node> replicas() {
+        Collection<Node> masters = masters().values();
+        return topology(ServerMode.STANDALONE).nodes().values().stream()
+                .filter(node -> !masters.contains(node))
+                .toList();
+    }
+
+    /** Returns a master if Sentinel lists this port as a replica. Clients check that the port has the role that they asked for. */
+    public Optional<Node> replicaOf(ServerMode mode) {
+        Collection<Node> masters =
+                mode == ServerMode.STANDALONE && settings.ports().containsKey(ServerMode.SENTINEL)
+                        ? masters().values()
+                        : List.of();
+        return masters.stream().anyMatch(this::isSelf)
+                ? Optional.empty()
+                : masters.stream().findFirst();
+    }
+
+    public BitSet slots() {
+        return topology(ServerMode.CLUSTER).slots(self);
+    }
+
+    public boolean hasSlot(int slot) {
+        return topology(ServerMode.CLUSTER).hasSlot(self, slot);
+    }
+
+    /** Returns the worker to which MOVED sends a client, or empty if this one serves the slot. It does so during a failover too. */
+    public Optional<Node> redirect(int slot) {
+        if (hasSlot(slot) || recentSlots.stream().anyMatch(recent -> recent.hasSlot(self, slot))) {
+            return Optional.empty();
+        }
+        Topology topology = topology(ServerMode.CLUSTER);
+        int partition = topology.partitionOf(slot);
+        return topology.owner(partition)
+                .filter(owner -> Topology.leader(map, partition).isPresent()
+                        && peers.isConnected(owner.worker())
+                        && !isDown(owner));
+    }
+
+    /** Must be called every {@link #TICK_MILLIS} while the Sentinel port or the cluster port is on. */
+    public void tick(Listener listener) {
+        recentSlots.addLast(topology(ServerMode.CLUSTER));
+        if (recentSlots.size() > GRACE_TICKS) {
+            recentSlots.removeFirst();
+        }
+        if (++mapTicks == ELECTION_TICKS) {
+            topologies.clear();
+        }
+        reachability.tick(map);
+        boolean wasCutOff = isCutOff;
+        isCutOff = reachability.isCutOff(map);
+        if (isCutOff != wasCutOff) {
+            listener.cutOff(isCutOff);
+        }
+        if (settings.ports().containsKey(ServerMode.SENTINEL)) {
+            masters().forEach((name, master) -> announce(name, master, listener));
+        }
+    }
+
+    private void announce(String name, Node master, Listener listener) {
+        Node before = announcedMasters.put(name, master);
+        if (before != null && !before.equals(master)) {
+            switches.increment();
+            listener.announce("+switch-master", name + " " + words(before) + " " + words(master));
+            listener.announce("+slave", describe(before, name, master));
+        }
+        for (Node replica : replicas()) {
+            String key = replica.worker() + " " + name;
+            if (isDown(replica) ? announcedDown.add(key) : announcedDown.remove(key)) {
+                listener.announce(isDown(replica) ? "+sdown" : "-sdown", describe(replica, name, master));
+            }
+        }
+    }
+
+    private static String describe(Node replica, String name, Node master) {
+        return "slave " + replica.address() + " " + words(replica) + " @ " + name + " " + words(master);
+    }
+
+    private static String words(Node node) {
+        return node.host() + " " + node.port();
+    }
+
+    /** Counts commands as forwarded unless this process leads their partition. */
+    public void sent(int partition, int commands) {
+        PartitionRoute route = maps.get().routes().get(partition);
+        if (route == null
+                || route.leader().isEmpty()
+                || !Loops.shareProcess(route.leader().get().worker(), self)) {
+            forwarded.add(commands);
+        }
+    }
+
+    /** Thread-safe, like {@link #switches} and {@link #isCutOff}. */
+    public long forwarded() {
+        return forwarded.sum();
+    }
+
+    public long switches() {
+        return switches.sum();
+    }
+
+    public boolean isCutOff() {
+        return isCutOff;
+    }
+}

@@ -1,0 +1,133 @@
+package io.quorate.server.redis.discovery;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Partitioning;
+import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.Loops;
+import io.quorate.core.cluster.PartitionRoute;
+import io.quorate.core.cluster.RedisEndpoints;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.zip.CRC32C;
+
+/**
+ * Assigns each partition to a worker that has one kind of port: its leader if possible, or else the owner of a following
+ * partition. The slots of Redis Cluster are divided among the partitions in equal ranges. Immutable.
+ *
+ * @param nodes the workers that have the port, by ID
+ * @param owners by partition; empty if no worker has the port
+ */
+public record Topology(SortedMap<String, Node> nodes, List<Node> owners) {
+    public static final Topology EMPTY = new Topology(Collections.emptySortedMap(), List.of());
+
+    /** Consecutive slots, including the last. */
+    public record SlotRange(int first, int last, Node owner) {}
+
+    /** @param previous keeps the partitions that have no leader, so that an election moves clients at most once */
+    static Topology of(ClusterMap map, ServerMode mode, Topology previous) {
+        SortedMap<String, Node> nodes = nodes(map, mode);
+        if (nodes.isEmpty()) {
+            return EMPTY;
+        }
+        Node[] owners = new Node[map.partitions()];
+        Node following = nodes.firstEntry().getValue();
+        // The second pass carries the first owner around to the last partitions.
+        for (int step = 2 * owners.length - 1; step >= 0; step--) {
+            int partition = step % owners.length;
+            following = leader(map, partition)
+                    .or(() -> previous.owner(partition).map(Node::worker))
+                    .map(nodes::get)
+                    .orElse(following);
+            owners[partition] = following;
+        }
+        return new Topology(nodes, List.of(owners));
+    }
+
+    /** Returns the worker process that leads a partition. */
+    static Optional<String> leader(ClusterMap map, int partition) {
+        return map.route(partition).flatMap(PartitionRoute::leader).map(leader -> Loops.process(leader.worker()));
+    }
+
+    private static SortedMap<String, Node> nodes(ClusterMap map, ServerMode mode) {
+        SortedMap<String, Node> nodes = new TreeMap<>();
+        map.workers()
+                .forEach((worker, addresses) -> address(addresses.redis(), mode)
+                        .filter(_ -> Loops.number(worker) == 1)
+                        .ifPresent(address -> {
+                            int colon = address.lastIndexOf(':');
+                            String host =
+                                    address.substring(0, colon).replace("[", "").replace("]", "");
+                            nodes.put(
+                                    worker,
+                                    new Node(
+                                            worker,
+                                            id(map, worker),
+                                            host,
+                                            Integer.parseInt(address.substring(colon + 1))));
+                        }));
+        return Collections.unmodifiableSortedMap(nodes);
+    }
+
+    private static Optional<String> address(RedisEndpoints endpoints, ServerMode mode) {
+        return switch (mode) {
+            case STANDALONE -> endpoints.standalone();
+            case SENTINEL -> endpoints.sentinel();
+            case CLUSTER -> endpoints.cluster();
+        };
+    }
+
+    private static String id(ClusterMap map, String worker) {
+        return UUID.nameUUIDFromBytes(Bytes.utf8(worker).toArray()).toString().replace("-", "")
+                + HexFormat.of()
+                        .toHexDigits(map.cluster().map(UUID::hashCode).orElse(0).intValue());
+    }
+
+    public Optional<Node> owner(int partition) {
+        return owners.isEmpty() ? Optional.empty() : Optional.of(owners.get(partition));
+    }
+
+    /** Returns the partition whose owner has the slot. With CRC16, it also stores the slot's keys. */
+    int partitionOf(int slot) {
+        return slot * owners.size() / Partitioning.SLOTS;
+    }
+
+    boolean hasSlot(String worker, int slot) {
+        return !owners.isEmpty() && owners.get(partitionOf(slot)).worker().equals(worker);
+    }
+
+    /** Returns the longest ranges with one owner, in order. */
+    public List<SlotRange> ranges() {
+        List<SlotRange> ranges = new ArrayList<>();
+        int first = 0;
+        for (int next = 1; next <= owners.size(); next++) {
+            if (next == owners.size() || !owners.get(next).equals(owners.get(next - 1))) {
+                int end = next * Partitioning.SLOTS / owners.size();
+                ranges.add(new SlotRange(first, end - 1, owners.get(next - 1)));
+                first = end;
+            }
+        }
+        return ranges;
+    }
+
+    BitSet slots(String worker) {
+        BitSet slots = new BitSet();
+        ranges().stream()
+                .filter(range -> range.owner().worker().equals(worker))
+                .forEach(range -> slots.set(range.first(), range.last() + 1));
+        return slots;
+    }
+
+    /** Returns a checksum of the owners. */
+    public short layout() {
+        CRC32C crc = new CRC32C();
+        owners.forEach(owner -> crc.update(Bytes.utf8(owner.id()).asBuffer()));
+        return (short) crc.getValue();
+    }
+}

@@ -1,0 +1,92 @@
+package io.quorate.server.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Partitioner;
+import io.quorate.server.redis.discovery.ServerMode;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class SentinelPortTest {
+    private static final String RESOLVE = "SENTINEL get-master-addr-by-name mymaster";
+
+    private final FakeWorkers workers = new FakeWorkers(Partitioner.SHA256);
+    private final FakeConnection sentinel = workers.connect("w1", ServerMode.SENTINEL);
+
+    /** The master's partition gets this leader, and w1 leads all others. */
+    private void elect(String leader, int seconds) {
+        workers.lead(partition -> partition == workers.keyspace.partition("{redis:16}") ? leader : "w1");
+        workers.run(seconds);
+    }
+
+    @Test
+    void everyWorkerResolvesANameToTheProcessThatLeadsItsDatabase() {
+        elect("w2~3", 0);
+
+        assertThat(FakeWorkers.IDS)
+                .map(id -> workers.call(workers.connect(id, ServerMode.SENTINEL), RESOLVE))
+                .containsOnly("h2 1");
+        assertThat(FakeWorkers.IDS)
+                .map(id -> workers.call(workers.connect(id, ServerMode.STANDALONE), "ROLE"))
+                .containsExactly("slave h2 :1 connected :0", "master :0", "slave h2 :1 connected :0");
+        assertThat(workers.call(sentinel, "SENTINEL masters"))
+                .contains("name mymaster ip h2 port 1", "flags master", "num-other-sentinels 2");
+        assertThat(workers.call(sentinel, "SENTINEL sentinels mymaster"))
+                .contains("ip h2 port 2", "ip h3 port 2")
+                .doesNotContain("h1");
+        assertThat(workers.call(sentinel, "SENTINEL slaves mymaster"))
+                .contains("ip h1 port 1", "ip h3 port 1", "master-host h2")
+                .doesNotContain("ip h2");
+        assertThat(workers.call(sentinel, "ROLE")).isEqualTo("sentinel mymaster");
+        assertThat(sentinel.call(RESOLVE + "2")).isEqualTo("*-1");
+        assertThat(sentinel.call("SENTINEL master other")).startsWith("-ERR No such master");
+    }
+
+    @Test
+    void anElectionIsAnnouncedOnceAndOnlyIfTheLeaderChanges() {
+        elect("w2", 1);
+        assertThat(workers.call(sentinel, "SUBSCRIBE +switch-master")).isEqualTo("subscribe +switch-master :1");
+        elect("", 1);
+        elect("w2", 1);
+        elect("", 1);
+        assertThat(workers.output(sentinel)).isEmpty();
+
+        elect("w3", 5);
+        assertThat(workers.output(sentinel)).isEqualTo("message +switch-master mymaster h2 1 h3 1");
+        elect("", 5);
+        assertThat(workers.output(sentinel)).isEqualTo("message +switch-master mymaster h3 1 h1 1");
+    }
+
+    @Test
+    void eventsAndTheMessagesOfApplicationsStayApart() {
+        elect("w2", 1);
+        FakeConnection application = workers.connect("w1", ServerMode.STANDALONE);
+        List.of(application, sentinel).forEach(each -> workers.call(each, "PSUBSCRIBE +sw*"));
+
+        workers.peers.publish("+switch-master", "forged", false);
+        elect("w3", 1);
+
+        assertThat(workers.output(application)).isEqualTo("pmessage +sw* +switch-master forged");
+        assertThat(workers.output(sentinel)).isEqualTo("pmessage +sw* +switch-master mymaster h2 1 h3 1");
+        assertThat(workers.call(sentinel, "PUNSUBSCRIBE")).isEqualTo("punsubscribe +sw* :0");
+        assertThat(workers.call(sentinel, "SUBSCRIBE" + " a".repeat(129))).startsWith("-ERR");
+    }
+
+    @Test
+    void aWorkerRefusesClientsOnlyWhileItCannotReachMostPartitions() {
+        elect("w1", 1);
+        workers.peers.frozen.add("w3");
+        workers.run(5);
+        assertThat(workers.call(sentinel, "SENTINEL replicas mymaster")).containsOnlyOnce("s_down");
+        assertThat(workers.cutOffs).isEmpty();
+
+        workers.peers.frozen.add("w2");
+        workers.run(3);
+        assertThat(ServerMode.values()).noneMatch(workers.settings("w1").discovery()::accepts);
+
+        workers.peers.frozen.clear();
+        workers.run(1);
+        assertThat(ServerMode.values()).allMatch(workers.settings("w1").discovery()::accepts);
+        assertThat(workers.cutOffs).containsExactly(true, false);
+    }
+}
