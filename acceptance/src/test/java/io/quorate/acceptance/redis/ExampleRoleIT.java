@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -35,6 +36,9 @@ class ExampleRoleIT {
                     "--workers=3",
                     "--partitions=4",
                     "--redeliver=1",
+                    "--sentinel-port=" + (PORT + 201),
+                    "--sentinel-masters=jobs=1",
+                    "--sentinel-user=watcher",
                     "--port=" + PORT,
                     "--data=" + DATA));
 
@@ -75,6 +79,30 @@ class ExampleRoleIT {
                 .replace("PASSWORD", PASSWORD)
                 .replace(":7001", ":" + (PORT - 1_000 + worker))
                 .replace("/path/to", DIRECTORY.toString());
+    }
+
+    @Test
+    void rqFindsItsMasterOverTlsWithSeparateSentinelCredentials() throws Exception {
+        Path password = Files.writeString(DIRECTORY.resolve("other"), "another-password");
+        succeed("role set sentinel monitor");
+        succeed("user set watcher --role sentinel", "--password-file=" + password);
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(ExternalPrograms.execute(
+                                new ProcessBuilder(
+                                        "redis-cli",
+                                        "--tls",
+                                        "--cacert",
+                                        DATA + "/ca.crt",
+                                        "-p",
+                                        "" + (PORT + 201),
+                                        "-a",
+                                        "another-password",
+                                        "ping"),
+                                TIMEOUT))
+                        .contains("PONG"));
+
+        ExternalPrograms.run(
+                "rq_sentinel.py", List.of("" + (PORT + 201), DATA + "/ca.crt", "another-password", PASSWORD));
     }
 
     @ParameterizedTest

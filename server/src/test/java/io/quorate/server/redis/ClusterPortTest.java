@@ -116,6 +116,14 @@ class ClusterPortTest {
     }
 
     @Test
+    void aChangeOfFunctionsCanBeSentToEveryMaster() {
+        String load = "FUNCTION LOAD \"#!lua name=lib\\nredis.register_function('f', function() return 1 end)\"";
+        assertThat(List.of(load, load, load.replace('1', '2'), "FUNCTION DELETE lib", "FUNCTION DELETE lib"))
+                .map(this::call)
+                .containsExactly("lib", "lib", "-ERR Library 'lib' already exists", "+OK", "+OK");
+    }
+
+    @Test
     void aScanFailsIfSlotsHaveMoved() {
         List.of("{b}1", "{b}2").forEach(key -> call("SET " + key + " 1"));
         String cursor = call("SCAN 0 COUNT 1").replace(" {b}1", "");

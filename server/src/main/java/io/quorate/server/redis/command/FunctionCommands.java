@@ -12,6 +12,7 @@ import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.core.redis.ScriptEngine.Program;
 import io.quorate.core.redis.command.ScriptCalls;
+import io.quorate.server.redis.discovery.ServerMode;
 import io.quorate.server.redis.function.FunctionDump;
 import io.quorate.server.redis.function.FunctionStore;
 import io.quorate.server.redis.function.Libraries;
@@ -104,7 +105,13 @@ final class FunctionCommands {
         return switch (subcommand) {
             case "LOAD" -> load(arguments, client);
             case "RESTORE" -> restore(arguments, client);
-            case "DELETE" -> change(client, libraries -> libraries.without(arguments.at(2)), Reply.OK);
+            case "DELETE" ->
+                change(
+                        client,
+                        libraries -> mayBeRepeated(client) && !libraries.has(arguments.at(2))
+                                ? libraries
+                                : libraries.without(arguments.at(2)),
+                        Reply.OK);
             case "FLUSH" -> {
                 if (arguments.count() == 3 && !List.of("SYNC", "ASYNC").contains(arguments.keyword(2))) {
                     throw new CommandException("ERR FUNCTION FLUSH only supports SYNC|ASYNC option");
@@ -120,6 +127,18 @@ final class FunctionCommands {
             case "KILL" -> throw new CommandException(ScriptCommands.NOT_BUSY);
             default -> throw Errors.subcommand("FUNCTION", arguments.at(1));
         };
+    }
+
+    /** A cluster client sends each change to all masters, which share their libraries here. */
+    private static boolean mayBeRepeated(ClientState client) {
+        return client.settings().mode() == ServerMode.CLUSTER;
+    }
+
+    private static Libraries add(ClientState client, Libraries libraries, List<Bytes> sources, boolean replaces)
+            throws CommandException {
+        boolean isRepeated = mayBeRepeated(client)
+                && libraries.programs().stream().map(Program::source).toList().containsAll(sources);
+        return libraries.with(sources, replaces || isRepeated, client.cluster().scripts());
     }
 
     private static Prepared change(ClientState client, FunctionStore.Edit edit, Reply success) {
@@ -142,7 +161,7 @@ final class FunctionCommands {
         Program program = Libraries.compile(arguments.argv().getLast(), engine);
         return change(
                 client,
-                libraries -> libraries.with(List.of(program.source()), arguments.count() > 3, engine),
+                libraries -> add(client, libraries, List.of(program.source()), arguments.count() > 3),
                 Reply.bulk(program.library().orElseThrow().name()));
     }
 
@@ -155,11 +174,8 @@ final class FunctionCommands {
         List<Bytes> sources = FunctionDump.decode(arguments.at(2));
         return change(
                 client,
-                libraries -> (policy.equals("FLUSH") ? Libraries.NONE : libraries)
-                        .with(
-                                sources,
-                                policy.equals("REPLACE"),
-                                client.cluster().scripts()),
+                libraries -> add(
+                        client, policy.equals("FLUSH") ? Libraries.NONE : libraries, sources, policy.equals("REPLACE")),
                 Reply.OK);
     }
 

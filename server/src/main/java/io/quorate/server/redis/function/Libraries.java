@@ -71,6 +71,10 @@ public final class Libraries {
         return new Libraries(programs);
     }
 
+    public boolean has(Bytes name) {
+        return byName.containsKey(name.asUtf8().orElse(""));
+    }
+
     public Optional<Callable> find(Bytes function) {
         return function.asUtf8().map(functions::get);
     }
