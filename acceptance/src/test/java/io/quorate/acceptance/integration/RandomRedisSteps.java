@@ -1,5 +1,8 @@
 package io.quorate.acceptance.integration;
 
+import io.quorate.api.Bytes;
+import io.quorate.core.redis.rdb.Payload;
+import io.quorate.core.redis.rdb.ValueWriter;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -27,6 +30,7 @@ final class RandomRedisSteps {
             BITFIELD_RO <key> ?GET+<type>+<field> ?GET+<type>+<field>|OVERFLOW+SAT|SET+u8+0+1
             PING ?<value>
             ECHO <value>
+            DUMP {t}none
             LCS <key> <key> ?LEN|IDX|IDX ?IDX|MINMATCHLEN+2|MINMATCHLEN+<index> ?WITHMATCHLEN
             ---
             BITCOUNT <key> ?<index>+<index>|<index>+<index>+BIT|<index>+<index>+BYTE|<index>
@@ -52,6 +56,8 @@ final class RandomRedisSteps {
             EXPIREAT <key> <unix>|<unix>|1|9223372036854775807 ?NX|XX|GT|LT|NO
             PEXPIREAT <key> <unixMillis>|<unixMillis>|-1 ?NX|XX|GT|LT
             RENAME|RENAMENX <key> <key>
+            RESTORE <key> 0|0|<millis>|-1|x <payload> ?REPLACE ?IDLETIME+5|IDLETIME+-1|FREQ+255|FREQ+256 ?REPLACE|FREQ+x|IDLETIME
+            RESTORE <key> 0|1|<unixMillis> <payload> ABSTTL ?REPLACE
             COPY <key> <key> ?REPLACE ?DB+<database>|DB+<database>|DB+999|DB+x|DB
             SETBIT <key> <bit> 0|1|0|1|2
             BITOP AND|OR|XOR|NOT|NAND <key> <key> ?<key> ?<key>
@@ -130,6 +136,8 @@ final class RandomRedisSteps {
     private static final Map<String, List<String>> ARGUMENTS = Map.of(
             "<key>",
             List.of("{t}a", "{t}b", "{t}c", "{t}d", "{t}e", "{t}\u00ff\0"),
+            "<payload>",
+            List.of(payload("7"), payload("text"), payload("text").replace("text", "next"), "x"),
             "<counter>",
             List.of("{t}h1", "{t}h2", "{t}h3"),
             "<float>",
@@ -162,6 +170,10 @@ final class RandomRedisSteps {
         this.random = new Random(seed);
         this.templates = new CommandTemplates(random, this::argument);
         this.database = database;
+    }
+
+    private static String payload(String value) {
+        return new String(Payload.encode(ValueWriter.of(Bytes.utf8(value))).toArray(), StandardCharsets.ISO_8859_1);
     }
 
     private static List<String> lines(String text) {

@@ -42,6 +42,7 @@ class RedisDifferentialIT {
 
     /** The known differences, each with commands whose last replies differ. The random steps avoid them. */
     private static final String DIFFERENCES = """
+            DUMP writes the oldest version             | SET a x; DUMP a
             a key cannot be empty                      | GET ''
             INCRBYFLOAT is decimal                     | SET a 1000.1; INCRBYFLOAT a 0.1
             INCRBYFLOAT takes no hexadecimal number    | INCRBYFLOAT a 0x10
@@ -310,30 +311,69 @@ class RedisDifferentialIT {
                                 .mapToObj(number -> count + ":" + number * 31L * number)
                                 .collect(Collectors.joining(" "))
                         + "; PFCOUNT h");
-                exchange(client, "GET h", "SET", "h");
+                exchange(client, "GET h", "SET h <payload>");
                 client.compare("PFCOUNT h; PFMERGE all h; PFCOUNT all");
             }
             String source = "#!lua name=long\nredis.register_function('text', function() return '"
                     + "repeated ".repeat(99) + "' end)";
             client.compare("load", List.of(List.of("FUNCTION", "LOAD", source)));
-            exchange(client, "FUNCTION DUMP", "FUNCTION", "RESTORE");
+            exchange(client, "FUNCTION DUMP", "FUNCTION RESTORE <payload> FLUSH");
             client.compare(
                     "FCALL text 0; FUNCTION LIST WITHCODE; FLUSHALL; SELECT 0; FLUSHDB; DBSIZE; FUNCTION DELETE long");
         }
     }
 
-    private static void exchange(Both client, String read, String... write) throws IOException {
+    /** Each server continues with the value that the other has dumped, in turn small, large and sparse. */
+    @ParameterizedTest
+    @EnumSource
+    void dumpedCollectionsCanBeExchanged(CollectionCommands type) throws IOException {
+        RandomCollectionSteps steps = new RandomCollectionSteps(SEED, type);
+        try (Both client = Both.open(2, 1, 2)) {
+            client.compare("FLUSHALL");
+            for (int step = 0; step < STEPS / 10; step++) {
+                String description = "seed " + SEED + ", step " + step;
+                client.compare(
+                        description,
+                        step % 30 == 10 || step % 30 == 19
+                                ? steps.grow()
+                                : step % 30 == 20 ? steps.thin() : steps.next());
+                if (client.compare(description, parse("EXISTS {t}a")).contains(":1\r\n")) {
+                    exchange(client, "DUMP {t}a", "RESTORE {t}a 0 <payload> REPLACE");
+                    client.compare(
+                            description,
+                            parse("HGETALL {t}a; LRANGE {t}a 0 -1; SMEMBERS {t}a; ZRANGE {t}a 0 -1 WITHSCORES;"
+                                    + " XINFO STREAM {t}a FULL COUNT 0"));
+                }
+            }
+        }
+    }
+
+    /** The lengths are those at which the encoding of a listpack changes. */
+    @Test
+    void dumpedStringsAndEntriesOfEveryLengthCanBeExchanged() throws IOException {
+        try (Both client = Both.open(3, 0, 2)) {
+            for (int length : List.of(1, 63, 64, 125, 126, 4_095, 4_096, 16_377, 16_378, 16_379, 2_097_146)) {
+                client.compare("DEL b; SET a %s; XADD b 1-9 f %<s; XADD b 99999-0 g -1".formatted("7".repeat(length)));
+                exchange(client, "DUMP a", "RESTORE a 0 <payload> REPLACE");
+                exchange(client, "DUMP b", "RESTORE b 0 <payload> REPLACE");
+                client.compare("GET a; XREVRANGE b + -; XRANGE b - +");
+            }
+        }
+    }
+
+    private static void exchange(Both client, String read, String write) throws IOException {
         Map<RespConnection, String> received = Map.of(
                 client.quorate(),
                 client.redis().call(read),
                 client.redis(),
                 client.quorate().call(read));
-        client.compare("FUNCTION FLUSH");
         for (Map.Entry<RespConnection, String> each : received.entrySet()) {
             String bulk = each.getValue();
+            String payload = bulk.substring(bulk.indexOf('\n') + 1, bulk.length() - 2);
             assertThat(each.getKey()
-                            .pipeline(List.of(List.of(
-                                    write[0], write[1], bulk.substring(bulk.indexOf('\n') + 1, bulk.length() - 2)))))
+                            .pipeline(List.of(Stream.of(write.split(" "))
+                                    .map(word -> word.replace("<payload>", payload))
+                                    .toList())))
                     .containsExactly("+OK\r\n");
         }
     }

@@ -15,6 +15,7 @@ import io.quorate.core.redis.collection.SetCommands;
 import io.quorate.core.redis.collection.SortCommand;
 import io.quorate.core.redis.collection.SortedSetCommands;
 import io.quorate.core.redis.delivery.DeliveryCommands;
+import io.quorate.core.redis.rdb.DumpCommands;
 import io.quorate.core.redis.stream.StreamCommands;
 import io.quorate.core.redis.transfer.TransferCommands;
 import java.util.ArrayList;
@@ -47,6 +48,7 @@ public final class LeaderCommands {
                     SortCommand.all(),
                     KeyCommands.all(),
                     CopyCommands.all(),
+                    DumpCommands.all(),
                     ObjectCommands.all(),
                     ExpiryCommands.all(),
                     KeylessCommands.all(),

@@ -166,7 +166,8 @@ final class StoredStream {
         markChanged("xsetid");
     }
 
-    void append(StreamId id, List<Bytes> fields) throws CommandException {
+    /** Returns the stored size of the fields and values of an entry, unless it is too large. */
+    static int sizeOf(List<Bytes> fields) throws CommandException {
         long bytes = 0;
         for (Bytes field : fields) {
             bytes += BytePacker.sizeOf(field);
@@ -175,8 +176,13 @@ final class StoredStream {
             throw CommandException.limit(
                     "ERR the fields and values of an entry have more than " + MAX_ENTRY_BYTES + " bytes");
         }
+        return (int) bytes;
+    }
+
+    void append(StreamId id, List<Bytes> fields) throws CommandException {
+        int bytes = sizeOf(fields);
         keyspace.hold(bytes);
-        BytePacker packer = new BytePacker((int) bytes);
+        BytePacker packer = new BytePacker(bytes);
         fields.forEach(packer::string);
         entries.put(id.toBytes(), packer.toBytes());
         lastId = id;

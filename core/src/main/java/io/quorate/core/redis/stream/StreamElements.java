@@ -106,8 +106,9 @@ public final class StreamElements {
         if (element.kind() == Kind.ENTRY) {
             StreamId id = StreamId.parse(element.part("id"));
             require(id.isAfter(lastId), "the IDs of a stream's entries must ascend");
-            BytePacker fields = new BytePacker(Long.SIZE);
-            element.parts().stream().skip(1).forEach(fields::string);
+            List<Bytes> parts = element.parts().subList(1, element.parts().size());
+            BytePacker fields = new BytePacker(StoredStream.sizeOf(parts));
+            parts.forEach(fields::string);
             stream.primary().put(id.toBytes(), fields.toBytes());
             lastId = id;
             entriesAdded++;
@@ -178,7 +179,8 @@ public final class StreamElements {
         return new BytePacker(Long.SIZE).varint(first);
     }
 
-    private static Element element(Kind kind, Object... parts) {
+    /** Returns an element whose parts are these bytes, numbers and IDs. */
+    public static Element element(Kind kind, Object... parts) {
         return new Element(kind, Stream.of(parts).map(StreamElements::text).toList());
     }
 

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** The ID of a stream entry. Both parts are unsigned. */
-record StreamId(long millis, long sequence) implements Comparable<StreamId> {
+public record StreamId(long millis, long sequence) implements Comparable<StreamId> {
 
-    static final StreamId MIN = new StreamId(0, 0);
+    public static final StreamId MIN = new StreamId(0, 0);
     static final StreamId MAX = new StreamId(-1, -1);
-    static final int BYTES = 2 * Long.BYTES;
+    public static final int BYTES = 2 * Long.BYTES;
 
     private static final int MAX_TEXT_BYTES = 127;
 
@@ -25,7 +25,7 @@ record StreamId(long millis, long sequence) implements Comparable<StreamId> {
         return tryParse(given, 0).orElseThrow(StreamId::invalid);
     }
 
-    static Optional<StreamId> tryParse(Bytes given, long defaultSequence) {
+    public static Optional<StreamId> tryParse(Bytes given, long defaultSequence) {
         if (given.length() > MAX_TEXT_BYTES) {
             return Optional.empty();
         }
@@ -91,7 +91,7 @@ record StreamId(long millis, long sequence) implements Comparable<StreamId> {
         return new CommandException("ERR Invalid stream ID specified as stream command argument");
     }
 
-    static StreamId read(ByteUnpacker from) {
+    public static StreamId read(ByteUnpacker from) {
         return new StreamId(from.bigEndian(Long.BYTES), from.bigEndian(Long.BYTES));
     }
 
@@ -100,7 +100,7 @@ record StreamId(long millis, long sequence) implements Comparable<StreamId> {
         return read(new ByteUnpacker(item.key()).skip(item.key().length() - BYTES));
     }
 
-    Bytes toBytes() {
+    public Bytes toBytes() {
         return writeTo(new BytePacker(BYTES)).toBytes();
     }
 

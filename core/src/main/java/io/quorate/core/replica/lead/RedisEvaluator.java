@@ -18,6 +18,7 @@ import io.quorate.core.redis.ScriptEngine;
 import io.quorate.core.redis.command.BlockingCommand;
 import io.quorate.core.redis.command.Interpreter;
 import io.quorate.core.redis.command.LeaderCommands;
+import io.quorate.core.redis.rdb.DumpCommands;
 import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.evaluation.LongEvaluation;
 import io.quorate.core.replica.lock.Claim;
@@ -293,7 +294,7 @@ final class RedisEvaluator {
         for (AtomicCommand each : request.atomicCommands()) {
             if (!(each instanceof Arguments command)
                     || LeaderCommands.find(command)
-                            .filter(spec -> spec.family().usesCollections())
+                            .filter(spec -> spec.family().usesCollections() || DumpCommands.includes(spec))
                             .isPresent()) {
                 return true;
             }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.core.collection.BytePacker;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.rdb.Crc64;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -15,14 +16,14 @@ class FunctionDumpTest {
     private static Bytes sealed(byte[] body) {
         return new BytePacker(body.length)
                 .raw(Bytes.wrap(body))
-                .bigEndian(Long.reverseBytes(FunctionDump.checksum(Bytes.wrap(body))), Long.BYTES)
+                .bigEndian(Long.reverseBytes(Crc64.update(0, Bytes.wrap(body))), Long.BYTES)
                 .toBytes();
     }
 
     @Test
     void theFormatIsFixed() throws CommandException {
         Bytes payload = sealed(HexFormat.of().parseHex("f5800000000261620a00"));
-        assertThat(FunctionDump.checksum(Bytes.utf8("123456789"))).isEqualTo(0xe9c6d914c4b8d9caL);
+        assertThat(Crc64.update(0, Bytes.utf8("123456789"))).isEqualTo(0xe9c6d914c4b8d9caL);
         assertThat(FunctionDump.encode(List.of(Bytes.utf8("ab")))).isEqualTo(payload);
         assertThat(FunctionDump.decode(payload)).containsExactly(Bytes.utf8("ab"));
     }

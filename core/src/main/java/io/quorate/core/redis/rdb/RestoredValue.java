@@ -1,0 +1,118 @@
+package io.quorate.core.redis.rdb;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Element;
+import io.quorate.api.Lifetime;
+import io.quorate.api.Limits;
+import io.quorate.api.Value;
+import io.quorate.core.collection.CollectionType;
+import io.quorate.core.collection.PageUnavailable;
+import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.transfer.Elements;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The value of a RESTORE, decoded within the command's budget. A collection is built from its elements like any other, so no
+ * payload can make it inconsistent.
+ */
+final class RestoredValue {
+    /** What a short budget decodes. A payload can expand greatly, also into data that is not stored. */
+    private static final long MAX_SHORT_BYTES = 16 << 20;
+
+    private static final int BYTES_PER_WORK = 16;
+
+    /** A string is copied as it is assembled, and again as it is added. */
+    private static final int COPIES = 3;
+
+    private final Keyspace keyspace;
+    private final Optional<Bytes> string;
+    private @Nullable StoredCollection collection;
+    private long countedBytes;
+
+    /** The memory of the strings since the last element, and its maximum, which is held. */
+    private long pendingBytes;
+
+    private long heldBytes;
+
+    RestoredValue(Keyspace keyspace, Bytes payload) throws CommandException {
+        this.keyspace = keyspace;
+        count(payload.length());
+        if (!Payload.isIntact(payload)) {
+            throw new CommandException("ERR " + Payload.NOT_INTACT);
+        }
+        try {
+            string = Payload.decodeIntact(payload, this::admit, this::add);
+            RdbException.require(string.isPresent() || collection != null, "the collection is empty");
+        } catch (RdbException rejected) {
+            throw new CommandException(
+                    "ERR Bad data format" + (rejected.isUnsupported() ? ": " + rejected.getMessage() : ""));
+        }
+    }
+
+    private void count(long bytes) {
+        countedBytes += bytes;
+        if (keyspace.budget().isShort() && countedBytes > MAX_SHORT_BYTES) {
+            keyspace.budget().exceed("the value is too large to be restored by one command: use 'quorate import'");
+        }
+        if (!keyspace.budget().charge(bytes / BYTES_PER_WORK)) {
+            throw new PageUnavailable(true);
+        }
+    }
+
+    private void checkLength(long length, int limit) {
+        int max = Math.min(limit, keyspace.context().maxValueBytes());
+        if (length > max) {
+            keyspace.budget()
+                    .stop("ERR the value is longer than " + max + " bytes" + (max < limit ? " (MAX_VALUE_BYTES)" : ""));
+        }
+    }
+
+    private boolean admit(long length) {
+        checkLength(length, Limits.MAX_LARGE_VALUE_BYTES);
+        pendingBytes += RdbInput.STRING_HEAP_BYTES + length;
+        if (pendingBytes > heldBytes) {
+            keyspace.collectionPages().hold(COPIES * (pendingBytes - heldBytes));
+            heldBytes = pendingBytes;
+        }
+        count(RdbInput.STRING_HEAP_BYTES + length);
+        return true;
+    }
+
+    private void add(Element element) {
+        pendingBytes = 0;
+        StoredCollection target = collection == null ? keyspace.newCollection(Elements.typeOf(element)) : collection;
+        collection = target;
+        if (element.kind() == Element.Kind.STRING_HEADER) {
+            checkLength(ValueWriter.number(element, "length"), Limits.MAX_STRING_BYTES);
+        }
+        count(element.bytes());
+        long before = target.length();
+        try {
+            Elements.append(target, List.of(element));
+        } catch (CommandException rejected) {
+            if (rejected.isLimit()) {
+                keyspace.budget().stop(rejected.reply().text());
+            }
+            throw RdbException.corrupt(rejected.reply().text());
+        }
+        RdbException.require(
+                target.length() > before
+                        || target.type() == CollectionType.STREAM
+                        || target.type() == CollectionType.STRING,
+                "an element is repeated");
+    }
+
+    /** The key must not exist. */
+    void save(Bytes key, Lifetime lifetime) {
+        if (collection == null) {
+            keyspace.put(key, Value.raw(string.orElseThrow(), Value.OCTET_STREAM), lifetime);
+        } else {
+            keyspace.save(key, collection);
+            keyspace.stored(key).ifPresent(value -> keyspace.put(key, value, lifetime));
+        }
+    }
+}

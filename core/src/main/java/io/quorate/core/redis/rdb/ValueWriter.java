@@ -1,0 +1,132 @@
+package io.quorate.core.redis.rdb;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Element;
+import io.quorate.api.Element.Kind;
+import io.quorate.core.collection.PagedString;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.transfer.Elements;
+import java.util.OptionalLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.StreamSupport;
+
+/**
+ * A value that is ready to be encoded, in the oldest type that holds it. Redis chooses its own compact encodings as it loads.
+ *
+ * @param content writes what follows the type, or in a file the key
+ */
+public record ValueWriter(int type, Consumer<RdbOutput> content) {
+    /** The latest expiry time of a field in Redis, in the year 4199. */
+    private static final long MAX_REDIS_FIELD_MILLIS = (1L << 46) - 1;
+
+    private static final Bytes ZEROS = Bytes.wrap(new byte[PagedString.CHUNK_BYTES]);
+
+    public static ValueWriter of(Bytes string) {
+        return new ValueWriter(ValueType.STRING, out -> out.string(string));
+    }
+
+    /**
+     * @param elements those of one valid value. They are iterated several times, and not kept
+     * @param newest the format that the reader is known to have. The TTLs of fields are never left out: they get Valkey's
+     *     encoding unless this is that of Redis 7.4
+     */
+    public static ValueWriter of(Iterable<Element> elements, RdbFormat newest) {
+        return switch (Elements.typeOf(elements.iterator().next())) {
+            case STRING -> new ValueWriter(ValueType.STRING, out -> writeChunks(out, elements));
+            case LIST -> counted(ValueType.LIST, elements, ValueWriter::writeParts);
+            case SET -> counted(ValueType.SET, elements, ValueWriter::writeParts);
+            case ZSET ->
+                counted(
+                        ValueType.ZSET_2,
+                        elements,
+                        (out, each) -> out.string(each.part("member"))
+                                .littleEndian(
+                                        Double.doubleToLongBits(ValueReader.score(each.part("score"))), Long.BYTES));
+            case HASH -> hash(elements, newest);
+            case STREAM -> {
+                StreamWriter stream = new StreamWriter(elements);
+                int type = stream.type(newest);
+                yield new ValueWriter(type, out -> stream.write(out, type));
+            }
+        };
+    }
+
+    /** The oldest format that has the type. */
+    public RdbFormat format() {
+        return switch (type) {
+            case ValueType.STREAM_2 -> RdbFormat.REDIS_7_0;
+            case ValueType.STREAM_3 -> RdbFormat.REDIS_7_2;
+            case ValueType.HASH_METADATA -> RdbFormat.REDIS_7_4;
+            case ValueType.HASH_2 -> RdbFormat.VALKEY_9;
+            default -> RdbFormat.REDIS_5;
+        };
+    }
+
+    private static ValueWriter counted(int type, Iterable<Element> elements, BiConsumer<RdbOutput, Element> writer) {
+        return new ValueWriter(type, out -> {
+            out.number(StreamSupport.stream(elements.spliterator(), false).count());
+            elements.forEach(each -> writer.accept(out, each));
+        });
+    }
+
+    private static void writeParts(RdbOutput out, Element element) {
+        element.parts().forEach(out::string);
+    }
+
+    private static ValueWriter hash(Iterable<Element> fields, RdbFormat newest) {
+        OptionalLong earliest = StreamSupport.stream(fields.spliterator(), false)
+                .filter(each -> each.kind() == Kind.EXPIRING_FIELD)
+                .mapToLong(ValueWriter::redisMillis)
+                .min();
+        if (earliest.isEmpty()) {
+            return counted(ValueType.HASH, fields, ValueWriter::writeParts);
+        }
+        if (newest != RdbFormat.REDIS_7_4) {
+            return counted(
+                    ValueType.HASH_2,
+                    fields,
+                    (out, each) -> out.string(each.part("field"))
+                            .string(each.part("value"))
+                            .littleEndian(each.kind() == Kind.FIELD ? -1 : number(each, "expiresMillis"), Long.BYTES));
+        }
+        long baseMillis = earliest.orElseThrow();
+        ValueWriter rest = counted(
+                ValueType.HASH_METADATA,
+                fields,
+                (out, each) -> out.number(each.kind() == Kind.FIELD ? 0 : redisMillis(each) - baseMillis + 1)
+                        .string(each.part("field"))
+                        .string(each.part("value")));
+        return new ValueWriter(rest.type, out -> rest.content.accept(out.littleEndian(baseMillis, Long.BYTES)));
+    }
+
+    private static long redisMillis(Element field) {
+        return Math.clamp(number(field, "expiresMillis"), 1, MAX_REDIS_FIELD_MILLIS);
+    }
+
+    private static void writeChunks(RdbOutput out, Iterable<Element> elements) {
+        long length = 0;
+        long written = 0;
+        for (Element each : elements) {
+            if (each.kind() == Kind.STRING_HEADER) {
+                length = number(each, "length");
+                out.number(length);
+            } else {
+                writeZeros(out, number(each, "offset") - written);
+                out.raw(each.part("bytes"));
+                written = number(each, "offset") + each.part("bytes").length();
+            }
+        }
+        writeZeros(out, length - written);
+    }
+
+    private static void writeZeros(RdbOutput out, long bytes) {
+        for (long left = bytes; left > 0; left -= ZEROS.length()) {
+            out.raw(ZEROS.view(0, (int) Math.min(left, ZEROS.length())));
+        }
+    }
+
+    static long number(Element element, String name) {
+        return Arguments.number(element.part(name)).orElseThrow();
+    }
+}
