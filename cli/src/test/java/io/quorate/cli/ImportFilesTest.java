@@ -128,7 +128,7 @@ class ImportFilesTest {
                 arguments("key,value,\u001b[2J\nx,,\n", "\\u001b[2J"),
                 arguments("PK\u0003\u0004\u0014", "save it as CSV"),
                 arguments("{'header':'colors'}\n{'key':'x','value':'red'}", "Remove the first object"),
-                arguments("REDIS0011", "redis://"));
+                arguments("REDIS0011", "ends too early"));
     }
 
     @ParameterizedTest(name = "{1}")

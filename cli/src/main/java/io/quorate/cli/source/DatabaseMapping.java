@@ -6,21 +6,25 @@ import io.quorate.core.redis.Databases;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Which databases of a Redis server an import reads, and which database of the cluster receives each.
+ * Which databases of a Redis server an import reads, and which database of the cluster receives each. For an export,
+ * the cluster is the source. Its databases have the numbers under which they are stored.
  *
  * @param targets the destination of each source database
  * @param includesOthers whether all other databases are imported too, each under its own number
  * @param isDefault whether no option has chosen where the keys go
+ * @param swapped the destination that changes places with 0
  */
-public record DatabaseMapping(Map<Integer, Integer> targets, boolean includesOthers, boolean isDefault) {
+public record DatabaseMapping(Map<Integer, Integer> targets, boolean includesOthers, boolean isDefault, int swapped) {
     private static final Pattern PAIR = Pattern.compile("(\\d{1,9}):(\\d{1,9})");
 
     /**
@@ -29,12 +33,20 @@ public record DatabaseMapping(Map<Integer, Integer> targets, boolean includesOth
      * @param isConverted whether the keys get a prefix or become JSON, which applies to one database
      */
     public static DatabaseMapping of(RedisAddress address, boolean isConverted) {
-        return new DatabaseMapping(
-                Map.of(address.database().orElse(0), 0), address.database().isEmpty() && !isConverted, !isConverted);
+        return of(address.database(), isConverted);
+    }
+
+    /** @param selected the database of the source's URL */
+    public static DatabaseMapping of(Optional<Integer> selected, boolean isConverted) {
+        return new DatabaseMapping(Map.of(selected.orElse(0), 0), selected.isEmpty() && !isConverted, !isConverted, 0);
     }
 
     /** Parses the values of {@code --db}. */
     public static DatabaseMapping parse(RedisAddress address, List<String> pairs) throws CommandFailedException {
+        return parse(address.database(), pairs);
+    }
+
+    public static DatabaseMapping parse(Optional<Integer> selected, List<String> pairs) throws CommandFailedException {
         Map<Integer, Integer> targets = new TreeMap<>();
         for (String pair : pairs) {
             Matcher numbers = PAIR.matcher(pair);
@@ -48,23 +60,55 @@ public record DatabaseMapping(Map<Integer, Integer> targets, boolean includesOth
                 throw CommandFailedException.usage(
                         "--db " + pair + " repeats a database. Each can be the source once, and the destination once.");
             }
-            if (address.database().orElse(from) != from) {
+            if (selected.orElse(from) != from) {
                 throw CommandFailedException.usage("The address selects database "
-                        + address.database().orElseThrow() + ", but --db reads database " + from
+                        + selected.orElseThrow() + ", but --db reads database " + from
                         + ". Remove the database from the address.");
             }
             targets.put(from, to);
         }
-        return new DatabaseMapping(targets, false, false);
+        return new DatabaseMapping(targets, false, false, 0);
+    }
+
+    /** Applies the workers' REDIS_DATABASE, unless an option has chosen where the keys go. */
+    public DatabaseMapping swapping(int redisDatabase) {
+        return isDefault ? new DatabaseMapping(targets, includesOthers, true, redisDatabase) : this;
+    }
+
+    /** Returns the destination of a database, unless it is omitted. */
+    public OptionalInt target(int source) {
+        if (!targets.containsKey(source) && !(includesOthers && source < Databases.COUNT)) {
+            return OptionalInt.empty();
+        }
+        int target = targets.getOrDefault(source, source);
+        return OptionalInt.of(target == 0 ? swapped : target == swapped ? 0 : target);
     }
 
     /** Returns the destination of each database to read, given those that have keys. */
     public SortedMap<Integer, Integer> resolve(List<Integer> used) {
-        SortedMap<Integer, Integer> all = new TreeMap<>(targets);
-        used.stream()
-                .filter(database -> includesOthers && database < Databases.COUNT)
-                .forEach(database -> all.putIfAbsent(database, database));
+        SortedMap<Integer, Integer> all = new TreeMap<>();
+        Stream.concat(targets.keySet().stream(), used.stream())
+                .forEach(source -> target(source).ifPresent(target -> all.put(source, target)));
         return all;
+    }
+
+    /** Warns of each database that an import of all databases has omitted. */
+    public Stream<String> warnings(List<Integer> used) {
+        return allOmitted(used)
+                .filter(_ -> includesOthers)
+                .map(text -> "Warning: the cluster has only the databases 0 to " + (Databases.COUNT - 1) + ". " + text);
+    }
+
+    /** Names the databases that an import has omitted on request, and suggests a better mapping. */
+    public List<String> advice(List<Integer> used, boolean hasKeysForDatabase0) {
+        return Stream.concat(
+                        allOmitted(used).filter(_ -> !includesOthers),
+                        suggestion(used).filter(_ -> hasKeysForDatabase0).stream())
+                .toList();
+    }
+
+    private Stream<String> allOmitted(List<Integer> used) {
+        return used.stream().filter(database -> target(database).isEmpty()).map(DatabaseMapping::omitted);
     }
 
     /** Says how to import a database that this mapping omits. */
@@ -75,7 +119,7 @@ public record DatabaseMapping(Map<Integer, Integer> targets, boolean includesOth
 
     /** Returns the advice for an import that has put keys into database 0, unless the user has chosen that. */
     public Optional<String> suggestion(List<Integer> used) {
-        if (!isDefault) {
+        if (!isDefault || swapped != 0) {
             return Optional.empty();
         }
         int source = targets.keySet().iterator().next();
@@ -88,7 +132,8 @@ public record DatabaseMapping(Map<Integer, Integer> targets, boolean includesOth
         String pairs = better.entrySet().stream()
                 .map(each -> each.getKey() + ":" + each.getValue())
                 .collect(Collectors.joining(","));
-        return Optional.of("The keys of database " + source + " go to database 0, which is sharded. For an application"
+        return Optional.of("Without REDIS_DATABASE on the workers, the keys of database " + source
+                + " go to database 0, which is sharded. For an application"
                 + " whose URL ends in /" + target + ", as job queues and most scripts require, import with --db "
                 + pairs + ".");
     }

@@ -1,5 +1,7 @@
 package io.quorate.cli.transfer;
 
+import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.rdb.RdbReader;
 import io.quorate.cli.source.CsvLayout;
 import io.quorate.cli.source.Quotes;
 import io.quorate.server.text.TextDecoding;
@@ -8,6 +10,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -24,13 +28,13 @@ final class FileFormats {
     private static final Map<String, String> UNSUPPORTED = Map.of(
             "PK\\x03\\x04|\\xD0\\xCF\\x11\\xE0", "it is a workbook or a ZIP archive; save it as CSV, or unpack it",
             "\\x28\\xB5\\x2F\\xFD|\\xFD7zXZ|BZh\\d1AY", "it is compressed, but not with gzip; decompress it first",
-            "REDIS\\d{4}|VALKEY\\d{3}", "it is an RDB file; load it into a Redis server and import from redis://HOST",
             "\\xFF\\xFE\\x00\\x00|\\x00\\x00\\xFE\\xFF", "it is UTF-32; save it as UTF-8");
 
     private FileFormats() {}
 
-    /** Opens a source for the stream, which may be compressed with gzip. */
-    static RecordSource open(InputStream in, String name, Quotes quotes) throws IOException {
+    /** Opens a source for the stream, which may be compressed with gzip. The name is its path, or empty. */
+    static RecordSource open(InputStream in, String name, Quotes quotes, RdbOptions rdb)
+            throws IOException, RequestFailedException {
         BufferedInputStream all = new BufferedInputStream(TextDecoding.decompressed(in));
         all.mark(HEAD_BYTES);
         byte[] first = all.readNBytes(HEAD_BYTES);
@@ -40,6 +44,18 @@ final class FileFormats {
             if (Pattern.compile(each.getKey()).matcher(bytes).lookingAt()) {
                 throw new IOException(each.getValue());
             }
+        }
+        if (RdbReader.SIGNATURE.matcher(bytes).lookingAt()) {
+            // The only checksum is at the end, and no damaged value should be written before it is reached.
+            if (Files.isRegularFile(Path.of(name))) {
+                try (InputStream whole = Files.newInputStream(Path.of(name))) {
+                    RdbReader.verify(TextDecoding.decompressed(whole));
+                }
+            }
+            return new RdbSource(all, rdb.databases().run());
+        }
+        if (rdb.isRequired()) {
+            throw new IOException("it is not an RDB file, which --db requires");
         }
         Charset encoding = TextDecoding.encoding(first);
         String marked = new String(first, encoding);

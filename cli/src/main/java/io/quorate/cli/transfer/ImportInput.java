@@ -1,12 +1,15 @@
 package io.quorate.cli.transfer;
 
 import io.quorate.api.KeyedRecord;
+import io.quorate.cli.client.AdminClient;
+import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.collection.ElementSpool;
 import io.quorate.cli.source.DatabaseMapping;
 import io.quorate.cli.source.Quotes;
 import io.quorate.cli.source.RedisSockets;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.log.Entry;
 import io.quorate.core.redis.transfer.Elements;
 import io.quorate.core.redis.transfer.StagingKeys;
 import io.quorate.server.store.json.RecordDirectory;
@@ -21,17 +24,17 @@ import java.util.function.IntPredicate;
 
 /** The input of an import. */
 public sealed interface ImportInput {
-    RecordSource open() throws IOException;
+    RecordSource open() throws IOException, RequestFailedException;
 
     /** Returns the file or directory next to which progress is saved; empty if the import cannot be resumed. */
     default Optional<Path> path() {
         return Optional.empty();
     }
 
-    record StandardInput(InputStream in, Quotes quotes) implements ImportInput {
+    record StandardInput(InputStream in, Quotes quotes, RdbOptions rdb) implements ImportInput {
         @Override
-        public RecordSource open() throws IOException {
-            return FileFormats.open(in, "", quotes);
+        public RecordSource open() throws IOException, RequestFailedException {
+            return FileFormats.open(in, "", quotes, rdb);
         }
     }
 
@@ -40,20 +43,21 @@ public sealed interface ImportInput {
      *
      * @param asJson whether collections are imported as JSON
      */
-    record Redis(RedisSockets server, boolean asJson, DatabaseMapping databases) implements ImportInput {
+    record Redis(RedisSockets server, boolean asJson, AdminClient.Call<DatabaseMapping> databases)
+            implements ImportInput {
         @Override
-        public RecordSource open() throws IOException {
-            return new RedisSource(server, asJson, databases);
+        public RecordSource open() throws IOException, RequestFailedException {
+            return new RedisSource(server, asJson, databases.run());
         }
     }
 
-    record File(Path file, Quotes quotes) implements ImportInput {
+    record File(Path file, Quotes quotes, RdbOptions rdb) implements ImportInput {
         @Override
-        public RecordSource open() throws IOException {
+        public RecordSource open() throws IOException, RequestFailedException {
             InputStream in = Files.newInputStream(file);
             try {
-                return FileFormats.open(in, file.toString(), quotes);
-            } catch (IOException unreadable) {
+                return FileFormats.open(in, file.toString(), quotes, rdb);
+            } catch (IOException | RequestFailedException unreadable) {
                 in.close();
                 throw unreadable;
             }

@@ -1,5 +1,6 @@
 package io.quorate.cli.transfer;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Condition;
 import io.quorate.api.KeyedRecord;
@@ -57,6 +58,8 @@ public final class Importer {
     private final List<KeyedRecord> sample = new ArrayList<>();
     private int warnings;
     private boolean hasWarned;
+    private boolean hasExactExpiry;
+    private List<Bytes> libraries = List.of();
 
     /**
      * The result of an import.
@@ -98,13 +101,20 @@ public final class Importer {
             }
             ImportMarkers markers =
                     new ImportMarkers(client, options, source, start.place().number() > 0);
+            hasExactExpiry = source.hasExactExpiry();
             Result result = write(batches, markers, start, journal);
+            libraries = source.libraries();
             List<String> losses = Stream.concat(source.warnings().stream(), markers.warnings().stream())
                     .toList();
             hasWarned = !losses.isEmpty();
             losses.forEach(notes);
             source.advice().forEach(notes);
             return result;
+        } catch (RequestFailedException failure) {
+            return new Result(
+                    start.counts(),
+                    failure.exitCode(),
+                    Optional.of(Printable.of("the start: " + failure.getMessage())));
         }
     }
 
@@ -151,6 +161,11 @@ public final class Importer {
     /** Whether the import has warned of data that it could not keep as it was. */
     public boolean hasWarned() {
         return hasWarned;
+    }
+
+    /** Returns the input's libraries of functions, which the caller stores. */
+    public List<Bytes> libraries() {
+        return libraries;
     }
 
     /** Returns the first records of the input. */
@@ -226,7 +241,9 @@ public final class Importer {
             return Lifetime.FOREVER;
         }
         long ttlMillis = Math.max(1, expiresMillis - clockMillis.getAsLong());
-        return ttlMillis > Lifetime.MAX_MILLIS ? new Lifetime.Until(expiresMillis) : new Lifetime.For(ttlMillis);
+        return hasExactExpiry || ttlMillis > Lifetime.MAX_MILLIS
+                ? new Lifetime.Until(expiresMillis)
+                : new Lifetime.For(ttlMillis);
     }
 
     private ImportCounts counts(Batch batch, List<BulkResult> outcomes) {

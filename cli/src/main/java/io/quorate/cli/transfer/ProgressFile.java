@@ -15,17 +15,17 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param type a record with a {@code format} component
  */
-record ProgressFile<T>(Path path, Class<T> type) {
+public record ProgressFile<T>(Path path, Class<T> type) {
     private static final JsonMapper MAPPER = new JsonMapper();
 
     /** Replaces the file atomically and durably. */
-    void save(T progress) throws IOException {
+    public void save(T progress) throws IOException {
         DurableFiles.replace(path, Bytes.utf8(MAPPER.writeValueAsString(progress) + "\n"));
         DurableFiles.syncDirectory(directoryOf(path));
     }
 
     /** Returns the saved progress, or empty if the file does not exist. */
-    Optional<T> load() throws IOException, InvalidTransferException {
+    public Optional<T> load() throws IOException, InvalidTransferException {
         if (!Files.exists(path)) {
             return Optional.empty();
         }
@@ -38,7 +38,8 @@ record ProgressFile<T>(Path path, Class<T> type) {
     }
 
     /** Prevents resuming with another cluster. An empty or absent ID is unknown, and matches any cluster. */
-    static void requireCluster(@Nullable String saved, @Nullable String current) throws InvalidTransferException {
+    public static void requireCluster(@Nullable String saved, @Nullable String current)
+            throws InvalidTransferException {
         if (saved != null && current != null && !saved.isEmpty() && !current.isEmpty() && !saved.equals(current)) {
             throw new InvalidTransferException(
                     "The interrupted transfer used cluster " + saved + ", but this is cluster " + current
@@ -46,11 +47,11 @@ record ProgressFile<T>(Path path, Class<T> type) {
         }
     }
 
-    void delete() throws IOException {
+    public void delete() throws IOException {
         Files.deleteIfExists(path);
     }
 
-    static Path directoryOf(Path file) {
+    public static Path directoryOf(Path file) {
         Path parent = file.toAbsolutePath().getParent();
         return parent == null ? file.toAbsolutePath() : parent;
     }

@@ -34,7 +34,7 @@ import tools.jackson.databind.util.RawValue;
  * <p>A collection has {@code type} and {@code elements} instead of a value; releases before 0.3.0 reject these members. A
  * large one takes several lines, with {@code part} counting from 0 and {@code more} on all but the last.
  */
-final class RecordLine {
+public final class RecordLine {
     /** The maximum line length: every byte of the largest key and value may be a six-character escape. */
     static final int MAX_BYTES = 6 * (Limits.MAX_VALUE_BYTES + Limits.MAX_KEY_BYTES) + 4_096;
 
@@ -56,7 +56,7 @@ final class RecordLine {
     }
 
     /** Writes one line per record, and returns the number of bytes written. */
-    static long write(List<KeyedRecord> page, OutputStream out) throws IOException {
+    public static long write(List<KeyedRecord> page, OutputStream out) throws IOException {
         long bytes = 0;
         for (KeyedRecord each : page) {
             byte[] line = of(each);
@@ -77,7 +77,7 @@ final class RecordLine {
     }
 
     /** Writes the lines of a collection, and returns the number of bytes written. */
-    static long write(KeyedRecord keyed, ElementSpool elements, OutputStream out) throws IOException {
+    public static long write(KeyedRecord keyed, ElementSpool elements, OutputStream out) throws IOException {
         long bytes = 0;
         for (int part = 0; part < elements.chunks(); part++) {
             ObjectNode line = MAPPER.createObjectNode();

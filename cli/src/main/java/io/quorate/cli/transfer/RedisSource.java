@@ -235,24 +235,15 @@ final class RedisSource implements RecordSource {
 
     @Override
     public List<String> warnings() {
-        Stream<String> lacking = omitted()
-                .filter(_ -> mapping.includesOthers())
-                .map(text -> "Warning: the cluster has only the databases 0 to " + (Databases.COUNT - 1) + ". " + text);
-        return Stream.of(warnings.stream(), lacking, losses.warnings().stream())
+
+        return Stream.of(warnings.stream(), mapping.warnings(used), losses.warnings().stream())
                 .flatMap(lines -> lines)
                 .toList();
     }
 
     @Override
     public List<String> advice() {
-        return Stream.concat(
-                        omitted().filter(_ -> !mapping.includesOthers()),
-                        mapping.suggestion(used).filter(_ -> hasKeysForDatabase0).stream())
-                .toList();
-    }
-
-    private Stream<String> omitted() {
-        return used.stream().filter(database -> !targets.containsKey(database)).map(DatabaseMapping::omitted);
+        return mapping.advice(used, hasKeysForDatabase0);
     }
 
     /** Finds the databases, and warns of data that the import cannot see: other shards, functions, or a stale replica. */
@@ -276,7 +267,7 @@ final class RedisSource implements RecordSource {
                 warnings.add("Warning: this replica is not connected to its primary, so its keys may be out of date.");
             } else if (line.matches("number_of_libraries:[1-9]\\d*")) {
                 warnings.add(
-                        "Warning: the server has function libraries, which are not imported; FCALL is not supported.");
+                        "Warning: the server has function libraries, which are not imported. Import its RDB file instead.");
             } else if (line.matches("db\\d{1,9}:.*")) {
                 used.add(Integer.parseInt(line.substring(2, line.indexOf(':'))));
             }

@@ -1,4 +1,4 @@
-/** Resumable import and export: input formats, output targets and progress files. */
+/** Resumable import, and the JSON lines and progress files that it shares with export. */
 @NullMarked
 package io.quorate.cli.transfer;
 

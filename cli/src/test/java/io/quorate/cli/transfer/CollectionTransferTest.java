@@ -8,6 +8,10 @@ import io.quorate.api.Bytes;
 import io.quorate.api.CollectionSummary;
 import io.quorate.api.Partitioning;
 import io.quorate.cli.ExitCode;
+import io.quorate.cli.export.DirectoryTarget;
+import io.quorate.cli.export.ExportTarget;
+import io.quorate.cli.export.Exporter;
+import io.quorate.cli.export.JsonLinesTarget;
 import io.quorate.cli.source.Quotes;
 import io.quorate.core.redis.transfer.StagingKeys;
 import java.nio.file.Files;
@@ -116,7 +120,7 @@ class CollectionTransferTest {
         Path file = Files.write(root.resolve("in"), lines);
         var options = new ImportOptions("", false, false, false, true);
         return new Importer(options, cluster.client, ClusterInfo.UNKNOWN, () -> NOW_MILLIS, notes::add, _ -> {})
-                .run(new ImportInput.File(file, Quotes.AUTO));
+                .run(new ImportInput.File(file, Quotes.AUTO, RdbOptions.DEFAULT));
     }
 
     @ParameterizedTest

@@ -6,6 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.quorate.api.Bytes;
 import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.export.DirectoryTarget;
+import io.quorate.cli.export.ExportTarget;
+import io.quorate.cli.export.Exporter;
+import io.quorate.cli.export.JsonLinesTarget;
+import io.quorate.cli.export.StreamTarget;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.KeyedRecord;
 import io.quorate.cli.source.Quotes;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,10 +14,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** CSV tables, and the exports of etcd and Consul. */
 class ForeignFormatsTest {
-    private static List<String> read(String text) throws IOException {
+    private static List<String> read(String text) throws Exception {
         List<String> found = new ArrayList<>();
         var input = new ImportInput.StandardInput(
-                new ByteArrayInputStream(text.replace('\'', '"').getBytes(StandardCharsets.UTF_8)), Quotes.AUTO);
+                new ByteArrayInputStream(text.replace('\'', '"').getBytes(StandardCharsets.UTF_8)),
+                Quotes.AUTO,
+                RdbOptions.DEFAULT);
         try (RecordSource source = input.open()) {
             for (var next = source.next(); next.isPresent(); next = source.next()) {
                 switch (next.get().result()) {
@@ -45,17 +46,17 @@ class ForeignFormatsTest {
                 "{'header':{'revision':3},'kvs':[{'key':'YQ==','version':1,'value':'eCwieSIKeg=='},{'key':'w7w='}],'count':2}",
                 "[\n\t{\n\t\t'key': 'a', 'flags': 0, 'value': 'eCwieSIKeg=='},{'key':'ü','flags':0,'value':''}]"
             })
-    void eachFormatYieldsTheSameKeys(String text) throws IOException {
+    void eachFormatYieldsTheSameKeys(String text) throws Exception {
         assertThat(read(text)).containsExactly("a=x,\"y\"\nz", "ü=");
     }
 
     @Test
-    void spacesArePreservedUnlessTheHeaderIsPadded() throws IOException {
+    void spacesArePreservedUnlessTheHeaderIsPadded() throws Exception {
         assertThat(read("key,value\na,1\nb, 2 \n")).containsExactly("a=1", "b= 2 ");
     }
 
     @Test
-    void errorsAndOmittedDataAreReported() throws IOException {
+    void errorsAndOmittedDataAreReported() throws Exception {
         assertThat(read("key,name\na,1").getFirst()).contains("line 1", "it has key, name");
         assertThat(read("key,value\na,1,2").getFirst()).contains("line 2", "3 cells");
         assertThat(read("key,value\na,'1").getFirst()).contains("line 2", "invalid CSV");

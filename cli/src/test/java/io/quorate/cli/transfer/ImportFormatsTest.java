@@ -50,7 +50,7 @@ class ImportFormatsTest {
 
     private static ImportInput text(String text) {
         return new ImportInput.StandardInput(
-                new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), Quotes.AUTO);
+                new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), Quotes.AUTO, RdbOptions.DEFAULT);
     }
 
     private static String records(String between) {
@@ -91,9 +91,10 @@ class ImportFormatsTest {
         cluster.failureStatus = 507;
         cluster.failure = FakeCluster.problem("disk-full", "not_applied");
 
-        assertThat(read(PLAN, new ImportInput.File(file, Quotes.AUTO)).exitCode())
+        assertThat(read(PLAN, new ImportInput.File(file, Quotes.AUTO, RdbOptions.DEFAULT))
+                        .exitCode())
                 .isNotZero();
-        assertThat(read(RESUME, new ImportInput.File(file, Quotes.AUTO))
+        assertThat(read(RESUME, new ImportInput.File(file, Quotes.AUTO, RdbOptions.DEFAULT))
                         .counts()
                         .written())
                 .isEqualTo(RECORDS);

@@ -8,6 +8,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.api.Bytes;
 import io.quorate.cli.ExitCode;
+import io.quorate.cli.export.DirectoryTarget;
+import io.quorate.cli.export.ExportTarget;
+import io.quorate.cli.export.Exporter;
+import io.quorate.cli.export.JsonLinesTarget;
 import io.quorate.cli.source.Quotes;
 import io.quorate.cli.transfer.Importer.Result;
 import java.io.ByteArrayInputStream;
@@ -57,7 +61,7 @@ class ImporterTest {
     }
 
     private Result read(ImportOptions plan) throws IOException, InvalidTransferException {
-        return read(plan, new ImportInput.File(file, Quotes.AUTO));
+        return read(plan, new ImportInput.File(file, Quotes.AUTO, RdbOptions.DEFAULT));
     }
 
     private Result read(ImportOptions plan, String... lines) throws IOException, InvalidTransferException {
@@ -96,8 +100,8 @@ class ImporterTest {
             target.close();
         }
 
-        for (ImportInput input :
-                List.of(new ImportInput.File(file, Quotes.AUTO), new ImportInput.Directory(directory))) {
+        for (ImportInput input : List.of(
+                new ImportInput.File(file, Quotes.AUTO, RdbOptions.DEFAULT), new ImportInput.Directory(directory))) {
             cluster.records.clear();
             ended(
                     read(PLAN, input),
@@ -262,7 +266,7 @@ class ImporterTest {
     @Test
     void standardInputCannotBeResumed() throws Exception {
         ImportInput flow = new ImportInput.StandardInput(
-                new ByteArrayInputStream(line("a").getBytes(StandardCharsets.UTF_8)), Quotes.AUTO);
+                new ByteArrayInputStream(line("a").getBytes(StandardCharsets.UTF_8)), Quotes.AUTO, RdbOptions.DEFAULT);
         assertThatExceptionOfType(InvalidTransferException.class).isThrownBy(() -> read(RESUME, flow));
         assertThat(read(PLAN, flow).counts().written()).isEqualTo(1);
     }
@@ -339,7 +343,7 @@ class ImporterTest {
         Files.writeString(file, String.join("\n", lines));
         Result ending = new Importer(
                         PLAN, cluster.client, ClusterInfo.UNKNOWN, () -> NOW_MILLIS, notes::add, keys -> {})
-                .run(new ImportInput.File(file, Quotes.AUTO));
+                .run(new ImportInput.File(file, Quotes.AUTO, RdbOptions.DEFAULT));
         ended(
                 ending,
                 ExitCode.USAGE,

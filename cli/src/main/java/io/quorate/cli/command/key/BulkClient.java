@@ -4,9 +4,11 @@ import io.quorate.api.Problem;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Sentence;
 import io.quorate.cli.client.AdminClient;
+import io.quorate.cli.client.DatabaseMarker;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
+import io.quorate.cli.source.DatabaseMapping;
 import io.quorate.cli.transfer.ClusterInfo;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
@@ -14,6 +16,7 @@ import io.quorate.client.Refusal;
 import io.quorate.client.RetryPolicy;
 import io.quorate.client.routing.Router;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
@@ -80,6 +83,36 @@ public final class BulkClient {
                     map.path("cluster").asString(""), map.path("partitions").asInt(0));
         } catch (RequestFailedException unavailable) {
             return ClusterInfo.UNKNOWN;
+        }
+    }
+
+    /** Applies the workers' REDIS_DATABASE to a default mapping. */
+    static DatabaseMapping swapped(DatabaseMapping mapping, ControllerOption cluster, Output out)
+            throws RequestFailedException {
+        if (!mapping.isDefault()) {
+            return mapping;
+        }
+        try (QuorateClient client = open(cluster, out);
+                AdminClient controllers = cluster.client()) {
+            // Unlike a request to a controller, this waits for a cluster that is starting.
+            new DatabaseMarker(client, 1).find();
+            List<Integer> numbers = controllers
+                    .json("/map")
+                    .path("workers")
+                    .valueStream()
+                    .map(worker -> worker.path("redis"))
+                    .filter(redis -> redis.hasNonNull("standalone"))
+                    .map(redis -> redis.path("database").asInt(0))
+                    .distinct()
+                    .sorted()
+                    .toList();
+            if (numbers.size() > 1) {
+                throw RequestFailedException.badRequest(
+                        "The workers differ in REDIS_DATABASE: " + numbers + ". Choose the databases with --db.");
+            }
+            return mapping.swapping(numbers.isEmpty() ? 0 : numbers.getFirst());
+        } catch (CommandFailedException invalid) {
+            throw RequestFailedException.badRequest(String.valueOf(invalid.getMessage()));
         }
     }
 

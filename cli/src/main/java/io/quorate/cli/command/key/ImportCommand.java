@@ -1,13 +1,17 @@
 package io.quorate.cli.command.key;
 
+import io.quorate.api.Bytes;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.FileFailure;
+import io.quorate.cli.Printable;
 import io.quorate.cli.Sentence;
+import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.RemoteCommand;
+import io.quorate.cli.rdb.StoredLibraries;
 import io.quorate.cli.source.DatabaseMapping;
 import io.quorate.cli.source.Quotes;
 import io.quorate.cli.source.RedisAddress;
@@ -17,7 +21,10 @@ import io.quorate.cli.transfer.ImportInput;
 import io.quorate.cli.transfer.ImportOptions;
 import io.quorate.cli.transfer.Importer;
 import io.quorate.cli.transfer.InvalidTransferException;
+import io.quorate.cli.transfer.RdbOptions;
 import io.quorate.client.QuorateClient;
+import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.redis.CommandException;
 import io.quorate.server.tls.InvalidCertificateException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,7 +43,7 @@ import picocli.CommandLine.Option;
         description = {
             "Imports an export, or a data directory of STORAGE=json or of Quorate's Python prototype: values,"
                     + " content types and remaining TTLs.",
-            "FILE may also be redis://HOST:PORT[/DATABASE], a CSV file, or the output of 'etcdctl get -w"
+            "FILE may also be redis://HOST:PORT[/DATABASE], an RDB or CSV file, or the output of 'etcdctl get -w"
                     + " json' or 'consul kv export'.",
             "The import is not atomic: records written before a failure stay written. Running it again"
                     + " is safe and writes the same values.",
@@ -116,18 +123,22 @@ public final class ImportCommand extends RemoteCommand {
         }
         if (location.redis().isPresent() ? resume : asJson) {
             throw CommandFailedException.usage(
-                    "--as-json applies only to Redis, and --resume only to files and directories.");
+                    "--as-json applies only to Redis servers, and --resume only to files and directories.");
         }
         ImportOptions options = new ImportOptions(keyPrefix, onlyAbsent, dryRun, resume, skipMalformed);
-        ImportInput input = input();
+        ImportInput input = input(cluster, out);
         String resumeHint = input.path().isEmpty() || dryRun ? "" : " Continue with --resume.";
         ProgressMeter meter = new ProgressMeter(out, resumeHint);
         ClusterInfo target = dryRun ? ClusterInfo.UNKNOWN : BulkClient.clusterInfo(cluster);
         Importer run;
         Importer.Result result;
+        boolean hasLostLibraries;
         try (QuorateClient client = BulkClient.open(cluster, out)) {
             run = new Importer(options, client, target, System::currentTimeMillis, out::note, meter);
             result = run.run(input);
+            hasLostLibraries = result.stopped().isEmpty()
+                    && !run.libraries().isEmpty()
+                    && !importLibraries(run.libraries(), cluster, client, out);
         } catch (InvalidTransferException invalid) {
             throw CommandFailedException.usage(String.valueOf(invalid.getMessage()));
         } catch (IOException e) {
@@ -150,13 +161,32 @@ public final class ImportCommand extends RemoteCommand {
         if (!dryRun && location.redis().isEmpty()) {
             result.counts().revisionNote().ifPresent(out::note);
         }
-        if (strict && run.hasWarned()) {
+        if (strict && (run.hasWarned() || hasLostLibraries)) {
             throw CommandFailedException.usage("--strict does not allow the warnings above."
                     + (dryRun ? "" : " The keys that were written remain in the cluster."));
         }
     }
 
-    private ImportInput input() throws CommandFailedException {
+    /** Returns false after a warning. */
+    private boolean importLibraries(List<Bytes> sources, ControllerOption cluster, QuorateClient client, Output out)
+            throws RequestFailedException, CommandFailedException {
+        try (AdminClient controllers = cluster.client()) {
+            if (dryRun) {
+                StoredLibraries.compile(sources);
+            } else if (controllers.health().clusterLevel().orElse(0) < FeatureLevel.V0_4) {
+                throw new CommandException("they require release 0.4.0 on every node");
+            } else {
+                new StoredLibraries(client).add(sources, !onlyAbsent);
+            }
+            out.note("Function libraries: " + sources.size() + ".");
+            return true;
+        } catch (CommandException rejected) {
+            out.note(Printable.of("Warning: the function libraries are not imported: " + rejected.getMessage() + "."));
+            return false;
+        }
+    }
+
+    private ImportInput input(ControllerOption cluster, Output out) throws CommandFailedException {
         Optional<RedisAddress> redis = location.redis();
         if (redisKey != null && redisCertificate == null) {
             throw CommandFailedException.usage("--redis-key requires --redis-cert.");
@@ -165,22 +195,26 @@ public final class ImportCommand extends RemoteCommand {
                 && redis.filter(RedisAddress::tls).isEmpty()) {
             throw CommandFailedException.usage("--redis-ca and --redis-cert require a rediss:// address.");
         }
-        if (!databases.isEmpty() && (redis.isEmpty() || !keyPrefix.isEmpty())) {
-            throw CommandFailedException.usage("--db requires a redis:// address, and cannot be combined with"
-                    + " --prefix-with. A prefix that starts with {redis:1} also imports into database 1.");
+        if (!databases.isEmpty() && (location.isDirectory() || !keyPrefix.isEmpty())) {
+            throw CommandFailedException.usage(
+                    "--db requires a redis:// address or an RDB file, and cannot be combined with"
+                            + " --prefix-with. A prefix that starts with {redis:1} also imports into database 1.");
         }
+        Optional<Integer> selected = redis.flatMap(RedisAddress::database);
+        DatabaseMapping given = databases.isEmpty()
+                ? DatabaseMapping.of(selected, asJson || !keyPrefix.isEmpty())
+                : DatabaseMapping.parse(selected, databases);
+        AdminClient.Call<DatabaseMapping> mapping = () -> dryRun ? given : BulkClient.swapped(given, cluster, out);
         if (redis.isPresent()) {
-            DatabaseMapping mapping = databases.isEmpty()
-                    ? DatabaseMapping.of(redis.get(), asJson || !keyPrefix.isEmpty())
-                    : DatabaseMapping.parse(redis.get(), databases);
             return new ImportInput.Redis(sockets(redis.get()), asJson, mapping);
         }
+        RdbOptions rdb = new RdbOptions(mapping, !databases.isEmpty());
         if (location.isStandardStream()) {
-            return new ImportInput.StandardInput(System.in, quotes);
+            return new ImportInput.StandardInput(System.in, quotes, rdb);
         }
         return location.isDirectory()
                 ? new ImportInput.Directory(location.path())
-                : new ImportInput.File(location.path(), quotes);
+                : new ImportInput.File(location.path(), quotes, rdb);
     }
 
     private RedisSockets sockets(RedisAddress address) throws CommandFailedException {

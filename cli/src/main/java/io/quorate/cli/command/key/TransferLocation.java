@@ -18,7 +18,7 @@ final class TransferLocation {
             index = "0",
             arity = "0..1",
             paramLabel = "FILE",
-            description = "A file with one JSON object per line; - for standard output or input.")
+            description = "A JSON Lines or RDB file; - for standard output or input.")
     private @Nullable String file;
 
     @Option(

@@ -1,17 +1,15 @@
-package io.quorate.cli.transfer;
+package io.quorate.cli.export;
 
 import io.quorate.api.KeyedRecord;
 import io.quorate.cli.collection.ElementSpool;
-import io.quorate.server.files.Directories;
+import io.quorate.cli.transfer.InvalidTransferException;
+import io.quorate.cli.transfer.RecordLine;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Exports to a JSON Lines file, which appears atomically when the export is complete. Not thread-safe. */
@@ -22,26 +20,13 @@ public final class JsonLinesTarget implements ExportTarget {
 
     /** @param destination a file, which is replaced if it exists */
     public JsonLinesTarget(Path destination) throws InvalidTransferException {
-        this.export = PartialExport.of(destination);
-        if (Files.exists(export.destination()) && !Files.isRegularFile(export.destination())) {
-            throw new InvalidTransferException(
-                    destination + " is not a regular file. Specify a file, - for standard output, or a directory with"
-                            + " --folder.");
-        }
+        this.export = PartialExport.ofFile(destination, "");
     }
 
     @Override
     public ExportProgress open(String prefix, boolean resume) throws IOException, InvalidTransferException {
         ExportProgress start = export.open(prefix, resume);
-        FileChannel opened = FileChannel.open(
-                export.part(), Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), Directories.PRIVATE_FILE);
-        file = opened;
-        if (opened.size() < start.bytes()) {
-            throw new InvalidTransferException(
-                    export.part() + " has been truncated. Run the command without --resume.");
-        }
-        opened.truncate(start.bytes());
-        opened.position(start.bytes());
+        file = export.openFile(start);
         bytes = start.bytes();
         return start;
     }

@@ -1,4 +1,4 @@
-package io.quorate.cli.transfer;
+package io.quorate.cli.export;
 
 import org.jspecify.annotations.Nullable;
 
@@ -9,23 +9,25 @@ import org.jspecify.annotations.Nullable;
  * @param prefix the key prefix being exported
  * @param cursor the cursor of the next page; empty for the first page
  * @param keys the number of keys written
- * @param bytes for a JSON Lines file, its length after these keys
+ * @param bytes for a file, its length after these keys
  * @param cluster the ID of the source cluster; empty or absent if unknown
+ * @param layout the options that decide how an RDB file is written; empty or absent for JSON
  */
-record ExportProgress(
+public record ExportProgress(
         int format,
         String prefix,
         String cursor,
         long keys,
         long bytes,
-        @Nullable String cluster) {
+        @Nullable String cluster,
+        @Nullable String layout) {
     static final int FORMAT = 1;
 
-    static ExportProgress start(String prefix) {
-        return new ExportProgress(FORMAT, prefix, "", 0, 0, "");
+    static ExportProgress start(String prefix, String layout) {
+        return new ExportProgress(FORMAT, prefix, "", 0, 0, "", layout);
     }
 
     ExportProgress afterPage(String next, long pageKeys, long bytesNow, String from) {
-        return new ExportProgress(FORMAT, prefix, next, keys + pageKeys, bytesNow, from);
+        return new ExportProgress(FORMAT, prefix, next, keys + pageKeys, bytesNow, from, layout);
     }
 }

@@ -1,7 +1,9 @@
-package io.quorate.cli.transfer;
+package io.quorate.cli.export;
 
 import io.quorate.api.KeyedRecord;
 import io.quorate.cli.collection.ElementSpool;
+import io.quorate.cli.transfer.InvalidTransferException;
+import io.quorate.cli.transfer.RecordLine;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -21,7 +23,7 @@ public final class StreamTarget implements ExportTarget {
         if (resume) {
             throw new InvalidTransferException("An export to standard output cannot be resumed. Specify a file.");
         }
-        return ExportProgress.start(prefix);
+        return ExportProgress.start(prefix, "");
     }
 
     @Override

@@ -1,7 +1,8 @@
-package io.quorate.cli.transfer;
+package io.quorate.cli.export;
 
 import io.quorate.api.KeyedRecord;
 import io.quorate.cli.collection.ElementSpool;
+import io.quorate.cli.transfer.InvalidTransferException;
 import io.quorate.server.files.Directories;
 import io.quorate.server.store.json.RecordDirectory;
 import java.io.IOException;

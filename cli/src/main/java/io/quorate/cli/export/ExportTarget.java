@@ -1,7 +1,10 @@
-package io.quorate.cli.transfer;
+package io.quorate.cli.export;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
+import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.collection.ElementSpool;
+import io.quorate.cli.transfer.InvalidTransferException;
 import java.io.IOException;
 import java.util.List;
 
@@ -12,13 +15,19 @@ public interface ExportTarget extends AutoCloseable {
      *
      * @param resume whether to resume an interrupted export, if there is one
      */
-    ExportProgress open(String prefix, boolean resume) throws IOException, InvalidTransferException;
+    ExportProgress open(String prefix, boolean resume)
+            throws IOException, InvalidTransferException, RequestFailedException;
 
-    /** Writes a page, and returns the total length of the JSON Lines output, or 0 for a directory. */
+    /** Writes a page, and returns the total length of the output, or 0 for a directory. */
     long write(List<KeyedRecord> page) throws IOException;
 
     /** Like {@link #write(List)}, for one collection. Only if the target {@link #holdsCollections}. */
     long write(KeyedRecord collection, ElementSpool elements) throws IOException;
+
+    /** Whether a key is to be written. It is asked for each key first. */
+    default boolean accepts(Bytes key) throws RequestFailedException {
+        return true;
+    }
 
     default boolean holdsCollections() {
         return true;

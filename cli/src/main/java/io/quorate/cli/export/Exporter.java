@@ -1,4 +1,4 @@
-package io.quorate.cli.transfer;
+package io.quorate.cli.export;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.CollectionSummary;
@@ -11,6 +11,8 @@ import io.quorate.cli.client.DatabaseMarker;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.collection.CollectionRead;
 import io.quorate.cli.collection.ElementSpool;
+import io.quorate.cli.transfer.InvalidTransferException;
+import io.quorate.cli.transfer.ProgressFile;
 import io.quorate.client.ListOptions;
 import io.quorate.client.ListedKey;
 import io.quorate.client.PageResult;
@@ -95,12 +97,18 @@ public final class Exporter {
             throws RequestFailedException, IOException {
         int database = Databases.of(prefix);
         if (database > 0 && !prefix.equals(Databases.prefix(database))) {
-            writeStrings(new DatabaseMarker(client, database).find().stream().toList(), target);
+            write(client, new DatabaseMarker(client, database).find().stream().toList(), target);
         }
     }
 
-    private void write(QuorateClient client, List<KeyedRecord> page, ExportTarget target)
+    private void write(QuorateClient client, List<KeyedRecord> listed, ExportTarget target)
             throws RequestFailedException, IOException {
+        List<KeyedRecord> page = new ArrayList<>();
+        for (KeyedRecord each : listed) {
+            if (target.accepts(each.key())) {
+                page.add(each);
+            }
+        }
         writeStrings(page.stream().filter(each -> !isCollection(each.record())).toList(), target);
         List<Bytes> collections = page.stream()
                 .filter(each -> isCollection(each.record()) && !StagingKeys.matches(each.key()))

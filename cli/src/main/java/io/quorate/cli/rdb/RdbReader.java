@@ -1,0 +1,192 @@
+package io.quorate.cli.rdb;
+
+import static io.quorate.core.redis.rdb.RdbException.require;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Limits;
+import io.quorate.api.Record;
+import io.quorate.cli.collection.ElementSpool;
+import io.quorate.core.redis.rdb.Crc64;
+import io.quorate.core.redis.rdb.RdbException;
+import io.quorate.core.redis.rdb.RdbFormat;
+import io.quorate.core.redis.rdb.RdbInput;
+import io.quorate.core.redis.rdb.ValueReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Reads an RDB file from a stream, which it does not close. A large collection goes to a temporary file. Not thread-safe. */
+public final class RdbReader {
+    public static final Pattern SIGNATURE = Pattern.compile("REDIS\\d{4}|VALKEY\\d{3}");
+    static final int SIGNATURE_BYTES = 9;
+
+    private static final int CHUNK_BYTES = 32 << 10;
+    private static final int FIRST_VERSION_WITH_CHECKSUM = 5;
+
+    /** The limit on one element, or on the pending entries of one consumer group. They are copied a few times. */
+    private static final long MAX_PENDING_BYTES = Runtime.getRuntime().maxMemory() / 6;
+
+    private final RdbInput in;
+    private final int version;
+    private boolean keepsElements = true;
+    private long checksum;
+    private int database;
+    private long expiresMillis = Record.NEVER;
+    private long pendingBytes;
+    private boolean isOversized;
+    private boolean hasEnded;
+
+    public RdbReader(InputStream stream) throws IOException {
+        Bytes signature = Bytes.wrap(stream.readNBytes(SIGNATURE_BYTES));
+        version = version(signature);
+        checksum = Crc64.update(0, signature);
+        in = new RdbInput(() -> chunk(stream), Long.MAX_VALUE, this::admit);
+    }
+
+    static int version(Bytes signature) throws IOException {
+        return signature
+                .asUtf8()
+                .filter(SIGNATURE.asMatchPredicate())
+                .map(text -> Integer.parseInt(text.replaceAll("\\D", "")))
+                .orElseThrow(() -> new IOException("it is not an RDB file"));
+    }
+
+    /** Reads a whole file, and throws unless it is intact. */
+    public static void verify(InputStream stream) throws IOException {
+        RdbReader reader = new RdbReader(stream);
+        reader.keepsElements = false;
+        while (!reader.hasEnded) {
+            reader.next();
+        }
+    }
+
+    /** The number of bytes that have been consumed. */
+    public long position() {
+        return SIGNATURE_BYTES + in.position();
+    }
+
+    /** Returns the next record. The result is empty only if the checksum was right, and nothing followed it. */
+    public Optional<RdbRecord> next() throws IOException {
+        try {
+            Optional<RdbRecord> next = Optional.empty();
+            while (next.isEmpty() && !hasEnded) {
+                pendingBytes = 0;
+                isOversized = false;
+                next = read(in.unsignedByte());
+            }
+            return next;
+        } catch (RdbException rejected) {
+            throw new IOException(
+                    "the RDB file is damaged or unsupported at byte " + position() + ": " + rejected.getMessage(),
+                    rejected);
+        } catch (ElementSpool.SpoolException unwritable) {
+            throw unwritable;
+        } catch (UncheckedIOException unreadable) {
+            throw Objects.requireNonNull(unreadable.getCause());
+        }
+    }
+
+    private Optional<RdbRecord> read(int opcode) {
+        switch (opcode) {
+            case Opcode.EOF -> end();
+            case Opcode.SELECT_DB -> {
+                long number = in.number();
+                require(number >= 0 && number <= Integer.MAX_VALUE, "the number of a database is invalid");
+                database = (int) number;
+            }
+            case Opcode.EXPIRE_SECONDS -> expiresMillis = 1_000 * in.littleEndian(Integer.BYTES);
+            case Opcode.EXPIRE_MILLIS -> expiresMillis = Math.clamp(in.littleEndian(Long.BYTES), 1, Record.NEVER - 1);
+            case Opcode.FREQ -> in.skip(1);
+            case Opcode.IDLE -> skipNumbers(1);
+            case Opcode.RESIZE_DB -> skipNumbers(2);
+            case Opcode.SLOT_INFO -> skipNumbers(3);
+            case Opcode.MODULE_AUX -> {
+                skipNumbers(1);
+                ValueReader.skipModuleData(in);
+            }
+            case Opcode.KEY_META -> {
+                require(!RdbFormat.isValkey(version), "it was saved during a slot migration; save it again afterwards");
+                in.repeat(() -> {
+                    in.skip(Integer.BYTES);
+                    ValueReader.skipModuleData(in);
+                });
+            }
+            case Opcode.AUX -> {
+                return Optional.of(new RdbRecord.Aux(in.string().toString(), in.string()));
+            }
+            case Opcode.FUNCTION -> {
+                return Optional.of(new RdbRecord.Library(in.string()));
+            }
+            default -> {
+                Optional<RdbRecord> key = key(opcode, in.string());
+                expiresMillis = Record.NEVER;
+                return key;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private void skipNumbers(int count) {
+        for (int index = 0; index < count; index++) {
+            in.number();
+        }
+    }
+
+    /** As in Redis, an empty collection is ignored. */
+    private Optional<RdbRecord> key(int type, Bytes key) {
+        ElementSpool elements = new ElementSpool();
+        try {
+            Optional<Bytes> string = new ValueReader(in, version, element -> {
+                        pendingBytes = 0;
+                        if (keepsElements) {
+                            elements.add(element);
+                        }
+                    })
+                    .read(type);
+            if (isOversized) {
+                throw RdbException.unsupported("an element has more than " + Limits.MAX_LARGE_VALUE_BYTES + " bytes");
+            }
+            return elements.isEmpty()
+                    ? string.map(value -> new RdbRecord.Key(database, key, expiresMillis, value, Optional.empty()))
+                    : Optional.of(new RdbRecord.Key(database, key, expiresMillis, Bytes.EMPTY, Optional.of(elements)));
+        } catch (RdbException | UncheckedIOException failure) {
+            elements.close();
+            if (failure instanceof RdbException rejected && rejected.isUnsupported()) {
+                return Optional.of(new RdbRecord.Unsupported(database, key, String.valueOf(rejected.getMessage())));
+            }
+            throw failure;
+        }
+    }
+
+    private boolean admit(long length) {
+        boolean fits = length <= Limits.MAX_LARGE_VALUE_BYTES;
+        isOversized |= !fits;
+        pendingBytes += RdbInput.STRING_HEAP_BYTES + (fits ? length : 0);
+        require(
+                pendingBytes <= MAX_PENDING_BYTES,
+                "an element or consumer group is too large for the heap (QUORATE_JAVA_OPTS=-Xmx)");
+        return fits;
+    }
+
+    /** A server with {@code rdbchecksum no} writes 0. */
+    private void end() {
+        long stored = version < FIRST_VERSION_WITH_CHECKSUM ? 0 : in.littleEndian(Long.BYTES);
+        require(in.isAtEnd(), "more data follows its end, as in an append-only file");
+        require(stored == 0 || checksum == 0, "the checksum is wrong");
+        hasEnded = true;
+    }
+
+    private Bytes chunk(InputStream stream) {
+        try {
+            byte[] buffer = new byte[CHUNK_BYTES];
+            Bytes chunk = Bytes.wrap(buffer, 0, stream.readNBytes(buffer, 0, CHUNK_BYTES));
+            checksum = Crc64.update(checksum, chunk);
+            return chunk;
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+}

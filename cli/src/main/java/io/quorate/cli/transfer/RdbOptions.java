@@ -1,0 +1,15 @@
+package io.quorate.cli.transfer;
+
+import io.quorate.cli.client.AdminClient;
+import io.quorate.cli.source.DatabaseMapping;
+import java.util.Optional;
+
+/**
+ * How an input is imported if it turns out to be an RDB file.
+ *
+ * @param databases called only then, because it may ask the cluster
+ * @param isRequired whether any other format is an error
+ */
+public record RdbOptions(AdminClient.Call<DatabaseMapping> databases, boolean isRequired) {
+    public static final RdbOptions DEFAULT = new RdbOptions(() -> DatabaseMapping.of(Optional.empty(), false), false);
+}
