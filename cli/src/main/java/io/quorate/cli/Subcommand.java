@@ -28,6 +28,7 @@ import io.quorate.cli.command.key.MirrorCommand;
 import io.quorate.cli.command.key.ScanCommand;
 import io.quorate.cli.command.key.WatchCommand;
 import io.quorate.cli.command.key.WriteCommands;
+import io.quorate.cli.command.migrate.MigrateCommands;
 import io.quorate.cli.command.run.ControllerCommand;
 import io.quorate.cli.command.run.Down;
 import io.quorate.cli.command.run.Lab;
@@ -67,6 +68,7 @@ enum Subcommand {
     LOCK(LockCommand.class),
     EXPORT(ExportCommand.class),
     IMPORT(ImportCommand.class),
+    MIGRATE(MigrateCommands.class),
     MIRROR(MirrorCommand.class),
     BACKUP(BackupCommands.class),
     RESTORE(RestoreCommand.class),

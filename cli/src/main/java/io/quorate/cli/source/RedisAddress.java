@@ -90,6 +90,11 @@ public record RedisAddress(
                 + " REDISCLI_AUTH.");
     }
 
+    /** Returns the same server with other credentials. */
+    public RedisAddress as(String otherUser, String otherPassword) {
+        return new RedisAddress(tls, host, port, database, otherUser, otherPassword);
+    }
+
     /** Returns the address without its credentials. */
     @Override
     public String toString() {

@@ -42,8 +42,17 @@ public final class RedisSockets implements JedisSocketFactory {
      */
     public RedisSockets(RedisAddress address, Optional<Path> ca, Optional<Path> certificate, Optional<Path> key)
             throws InvalidCertificateException {
+        this(address, address.tls() ? Optional.of(context(ca, certificate, key)) : Optional.empty());
+    }
+
+    private RedisSockets(RedisAddress address, Optional<SSLContext> tls) {
         this.address = address;
-        this.tls = address.tls() ? Optional.of(context(ca, certificate, key)) : Optional.empty();
+        this.tls = tls;
+    }
+
+    /** Connects to another server with the same TLS settings. */
+    public RedisSockets to(RedisAddress other) {
+        return new RedisSockets(other, tls);
     }
 
     private static SSLContext context(Optional<Path> ca, Optional<Path> certificate, Optional<Path> key)

@@ -17,14 +17,32 @@ public final class ReservedKeys {
 
     public static final Bytes ELEMENTS = Bytes.utf8(".quorate-delivery-values");
 
+    /** Begins the keys with the progress of a migration (ADR 67). That is a Redis client, so these can be named. */
+    private static final Bytes MIGRATION = Bytes.utf8(".quorate-migration");
+
+    private static final Bytes POSITIONS = Bytes.utf8("}positions");
+    private static final Bytes STALE = Bytes.utf8("}stale");
+
     private ReservedKeys() {}
 
+    /** Returns the keys of a migration's positions and of its stale keys, with this hash tag. */
+    public static List<Bytes> ofMigration(int tag) {
+        return List.of(Bytes.utf8(MIGRATION + "{" + tag + POSITIONS), Bytes.utf8(MIGRATION + "{" + tag + STALE));
+    }
+
     public static boolean matches(Bytes storedKey) {
+        if (endsWith(storedKey, POSITIONS) || endsWith(storedKey, STALE)) {
+            return Databases.clientKey(Databases.of(storedKey), storedKey).startsWith(MIGRATION);
+        }
         int start = storedKey.length() - LEASES.length();
         if (start <= 0 || storedKey.at(start) != LEASES.at(0)) {
             return storedKey.equals(FUNCTIONS);
         }
         return isReserved(Databases.clientKey(Databases.of(storedKey), storedKey));
+    }
+
+    private static boolean endsWith(Bytes key, Bytes suffix) {
+        return key.length() > suffix.length() && key.hasAt(key.length() - suffix.length(), suffix);
     }
 
     static boolean isReserved(Bytes clientKey) {

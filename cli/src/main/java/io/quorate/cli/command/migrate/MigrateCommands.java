@@ -1,0 +1,228 @@
+package io.quorate.cli.command.migrate;
+
+import io.quorate.api.Lifetime;
+import io.quorate.api.LifetimeText;
+import io.quorate.api.Problem;
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.ExitCode;
+import io.quorate.cli.FileFailure;
+import io.quorate.cli.Pause;
+import io.quorate.cli.Printable;
+import io.quorate.cli.command.CommandGroup;
+import io.quorate.cli.command.Output;
+import io.quorate.cli.command.ShutdownHook;
+import io.quorate.cli.command.key.ProgressMeter;
+import io.quorate.cli.migrate.Comparison;
+import io.quorate.cli.migrate.ControlSocket;
+import io.quorate.cli.migrate.DryRun;
+import io.quorate.cli.migrate.Migration;
+import io.quorate.cli.migrate.Progress;
+import io.quorate.cli.migrate.Route;
+import io.quorate.cli.migrate.UnavailableException;
+import io.quorate.server.tls.InvalidCertificateException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code quorate migrate}. */
+@Command(
+        name = "migrate",
+        description = "Moves the data of a live Redis or Valkey to Quorate.",
+        subcommands = {
+            MigrateCommands.Check.class,
+            MigrateCommands.Follow.class,
+            MigrateCommands.Compare.class,
+            MigrateCommands.Cutover.class
+        })
+public final class MigrateCommands extends CommandGroup {
+    /** Turns the failures of servers and files into exit codes. */
+    abstract static class Step implements Callable<Integer> {
+        @Mixin
+        Output out = new Output();
+
+        abstract int run() throws IOException, CommandFailedException, InvalidCertificateException;
+
+        @Override
+        public Integer call() throws CommandFailedException, InvalidCertificateException {
+            try {
+                return run();
+            } catch (UnavailableException e) {
+                throw new CommandFailedException(
+                        ExitCode.UNREACHABLE, "A server cannot be used: " + e.getMessage() + ".");
+            } catch (IOException e) {
+                throw new CommandFailedException("The --state directory cannot be used: " + FileFailure.reason(e)
+                        + ". Fix that, and run the command again.");
+            }
+        }
+    }
+
+    abstract static class StatefulStep extends Step {
+        @Option(
+                names = "--state",
+                paramLabel = "DIR",
+                description =
+                        "The directory of 'migrate follow', with its progress and the data that it has yet to apply. Default: ./quorate-migration.")
+        Path state = Path.of("quorate-migration");
+    }
+
+    @Command(name = "check", description = "Reports what would not work in Quorate. It changes nothing.")
+    static final class Check extends Step {
+        @Mixin
+        private RouteOptions sides = new RouteOptions();
+
+        @Override
+        int run() throws IOException, CommandFailedException, InvalidCertificateException {
+            ProgressMeter meter = new ProgressMeter(out, "");
+            DryRun.Result result;
+            try {
+                result = new DryRun(sides.route(), meter).run();
+            } finally {
+                meter.finish();
+            }
+            List<String> lines = new ArrayList<>(result.databases());
+            result.findings()
+                    .forEach(each ->
+                            lines.add((each.isProblem() ? "Problem: " : "Warning: ") + Printable.of(each.text())));
+            lines.add("Checked %s, %,.1f MB: %s."
+                    .formatted(count(result.keys(), "key"), result.bytes() / 1e6, count(result.problems(), "problem")));
+            out.print(String.join("\n", lines), result);
+            return result.problems() == 0 ? ExitCode.OK : Problem.CONDITION_FAILED.exitCode();
+        }
+    }
+
+    @Command(
+            name = "follow",
+            description = {
+                "Copies the source, and applies its changes until the cutover.",
+                "After an interruption, the same command resumes."
+            })
+    static final class Follow extends StatefulStep {
+        private static final long POLL_MILLIS = 200;
+        private static final int POLLS_PER_LINE = 25;
+
+        @Mixin
+        private RouteOptions sides = new RouteOptions();
+
+        @Option(names = "--resync", description = "Replaces what has been copied with a new snapshot.")
+        private boolean resync;
+
+        @Override
+        int run() throws IOException, CommandFailedException, InvalidCertificateException {
+            Route route = sides.route();
+            Progress progress = new Progress();
+            Thread reporter = Thread.ofPlatform().daemon().name("progress").start(() -> report(progress));
+            ShutdownHook signal = ShutdownHook.beforeExit(
+                    () -> out.note("Interrupted. Run the command again, without --resync, to resume."));
+            try {
+                Migration.follow(route, state, resync, progress, out::note);
+            } finally {
+                reporter.interrupt();
+                signal.cancel();
+            }
+            out.event("cutover", "The cutover is complete.");
+            return ExitCode.OK;
+        }
+
+        private void report(Progress progress) {
+            Progress.Status shown = progress.status();
+            for (long polls = 1; Pause.millis(POLL_MILLIS); polls++) {
+                Progress.Status now = progress.status();
+                if (polls % POLLS_PER_LINE == 0 || now.phase() != shown.phase() || (now.inSync() && !shown.inSync())) {
+                    out.print(now.line(), now);
+                    shown = now;
+                }
+            }
+        }
+    }
+
+    @Command(
+            name = "compare",
+            description = {
+                "Reports every key that differs between the source and Quorate.",
+                "While 'migrate follow' runs, the source may be written."
+            })
+    static final class Compare extends StatefulStep {
+        @Mixin
+        private RouteOptions sides = new RouteOptions();
+
+        @Override
+        int run() throws IOException, CommandFailedException, InvalidCertificateException {
+            ProgressMeter meter = new ProgressMeter(out, "");
+            Comparison.Result result;
+            try (Comparison comparison = new Comparison(sides.route(), state, this::print)) {
+                result = comparison.run(out::note, meter);
+            } finally {
+                meter.finish();
+            }
+            out.print(
+                    "Compared %s: %s."
+                            .formatted(count(result.keys(), "key"), count(result.differences(), "difference")),
+                    result);
+            return result.differences() == 0 ? ExitCode.OK : Problem.CONDITION_FAILED.exitCode();
+        }
+
+        private void print(Comparison.Difference found) {
+            Optional<String> text = found.key().asUtf8();
+            out.print(
+                    found.difference() + "\t" + found.database() + "\t"
+                            + Printable.of(text.orElseGet(found.key()::toString)),
+                    new TreeMap<>(Map.of(
+                            "database",
+                            found.database(),
+                            "difference",
+                            found.difference(),
+                            text.isPresent() ? "key" : "keyBase64",
+                            text.isPresent() ? text.get() : found.key().toArray())));
+        }
+    }
+
+    @Command(
+            name = "cutover",
+            description = {
+                "Makes the source reject writes, applies its last changes, and ends the migration.",
+                "It first waits until the migration is in sync."
+            })
+    static final class Cutover extends StatefulStep {
+        @Option(
+                names = "--timeout",
+                paramLabel = "TIME",
+                description =
+                        "Cancels the cutover and allows writes again if the last changes take longer. Default: 4s.")
+        private String timeout = "4s";
+
+        @Option(
+                names = "--writes-stopped",
+                description = "Leaves the source's configuration alone, because you have stopped all writers.")
+        private boolean writesStopped;
+
+        @Override
+        int run() throws IOException, CommandFailedException {
+            if (!(LifetimeText.parse(timeout).orElse(null) instanceof Lifetime.For(long timeoutMillis))) {
+                throw CommandFailedException.usage(
+                        "--timeout must be a duration such as 4s, not '" + Printable.of(timeout) + "'.");
+            }
+            Optional<Long> millis = ControlSocket.cutOver(state, !writesStopped, timeoutMillis, out::note);
+            out.event(
+                    "cutover",
+                    millis.map(taken -> "Cut over in %.1f s. Quorate has every write%s."
+                                            .formatted(
+                                                    taken / 1e3,
+                                                    writesStopped ? "" : ", and the source rejects new ones"))
+                                    .orElse("The cutover is already complete.")
+                            + " Switch the applications now.");
+            return ExitCode.OK;
+        }
+    }
+
+    private static String count(long number, String noun) {
+        return (number == 0 ? "no" : "%,d".formatted(number)) + " " + noun + (number == 1 ? "" : "s");
+    }
+}

@@ -1,0 +1,129 @@
+package io.quorate.cli.migrate;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Element;
+import io.quorate.api.Record;
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.collection.ElementSpool;
+import io.quorate.cli.migrate.KeyHistory.Fact;
+import io.quorate.cli.migrate.Operation.Mode;
+import io.quorate.core.redis.rdb.Payload;
+import io.quorate.core.redis.rdb.RdbFormat;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Turns a whole key into operations. A large key takes several, and is stale until the last. It performs no I/O. */
+record KeyCopy(DatabaseKey key, long expiresMillis, KeyHistory history, Sink sink) {
+    /** A larger RESTORE would be a long request, whose memory is limited. */
+    static final int MAX_RESTORE_BYTES = 512 << 10;
+
+    interface Sink {
+        void accept(Operation operation) throws IOException, CommandFailedException;
+    }
+
+    void string(Bytes value) throws IOException, CommandFailedException {
+        emit(
+                Mode.REPLACE,
+                "SET",
+                key.name(),
+                value,
+                expiresMillis == Record.NEVER ? List.of() : List.of("PXAT", expiry()));
+    }
+
+    void collection(ElementSpool elements) throws IOException, CommandFailedException {
+        for (Element element : elements) {
+            if (element.kind() == Element.Kind.EXPIRING_FIELD) {
+                history.add(Fact.MAY_EXPIRE, key);
+                history.add(Fact.FIELDS_MAY_EXPIRE, key);
+                break;
+            }
+        }
+        if (elements.bytes() <= MAX_RESTORE_BYTES && !elements.summary().type().equals("string")) {
+            emit(
+                    Mode.REPLACE,
+                    "RESTORE",
+                    key.name(),
+                    expiresMillis == Record.NEVER ? 0 : expiry(),
+                    payload(elements),
+                    "REPLACE",
+                    "ABSTTL");
+            return;
+        }
+        emit(Mode.INVALIDATE);
+        emit(Mode.BUILD, "DEL", key.name());
+        if (elements.summary().type().equals("stream")) {
+            groups(elements);
+        }
+        for (int chunk = 0; chunk < elements.chunks(); chunk++) {
+            append(elements.chunk(chunk));
+        }
+        emit(
+                Mode.REPLACE,
+                expiresMillis == Record.NEVER
+                        ? List.of("PERSIST", key.name())
+                        : List.of("PEXPIREAT", key.name(), expiry()));
+    }
+
+    /** Creates a stream without entries. Only RESTORE can make an entry pending that has been deleted. */
+    private void groups(ElementSpool elements) throws IOException, CommandFailedException {
+        List<Element> groups = new ArrayList<>();
+        groups.add(new Element(Element.Kind.STREAM_STATE, RespClient.command("0-0", 0, "0-0")));
+        for (Element element : elements) {
+            if (element.kind() != Element.Kind.ENTRY && element.kind() != Element.Kind.STREAM_STATE) {
+                groups.add(element);
+            }
+        }
+        emit(Mode.BUILD, "RESTORE", key.name(), 0, payload(groups));
+    }
+
+    private void append(List<Element> elements) throws IOException, CommandFailedException {
+        Map<String, List<Bytes>> variadic = new TreeMap<>();
+        Function<String, List<Bytes>> argumentsOf = name -> variadic.computeIfAbsent(name, _ -> new ArrayList<>());
+        for (Element element : elements) {
+            List<Bytes> parts = element.parts();
+            switch (element.kind()) {
+                case FIELD -> argumentsOf.apply("HSET").addAll(parts);
+                case VALUE -> argumentsOf.apply("RPUSH").addAll(parts);
+                case MEMBER -> argumentsOf.apply("SADD").addAll(parts);
+                case SCORED_MEMBER -> argumentsOf.apply("ZADD").addAll(parts.reversed());
+                case EXPIRING_FIELD ->
+                    emit(Mode.BUILD, "HSETEX", key.name(), "PXAT", parts.getLast(), "FIELDS", 1, parts.subList(0, 2));
+                case ENTRY -> emit(Mode.BUILD, "XADD", key.name(), parts);
+                case STREAM_STATE ->
+                    emit(
+                            Mode.BUILD,
+                            "XSETID",
+                            key.name(),
+                            parts.get(0),
+                            "ENTRIESADDED",
+                            parts.get(1),
+                            "MAXDELETEDID",
+                            parts.get(2));
+                case STRING_HEADER ->
+                    emit(Mode.BUILD, "SETRANGE", key.name(), RespClient.number(parts.getFirst()) - 1, "\0");
+                case CHUNK -> emit(Mode.BUILD, "SETRANGE", key.name(), parts);
+                case GROUP, CONSUMER, PENDING -> {}
+            }
+        }
+        for (Map.Entry<String, List<Bytes>> command : variadic.entrySet()) {
+            emit(Mode.BUILD, command.getKey(), key.name(), command.getValue());
+        }
+    }
+
+    private long expiry() {
+        history.add(Fact.MAY_EXPIRE, key);
+        return Math.max(1, expiresMillis);
+    }
+
+    private static Bytes payload(Iterable<Element> elements) {
+        return Payload.encode(elements, RdbFormat.REDIS_7_2);
+    }
+
+    private void emit(Mode mode, Object... command) throws IOException, CommandFailedException {
+        sink.accept(Operation.of(mode, key, command));
+    }
+}

@@ -1,0 +1,47 @@
+package io.quorate.cli.migrate;
+
+import io.quorate.api.Bytes;
+import java.util.List;
+
+/**
+ * A step of {@code apply.lua}.
+ *
+ * @param keys all in one partition and database
+ * @param requiredKeys keys that may have expired too early if they are missing
+ * @param requiredFields the same for fields of the first key
+ */
+record Operation(
+        Mode mode, List<DatabaseKey> keys, List<Bytes> requiredKeys, List<Bytes> requiredFields, List<Bytes> command) {
+    /** Lua's {@code unpack} returns at most 8,000 values. */
+    static final int MAX_ARGUMENTS = 7_900;
+
+    enum Mode {
+        /** Depends on its keys. If one is stale or something required is missing, it makes them all stale instead. */
+        UPDATE,
+        /** Runs whether or not its key is stale. */
+        BUILD,
+        /** Determines the whole key, which is then no longer stale. */
+        REPLACE,
+        /** Only makes its key stale. */
+        INVALIDATE
+    }
+
+    static Operation of(Mode mode, DatabaseKey key, Object... command) {
+        return new Operation(mode, List.of(key), List.of(), List.of(), RespClient.command(command));
+    }
+
+    /** @param position what the partition has reached after this operation; empty if it can be repeated */
+    List<Bytes> encode(String position) {
+        return RespClient.command(
+                mode,
+                position,
+                keys.size(),
+                requiredKeys.size(),
+                requiredFields.size(),
+                command.size(),
+                keys.stream().map(DatabaseKey::name).toList(),
+                requiredKeys,
+                requiredFields,
+                command);
+    }
+}

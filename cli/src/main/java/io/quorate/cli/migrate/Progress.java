@@ -1,0 +1,116 @@
+package io.quorate.cli.migrate;
+
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** What the thread that applies changes shares with those that report on it and control it. Thread-safe. */
+public final class Progress {
+    /** The stale keys that one round copies. */
+    static final int MAX_READ_KEYS = 4_000;
+
+    private static final long MAX_SYNCED_LAG_MILLIS = 1_000;
+    private static final long TROUBLE_NANOS = 2_500_000_000L;
+
+    /** What a migration is doing. */
+    public enum Phase {
+        RECEIVING,
+        CLEARING,
+        LOADING,
+        FOLLOWING
+    }
+
+    /**
+     * @param keys those that this process has read from the current snapshots
+     * @param changes the commands that this process has read from the streams
+     * @param pendingBytes what has been received but not applied
+     * @param lagMillis the age of the latest state of the source that the target is known to have reached
+     * @param trouble why a server cannot be used, or an empty string
+     */
+    public record Status(
+            Phase phase,
+            boolean inSync,
+            long keys,
+            long changes,
+            long pendingBytes,
+            long lagMillis,
+            long staleKeys,
+            String trouble) {
+        public String line() {
+            String line = switch (phase) {
+                case RECEIVING -> "receiving the snapshot, %,.1f MB".formatted(pendingBytes / 1e6);
+                case CLEARING -> "deleting the previous copy";
+                case LOADING -> "loading the snapshot, %,d keys, %,.1f MB left".formatted(keys, pendingBytes / 1e6);
+                case FOLLOWING ->
+                    inSync
+                            ? "in sync, %.1f s behind, %,d changes".formatted(lagMillis / 1e3, changes)
+                            : "catching up, %.1f s behind, %,.1f MB and %,d stale keys left"
+                                    .formatted(lagMillis / 1e3, pendingBytes / 1e6, staleKeys);
+            };
+            return trouble.isEmpty() ? line : line + "; waiting: " + trouble;
+        }
+    }
+
+    /** A key to compare at equal offsets. The result is its {@linkplain Fingerprint#difference difference}. */
+    record Recheck(DatabaseKey key, CompletableFuture<String> result) {}
+
+    /** A request to end as soon as the target has everything that these primaries have. */
+    record Drain(Servers.Topology topology, CompletableFuture<Boolean> isDrained) {}
+
+    /** At most one page of keys for each control connection. */
+    final Queue<Recheck> rechecks = new ConcurrentLinkedQueue<>();
+
+    final AtomicLong keys = new AtomicLong();
+    final AtomicLong changes = new AtomicLong();
+
+    private Phase phase = Phase.RECEIVING;
+    private long pendingBytes;
+    private long staleKeys;
+    private boolean hasReached;
+    private long reachedNanos = System.nanoTime();
+    private String trouble = "";
+    private long troubleNanos;
+    private Optional<Drain> drain = Optional.empty();
+
+    synchronized void request(Drain next) {
+        drain = Optional.of(next);
+    }
+
+    synchronized Optional<Drain> drain() {
+        return drain.filter(each -> !each.isDrained().isDone());
+    }
+
+    synchronized void update(Phase current, long bytes) {
+        phase = current;
+        pendingBytes = bytes;
+        hasReached &= current == Phase.FOLLOWING;
+    }
+
+    synchronized void reached(long nanos, long stale) {
+        hasReached = true;
+        reachedNanos = nanos;
+        staleKeys = stale;
+    }
+
+    synchronized void waiting(UnavailableException cause) {
+        trouble = String.valueOf(cause.getMessage());
+        troubleNanos = System.nanoTime();
+    }
+
+    public synchronized Status status() {
+        long lagMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - reachedNanos);
+        boolean inSync = hasReached && lagMillis <= MAX_SYNCED_LAG_MILLIS && staleKeys <= MAX_READ_KEYS;
+        return new Status(
+                phase,
+                inSync,
+                keys.get(),
+                changes.get(),
+                pendingBytes,
+                lagMillis,
+                staleKeys,
+                System.nanoTime() - troubleNanos < TROUBLE_NANOS ? trouble : "");
+    }
+}

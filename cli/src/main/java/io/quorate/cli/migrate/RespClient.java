@@ -1,0 +1,282 @@
+package io.quorate.cli.migrate;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Problem;
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.ExitCode;
+import io.quorate.cli.Printable;
+import io.quorate.cli.source.RedisAddress;
+import io.quorate.cli.source.RedisSockets;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.Protocol;
+import redis.clients.jedis.PushConsumerChain;
+import redis.clients.jedis.PushConsumerChainImpl;
+import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.util.IOUtils;
+import redis.clients.jedis.util.RedisInputStream;
+
+/**
+ * A pipelined connection to Redis, Sentinel or Quorate, which can also receive a replication stream. An error that a
+ * retry may fix is an {@link UnavailableException}. Only {@link #close} is thread-safe.
+ */
+final class RespClient implements AutoCloseable {
+    /** Few enough commands for their replies to be read after the last one has been sent. */
+    static final int PIPELINE_KEYS = 400;
+
+    private static final int BUFFER_BYTES = 64 << 10;
+    private static final int HANDSHAKE_TIMEOUT_MILLIS = 5_000;
+
+    /** Outlasts a worker's default REDIS_TIMEOUT. */
+    private static final int TIMEOUT_MILLIS = 60_000;
+
+    private static final PushConsumerChain NO_PUSHES = PushConsumerChainImpl.of();
+    private static final byte[] CRLF = {'\r', '\n'};
+    private static final Pattern TRANSIENT = Pattern.compile(
+            "(ASK|BUSY|CLUSTERDOWN|LOADING|MASTERDOWN|MISCONF|MOVED|NOMASTERLINK|NOREPLICAS|OOM|TRYAGAIN|UNKNOWN) ");
+
+    /** Receives a page of keys. */
+    interface KeyConsumer {
+        void accept(List<Bytes> keys) throws IOException, CommandFailedException;
+    }
+
+    private final RedisAddress address;
+    private final Socket socket;
+    private final OutputStream out;
+    private final RedisInputStream in;
+    private Map<String, String> info = Map.of();
+    private int selected;
+
+    private RespClient(RedisAddress address, Socket socket) throws IOException {
+        this.address = address;
+        this.socket = socket;
+        this.out = new BufferedOutputStream(socket.getOutputStream(), BUFFER_BYTES);
+        this.in = new RedisInputStream(socket.getInputStream(), BUFFER_BYTES);
+    }
+
+    /** @param credentials where the user specifies the credentials for this server */
+    static RespClient open(RedisSockets sockets, String credentials) throws IOException, CommandFailedException {
+        RedisAddress address = sockets.address();
+        RespClient client;
+        try {
+            client = new RespClient(address, sockets.createSocket());
+        } catch (JedisException e) {
+            throw new UnavailableException(
+                    address + ": " + sockets.withAdvice(e).getMessage());
+        }
+        try {
+            client.timeout(HANDSHAKE_TIMEOUT_MILLIS);
+            if (!address.password().isEmpty()) {
+                client.call("AUTH", address.user().isEmpty() ? List.of() : address.user(), address.password());
+            }
+            client.info = client.section("server");
+            client.timeout(TIMEOUT_MILLIS);
+            return client;
+        } catch (CommandFailedException e) {
+            client.close();
+            throw new CommandFailedException(e.exitCode(), e.getMessage() + " Check " + credentials + ".");
+        } catch (IOException e) {
+            client.close();
+            throw e;
+        }
+    }
+
+    RedisAddress address() {
+        return address;
+    }
+
+    /** Returns a field of {@code INFO server}, or an empty string. */
+    String info(String field) {
+        return info.getOrDefault(field, "");
+    }
+
+    Map<String, String> section(String name) throws IOException, CommandFailedException {
+        Map<String, String> fields = new TreeMap<>();
+        text(call("INFO", name))
+                .lines()
+                .map(line -> line.split(":", 2))
+                .filter(parts -> parts.length == 2)
+                .forEach(parts -> fields.put(parts[0], parts[1]));
+        return fields;
+    }
+
+    /** Returns a parameter, unless the server withholds it. */
+    Optional<String> config(String name) throws IOException {
+        send("CONFIG", "GET", name);
+        return replyOrError() instanceof List<?> pair && pair.size() == 2
+                ? Optional.of(text(pair.getLast()))
+                : Optional.empty();
+    }
+
+    /** Converts between a stored database number and that of this server's clients, which REDIS_DATABASE may swap. */
+    int swapped(int database) {
+        int other = Integer.parseInt(info.getOrDefault("quorate_redis_database", "0"));
+        return database == 0 ? other : database == other ? 0 : database;
+    }
+
+    /** Selects a database by its stored number. No reply may be outstanding. */
+    void select(int database) throws IOException, CommandFailedException {
+        if (swapped(database) != selected) {
+            call("SELECT", swapped(database));
+            selected = swapped(database);
+        }
+    }
+
+    /** Lists a database. The consumer may use this connection. */
+    void scan(int database, KeyConsumer consumer) throws IOException, CommandFailedException {
+        String cursor = "0";
+        do {
+            select(database);
+            List<?> page = list(call("SCAN", cursor, "COUNT", PIPELINE_KEYS));
+            cursor = text(page.getFirst());
+            List<Bytes> keys =
+                    list(page.getLast()).stream().map(RespClient::bytes).toList();
+            if (!keys.isEmpty()) {
+                consumer.accept(keys);
+            }
+        } while (!cursor.equals("0"));
+    }
+
+    @Nullable Object call(Object... arguments) throws IOException, CommandFailedException {
+        send(arguments);
+        return reply();
+    }
+
+    /** Buffers a {@link #command}. */
+    void send(Object... arguments) throws UnavailableException {
+        List<Bytes> words = command(arguments);
+        try {
+            out.write(("*" + words.size() + "\r\n").getBytes(StandardCharsets.US_ASCII));
+            for (Bytes word : words) {
+                out.write(("$" + word.length() + "\r\n").getBytes(StandardCharsets.US_ASCII));
+                out.write(word.toArray());
+                out.write(CRLF);
+            }
+        } catch (IOException e) {
+            throw unavailable(e);
+        }
+    }
+
+    @Nullable Object reply() throws IOException, CommandFailedException {
+        return checked(replyOrError());
+    }
+
+    /** Returns the next reply. An error is a {@link JedisDataException}. */
+    @Nullable Object replyOrError() throws UnavailableException {
+        try {
+            out.flush();
+            return Protocol.read(in, NO_PUSHES);
+        } catch (JedisDataException error) {
+            return error;
+        } catch (IOException | JedisException e) {
+            throw unavailable(e);
+        }
+    }
+
+    /** Throws if the reply is an error. */
+    @Nullable Object checked(@Nullable Object reply) throws UnavailableException, CommandFailedException {
+        if (!(reply instanceof JedisDataException error)) {
+            return reply;
+        }
+        String message = String.valueOf(error.getMessage());
+        if (TRANSIENT.matcher(message).lookingAt()) {
+            throw unavailable(error);
+        }
+        throw new CommandFailedException(
+                message.matches("(NOAUTH|NOPERM|WRONGPASS).*") ? Problem.FORBIDDEN.exitCode() : ExitCode.FAILED,
+                address + " replied '" + Printable.of(message) + "'.");
+    }
+
+    /** Reads a line of the replication handshake, after the newlines with which a primary keeps the connection alive. */
+    String line() throws IOException, CommandFailedException {
+        try {
+            out.flush();
+            while (in.peek((byte) '\n')) {
+                in.readByte();
+            }
+            if (!in.peek((byte) '-')) {
+                return in.readLine();
+            }
+        } catch (IOException | JedisException e) {
+            throw unavailable(e);
+        }
+        return text(reply());
+    }
+
+    /** Reads raw bytes. Returns their number, which is 0 after a timeout. */
+    int receive(byte[] buffer, int offset, int length) throws UnavailableException {
+        try {
+            out.flush();
+            return in.read(buffer, offset, length);
+        } catch (IOException | JedisException e) {
+            if (e.getCause() instanceof SocketTimeoutException) {
+                return 0;
+            }
+            throw unavailable(e);
+        }
+    }
+
+    void timeout(int millis) throws UnavailableException {
+        try {
+            socket.setSoTimeout(millis);
+        } catch (IOException e) {
+            throw unavailable(e);
+        }
+    }
+
+    private UnavailableException unavailable(Exception failure) {
+        String reason = String.valueOf(
+                Objects.requireNonNullElse(failure.getCause(), failure).getMessage());
+        return new UnavailableException(address + ": " + Printable.of(reason.replaceFirst("\\.$", "")));
+    }
+
+    /** Converts bytes, text, numbers and lists of them to the words of a command. */
+    static List<Bytes> command(Object... arguments) {
+        List<Bytes> words = new ArrayList<>();
+        for (Object argument : arguments) {
+            if (argument instanceof List<?> several) {
+                several.forEach(each -> words.add(bytes(each)));
+            } else {
+                words.add(bytes(argument));
+            }
+        }
+        return words;
+    }
+
+    static Bytes bytes(@Nullable Object value) {
+        if (value instanceof byte[] array) {
+            return Bytes.wrap(array);
+        }
+        return value instanceof Bytes bytes ? bytes : Bytes.utf8(String.valueOf(value));
+    }
+
+    static String text(@Nullable Object reply) {
+        return reply instanceof byte[] array ? new String(array, StandardCharsets.UTF_8) : String.valueOf(reply);
+    }
+
+    static long number(@Nullable Object reply) {
+        return Long.parseLong(text(reply));
+    }
+
+    static List<?> list(@Nullable Object reply) {
+        return reply instanceof List<?> items ? items : List.of();
+    }
+
+    @Override
+    public void close() {
+        IOUtils.closeQuietly(socket);
+    }
+}

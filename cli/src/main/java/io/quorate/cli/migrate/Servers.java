@@ -1,0 +1,216 @@
+package io.quorate.cli.migrate;
+
+import static io.quorate.cli.migrate.RespClient.list;
+import static io.quorate.cli.migrate.RespClient.number;
+import static io.quorate.cli.migrate.RespClient.text;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Partitioning;
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.Printable;
+import io.quorate.cli.source.RedisAddress;
+import io.quorate.cli.source.RedisSockets;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** The servers on one side of a migration, and how to find their primaries. Thread-safe. */
+public final class Servers {
+    public static final String TARGET_CREDENTIALS = "--credentials";
+
+    /**
+     * The primaries, in the order of their slots.
+     *
+     * @param slots those of each primary; empty unless the servers are a Redis Cluster
+     */
+    record Topology(List<RedisAddress> primaries, List<BitSet> slots) {
+        boolean isCluster() {
+            return !slots.isEmpty();
+        }
+
+        int shardOf(Bytes key) {
+            int slot = Partitioning.slot(key);
+            return IntStream.range(0, slots.size())
+                    .filter(shard -> slots.get(shard).get(slot))
+                    .findFirst()
+                    .orElse(0);
+        }
+
+        /** Changes when slots move, but not in a failover. */
+        String layout() {
+            return slots.stream()
+                    .map(each -> Long.toHexString(Bytes.wrap(each.toByteArray()).hash(0)))
+                    .toList()
+                    .toString();
+        }
+    }
+
+    /** The master that the given servers monitor, and the credentials of those Sentinels. */
+    public record Sentinel(String master, String user, String password) {}
+
+    private final List<RedisAddress> given;
+    private final RedisSockets sockets;
+    private final Optional<Sentinel> sentinel;
+    private final String credentials;
+
+    /** The servers to ask. One that fails moves to the end. */
+    private final CopyOnWriteArrayList<RedisAddress> seeds;
+
+    /**
+     * @param sockets has the TLS settings and the credentials for all servers
+     * @param credentials where the user specifies the credentials
+     */
+    public Servers(List<RedisAddress> given, RedisSockets sockets, Optional<Sentinel> sentinel, String credentials) {
+        this.given = given;
+        this.sockets = sockets;
+        this.sentinel = sentinel;
+        this.credentials = credentials;
+        this.seeds = new CopyOnWriteArrayList<>(
+                given.stream().map(each -> at(each.host(), each.port())).toList());
+    }
+
+    private RedisAddress at(String host, long port) {
+        RedisAddress first = sockets.address();
+        return new RedisAddress(first.tls(), host, (int) port, Optional.empty(), first.user(), first.password());
+    }
+
+    RespClient connect(RedisAddress address) throws IOException, CommandFailedException {
+        return RespClient.open(sockets.to(address), credentials);
+    }
+
+    /** Connects to the first server that responds, and is not a standalone replica. */
+    RespClient connect() throws IOException, CommandFailedException {
+        List<String> failures = new ArrayList<>();
+        for (RedisAddress seed : seeds) {
+            try {
+                return sentinel.isEmpty()
+                        ? unlessReplica(connect(seed))
+                        : RespClient.open(
+                                sockets.to(seed.as(
+                                        sentinel.get().user(), sentinel.get().password())),
+                                "--sentinel-credentials");
+            } catch (UnavailableException e) {
+                failures.add(String.valueOf(e.getMessage()));
+                avoid(seed);
+            }
+        }
+        String reasons = String.join("; ", failures);
+        throw new UnavailableException(
+                credentials.equals(TARGET_CREDENTIALS) ? reasons.replace("--redis-ca", "--ca") : reasons);
+    }
+
+    private static RespClient unlessReplica(RespClient client) throws IOException, CommandFailedException {
+        try {
+            if (mode(client).contains("standalone")
+                    && "slave".equals(client.section("replication").get("role"))) {
+                throw new UnavailableException(client.address() + " is a replica; specify its primary");
+            }
+            return client;
+        } catch (IOException | CommandFailedException e) {
+            client.close();
+            throw e;
+        }
+    }
+
+    /** Redis and Valkey name the field differently. */
+    private static String mode(RespClient server) {
+        return server.info("redis_mode") + server.info("server_mode");
+    }
+
+    /** Makes a server the last choice. */
+    void avoid(RedisAddress server) {
+        seeds.sort(Comparator.comparing(server::equals));
+    }
+
+    Topology topology() throws IOException, CommandFailedException {
+        try (RespClient seed = connect()) {
+            String mode = mode(seed);
+            if (!seed.info("quorate_version").isEmpty()) {
+                throw CommandFailedException.usage(
+                        seed.address() + " is Quorate. Specify Redis or Valkey first, and Quorate second.");
+            }
+            if (mode.contains("sentinel") != sentinel.isPresent()) {
+                throw CommandFailedException.usage(seed.address()
+                        + (sentinel.isPresent()
+                                ? " is not a Sentinel. Omit --sentinel, or specify the addresses of the Sentinels."
+                                : " is a Sentinel. Name its master with --sentinel."));
+            }
+            if (sentinel.isPresent()) {
+                List<?> master = list(seed.call(
+                        "SENTINEL", "get-master-addr-by-name", sentinel.get().master()));
+                if (master.isEmpty()) {
+                    throw CommandFailedException.usage(seed.address() + " monitors no master named '"
+                            + Printable.of(sentinel.get().master()) + "'.");
+                }
+                return new Topology(List.of(at(text(master.getFirst()), number(master.getLast()))), List.of());
+            }
+            if (mode.contains("cluster")) {
+                return cluster(seed);
+            }
+
+            return new Topology(List.of(seed.address()), List.of());
+        }
+    }
+
+    private Topology cluster(RespClient seed) throws IOException, CommandFailedException {
+        List<Object> ranges = new ArrayList<>(list(seed.call("CLUSTER", "SLOTS")));
+        ranges.sort(Comparator.comparingLong(range -> number(list(range).getFirst())));
+        Map<RedisAddress, BitSet> slots = new LinkedHashMap<>();
+        for (Object each : ranges) {
+            List<?> range = list(each);
+            List<?> node = list(range.get(2));
+            String host = node.getFirst() instanceof byte[] name && name.length > 0
+                    ? text(name)
+                    : seed.address().host();
+            slots.computeIfAbsent(at(host, number(node.get(1))), _ -> new BitSet())
+                    .set((int) number(range.get(0)), (int) number(range.get(1)) + 1);
+        }
+        if (slots.values().stream().mapToInt(BitSet::cardinality).sum() != Partitioning.SLOTS) {
+            throw new UnavailableException("some slots of the source have no primary");
+        }
+        seeds.addAllAbsent(slots.keySet());
+        return new Topology(List.copyOf(slots.keySet()), List.copyOf(slots.values()));
+    }
+
+    /** Returns the topology, unless the keys of a slot are divided between two shards. */
+    Topology settledTopology() throws IOException, CommandFailedException {
+        Topology topology = topology();
+        for (RedisAddress primary : topology.isCluster() ? topology.primaries() : List.<RedisAddress>of()) {
+            try (RespClient client = connect(primary)) {
+                if (text(client.call("CLUSTER", "NODES")).contains(" [")) {
+                    throw new UnavailableException("a slot of " + primary + " is being migrated");
+                }
+            }
+        }
+        return topology;
+    }
+
+    /** Returns the databases that have keys. */
+    Set<Integer> databases() throws IOException, CommandFailedException {
+        Set<Integer> used = new TreeSet<>();
+        for (RedisAddress primary : topology().primaries()) {
+            try (RespClient client = connect(primary)) {
+                client.section("keyspace")
+                        .keySet()
+                        .forEach(name -> used.add(Integer.valueOf(name.substring("db".length()))));
+            }
+        }
+        return used;
+    }
+
+    @Override
+    public String toString() {
+        return sentinel.map(each -> each.master() + " at ").orElse("")
+                + given.stream().map(RedisAddress::toString).sorted().collect(Collectors.joining(","));
+    }
+}

@@ -1,0 +1,357 @@
+package io.quorate.cli.migrate;
+
+import static io.quorate.cli.migrate.RespClient.bytes;
+import static io.quorate.cli.migrate.RespClient.list;
+import static io.quorate.cli.migrate.RespClient.number;
+import static io.quorate.cli.migrate.RespClient.text;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Partitioner;
+import io.quorate.api.Partitioning;
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.Printable;
+import io.quorate.cli.migrate.KeyHistory.Fact;
+import io.quorate.cli.migrate.Operation.Mode;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.ReservedKeys;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.FileChannel;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.exceptions.JedisDataException;
+
+/**
+ * Applies operations to Quorate exactly once. Each partition of each database has a reserved hash with the position that
+ * it has reached in each shard, and {@code apply.lua} changes it atomically with the data. The hash also names its owner,
+ * which is new for each writer, so that a batch of an earlier one has no effect once its positions have been read.
+ *
+ * <p>After an exception, the writer must be replaced. Not thread-safe.
+ */
+final class TargetWriter {
+    /** With the next limit, keeps a batch from becoming a long request. */
+    private static final int MAX_PARTITION_OPERATIONS = 500;
+
+    private static final int MAX_BATCH_BYTES = 1 << 20;
+
+    /** An owner is the ID of the migration and the number of its writer. Returns the hash, or nil if it is not ours. */
+    private static final String CLAIM = """
+        local owner = redis.call('HGET', KEYS[1], 'owner')
+        if owner then
+          local id, writer = string.match(owner, '(%S+) (%d+)')
+          if id ~= ARGV[1] or tonumber(writer) >= tonumber(ARGV[2]) then return nil end
+        elseif ARGV[3] == 'false' then
+          return nil
+        end
+        redis.call('HSET', KEYS[1], 'owner', ARGV[1] .. ' ' .. ARGV[2])
+        return {redis.call('SCARD', KEYS[2]), redis.call('HGETALL', KEYS[1])}""";
+
+    private static final String RELEASE = """
+        if string.find(redis.call('HGET', KEYS[1], 'owner') or '', ARGV[1], 1, true) then redis.call('DEL', unpack(KEYS)) end""";
+
+    private record Queued(Operation operation, List<Bytes> encoded) {}
+
+    /** The part of a database that is in one partition. */
+    private static final class Partition {
+        final List<Bytes> reservedKeys;
+
+        /** As of the claim. */
+        final Map<String, String> positions = new HashMap<>();
+
+        final List<Queued> queued = new ArrayList<>();
+        long staleKeys;
+
+        Partition(int tag) {
+            reservedKeys = ReservedKeys.ofMigration(tag);
+        }
+    }
+
+    private final RespClient client;
+    private final MigrationStateV1 state;
+    private final KeyHistory history;
+    private final FileChannel historyFile;
+    private final Partitioning partitioning;
+    private final Bytes script;
+    private final long writer;
+    private final Map<Integer, List<Partition>> databases = new TreeMap<>();
+    private String shard = "";
+    private long queuedBytes;
+
+    TargetWriter(RespClient client, MigrationStateV1 state, KeyHistory history, FileChannel historyFile)
+            throws IOException {
+        this.client = client;
+        this.state = state;
+        this.history = history;
+        this.historyFile = historyFile;
+        int partitions = Integer.parseInt("0" + client.info("quorate_partitions"));
+        if (partitions == 0) {
+            throw new UnavailableException(client.address() + " is not ready");
+        }
+        partitioning = new Partitioning(
+                partitions,
+                Partitioner.parse(client.info("quorate_partitioner")).orElseThrow());
+        try (InputStream in = Objects.requireNonNull(TargetWriter.class.getResourceAsStream("apply.lua"))) {
+            script = Bytes.wrap(in.readAllBytes());
+        }
+        writer = Long.parseLong("0" + state.value("writer")) + 1;
+        state.put("writer", writer);
+    }
+
+    RespClient client() {
+        return client;
+    }
+
+    Partitioning partitioning() {
+        return partitioning;
+    }
+
+    KeyHistory history() {
+        return history;
+    }
+
+    /** Takes over a database. One that the migration has not used yet must be empty. */
+    void claim(int database) throws IOException, CommandFailedException {
+        if (databases.containsKey(database)) {
+            return;
+        }
+        boolean isNew = !state.has("database." + database);
+        if (isNew) {
+            requireEmpty(client, database);
+        }
+        List<Partition> partitions = partitions(database);
+        List<@Nullable Object> replies =
+                run(database, partitions, CLAIM, _ -> List.of(state.value("id"), writer, isNew));
+        for (int index = 0; index < partitions.size(); index++) {
+            List<?> reply = owned(database, client.checked(replies.get(index)));
+            partitions.get(index).staleKeys = number(reply.getFirst());
+            List<?> fields = list(reply.getLast());
+            for (int at = 0; at < fields.size(); at += 2) {
+                partitions.get(index).positions.put(text(fields.get(at)), text(fields.get(at + 1)));
+            }
+        }
+        state.put("database." + database, "claimed");
+        databases.put(database, partitions);
+    }
+
+    static void requireEmpty(RespClient worker, int database) throws IOException, CommandFailedException {
+        worker.scan(database, keys -> {
+            throw new CommandFailedException(
+                    describe(worker, database) + " is not empty: it has the key "
+                            + new DatabaseKey(database, keys.getFirst())
+                            + ". Choose another database with --db, or use the --state directory of the migration that wrote it.");
+        });
+    }
+
+    private static String describe(RespClient worker, int database) {
+        return "The database " + worker.address() + "/" + worker.swapped(database);
+    }
+
+    private List<?> owned(int database, @Nullable Object reply) throws CommandFailedException {
+        if (reply == null) {
+            throw new CommandFailedException(
+                    describe(client, database) + " belongs to another migration, or has been flushed or replaced."
+                            + " To start over, empty it with FLUSHDB, and use a new --state directory.");
+        }
+        return list(reply);
+    }
+
+    private List<Partition> partitions(int database) {
+        SortedMap<Integer, Partition> found = new TreeMap<>();
+        for (int tag = 0; found.size() < (database > 0 ? 1 : partitioning.partitions()); tag++) {
+            found.putIfAbsent(partitioning.of(bytes(tag)), new Partition(tag));
+        }
+        return List.copyOf(found.values());
+    }
+
+    private Partition partitionOf(DatabaseKey key) throws IOException, CommandFailedException {
+        claim(key.database());
+        return Objects.requireNonNull(databases.get(key.database()))
+                .get(key.database() > 0 ? 0 : partitioning.of(key.name()));
+    }
+
+    /** Queues the operations of a position, unless their partition has reached it. Several must be idempotent. */
+    void add(String ofShard, long position, List<Operation> operations) throws IOException, CommandFailedException {
+        if (!ofShard.equals(shard)) {
+            flush();
+            shard = ofShard;
+        }
+        for (Operation operation : operations) {
+            String reached = partitionOf(operation.keys().getFirst()).positions.get(shard);
+            if (reached == null || Long.parseLong(reached) < position) {
+                queue(operation, operations.size() == 1 ? Long.toString(position) : "");
+            }
+        }
+    }
+
+    /** Queues an operation that is not part of a snapshot or stream. */
+    void add(Operation operation) throws IOException, CommandFailedException {
+        queue(operation, "");
+    }
+
+    private void queue(Operation operation, String position) throws IOException, CommandFailedException {
+        for (DatabaseKey key : operation.keys()) {
+            Optional<String> obstacle = key.obstacle();
+            if (obstacle.isPresent()) {
+                throw CommandTranslator.cannotApply("the key " + key, obstacle.get());
+            }
+            history.add(Fact.WRITTEN, key);
+        }
+        List<Queued> queued = partitionOf(operation.keys().getFirst()).queued;
+        queued.add(new Queued(operation, operation.encode(position)));
+        queuedBytes += new Arguments(queued.getLast().encoded()).bytes();
+        if (queued.size() >= MAX_PARTITION_OPERATIONS || queuedBytes >= MAX_BATCH_BYTES) {
+            flush();
+        }
+    }
+
+    /** Applies the queued operations, after the history that describes them is durable. */
+    void flush() throws IOException, CommandFailedException {
+        history.save(historyFile);
+        for (Map.Entry<Integer, List<Partition>> database : databases.entrySet()) {
+            apply(
+                    database.getKey(),
+                    database.getValue().stream()
+                            .filter(each -> !each.queued.isEmpty())
+                            .toList());
+        }
+        queuedBytes = 0;
+    }
+
+    /** Fails if a database has been flushed or taken over, which an idle writer would not notice. */
+    void confirmOwnership() throws IOException, CommandFailedException {
+        flush();
+        for (Map.Entry<Integer, List<Partition>> database : databases.entrySet()) {
+            apply(database.getKey(), database.getValue());
+        }
+    }
+
+    private void apply(int database, List<Partition> partitions) throws IOException, CommandFailedException {
+        List<@Nullable Object> replies = run(database, partitions, script, partition -> {
+            List<Bytes> arguments = RespClient.command(state.value("id") + " " + writer, shard);
+            partition.queued.forEach(each -> arguments.addAll(each.encoded()));
+            return arguments;
+        });
+        for (int index = 0; index < partitions.size(); index++) {
+            Partition partition = partitions.get(index);
+            List<Queued> sent = List.copyOf(partition.queued);
+            partition.queued.clear();
+            if (replies.get(index) instanceof JedisDataException error
+                    && text(error.getMessage()).startsWith("ERR")
+                    && !sent.isEmpty()) {
+                // A limit has undone the whole script, without saying which operation exceeded it.
+                if (sent.size() == 1) {
+                    throw failure(sent.getFirst().operation(), error.getMessage());
+                }
+                for (Queued each : sent) {
+                    partition.queued.add(each);
+                    apply(database, List.of(partition));
+                }
+            } else {
+                List<?> reply = owned(database, client.checked(replies.get(index)));
+                partition.staleKeys = number(reply.getFirst());
+                if (number(reply.get(1)) < sent.size()) {
+                    throw failure(sent.get((int) number(reply.get(1))).operation(), reply.getLast());
+                }
+            }
+        }
+    }
+
+    private static CommandFailedException failure(Operation operation, @Nullable Object error) {
+        String name = operation.command().isEmpty()
+                ? "a change"
+                : Arguments.keyword(operation.command().getFirst());
+        return CommandTranslator.cannotApply(
+                name + " of the key " + operation.keys().getFirst(), Printable.of(text(error)));
+    }
+
+    /** Runs a script in each of the partitions, concurrently. */
+    private List<@Nullable Object> run(
+            int database, List<Partition> partitions, Object source, Function<Partition, List<?>> arguments)
+            throws IOException, CommandFailedException {
+        List<@Nullable Object> replies = new ArrayList<>();
+        while (replies.size() < partitions.size()) {
+            client.select(database);
+            int end = Math.min(partitions.size(), replies.size() + RespClient.PIPELINE_KEYS);
+            for (Partition partition : partitions.subList(replies.size(), end)) {
+                client.send("EVAL", source, 2, partition.reservedKeys, arguments.apply(partition));
+            }
+            while (replies.size() < end) {
+                replies.add(client.replyOrError());
+            }
+        }
+        return replies;
+    }
+
+    long countStale() {
+        return databases.values().stream()
+                .flatMap(List::stream)
+                .mapToLong(each -> each.staleKeys)
+                .sum();
+    }
+
+    boolean isStale(DatabaseKey key) throws IOException, CommandFailedException {
+        Partition partition = partitionOf(key);
+        client.select(key.database());
+        return partition.staleKeys > 0
+                && number(client.call("SISMEMBER", partition.reservedKeys.getLast(), key.name())) == 1;
+    }
+
+    List<DatabaseKey> staleKeys(int limit) throws IOException, CommandFailedException {
+        List<DatabaseKey> keys = new ArrayList<>();
+        for (Map.Entry<Integer, List<Partition>> database : databases.entrySet()) {
+            for (Partition partition : database.getValue()) {
+                if (partition.staleKeys > 0 && keys.size() < limit) {
+                    client.select(database.getKey());
+                    list(client.call("SRANDMEMBER", partition.reservedKeys.getLast(), limit - keys.size()))
+                            .forEach(key -> keys.add(new DatabaseKey(database.getKey(), bytes(key))));
+                }
+            }
+        }
+        return keys;
+    }
+
+    /** Deletes what earlier generations have written, unless there is a sign that an application uses the target. */
+    void clear() throws IOException, CommandFailedException {
+        for (boolean deletes : List.of(false, true)) {
+            for (int database : state.databases()) {
+                client.scan(database, names -> {
+                    for (Bytes name : names) {
+                        DatabaseKey key = new DatabaseKey(database, name);
+                        if (!history.has(Fact.WRITTEN, key)) {
+                            throw new CommandFailedException(
+                                    describe(client, database) + " has the key " + key
+                                            + ", which the migration did not write, so it is not replaced by the new snapshot. If no application uses it, delete that key and run the command again.");
+                        }
+                        if (deletes) {
+                            add(Operation.of(Mode.REPLACE, key, "DEL", name));
+                        }
+                    }
+                });
+            }
+        }
+        flush();
+        while (countStale() > 0) {
+            for (DatabaseKey key : staleKeys(MAX_PARTITION_OPERATIONS)) {
+                add(Operation.of(Mode.REPLACE, key, "DEL", key.name()));
+            }
+            flush();
+        }
+    }
+
+    /** Deletes the reserved keys, which also fences all writers. */
+    void release() throws IOException, CommandFailedException {
+        for (int database : state.databases()) {
+            for (Object reply : run(database, partitions(database), RELEASE, _ -> List.of(state.value("id")))) {
+                client.checked(reply);
+            }
+        }
+    }
+}

@@ -1,0 +1,15 @@
+/**
+ * Migration from a live Redis or Valkey (ADR 67).
+ *
+ * <p>For each shard, a {@code ReplicaLink} stores the snapshot and the replication stream on disk. One {@code Applier}
+ * reads them, {@code KeyCopy} and {@code CommandTranslator} turn them into operations, and the {@code TargetWriter}
+ * applies each of those exactly once.
+ *
+ * <p>There are two fallbacks. A key that replaying cannot keep right, for example because it has expired in the target
+ * too early, becomes <em>stale</em>: its commands are skipped until it has been copied again, at a known offset of the
+ * stream. A change to an unknown set of keys, such as a flush, starts a new generation with a new snapshot.
+ */
+@NullMarked
+package io.quorate.cli.migrate;
+
+import org.jspecify.annotations.NullMarked;

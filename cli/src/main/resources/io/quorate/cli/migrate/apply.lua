@@ -1,0 +1,44 @@
+-- Applies operations to one partition, and stores the position of the last one that succeeded.
+-- KEYS: the positions and the stale keys. ARGV: the owner, the shard, and then the operations; see Operation.
+-- Returns the number of stale keys, the number of applied operations, and any error; or nil to another owner.
+local positions, stale, call, args = KEYS[1], KEYS[2], redis.call, ARGV
+if call('HGET', positions, 'owner') ~= args[1] then return nil end
+local staleCount, applied, position = call('SCARD', stale), 0, nil
+
+local function isUnreliable(keys, required, fields, command)
+  if staleCount > 0 then
+    for i = keys, required - 1 do
+      if call('SISMEMBER', stale, args[i]) == 1 then return true end
+    end
+  end
+  for i = required, fields - 1 do
+    if call('EXISTS', args[i]) == 0 then return true end
+  end
+  for i = fields, command - 1 do
+    if call('HEXISTS', args[keys], args[i]) == 0 then return true end
+  end
+  return false
+end
+
+local succeeded, failure = pcall(function()
+  local at = 3
+  while args[at] do
+    local mode, keys = args[at], at + 6
+    local required = keys + args[at + 2]
+    local fields = required + args[at + 3]
+    local command = fields + args[at + 4]
+    local following = command + args[at + 5]
+    if mode == 'INVALIDATE' or (mode == 'UPDATE' and isUnreliable(keys, required, fields, command)) then
+      staleCount = staleCount + call('SADD', stale, unpack(args, keys, required - 1))
+    else
+      call(unpack(args, command, following - 1))
+      if mode == 'REPLACE' and staleCount > 0 then staleCount = staleCount - call('SREM', stale, args[keys]) end
+    end
+    if args[at + 1] ~= '' then position = args[at + 1] end
+    applied, at = applied + 1, following
+  end
+end)
+
+if position then call('HSET', positions, args[2], position) end
+if succeeded then return { staleCount, applied } end
+return { staleCount, applied, type(failure) == 'table' and failure.err or tostring(failure) }

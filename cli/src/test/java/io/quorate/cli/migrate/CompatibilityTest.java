@@ -1,0 +1,42 @@
+package io.quorate.cli.migrate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CompatibilityTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+        cmdstat_json.set;       calls=1,;    true;  JSON.SET
+        cmdstat_object|freq;    calls=1,;    true;  OBJECT FREQ
+        cmdstat_evalsha;        calls=1,;    false; hash tag
+        maxmemory_policy;       allkeys-lru; true;  evicts
+        repl_backlog_size;      1048576;     false; repl-backlog-size
+        min-replicas-to-write;  1;           false; Raise it
+        notify-keyspace-events; Ex;          false; events Ex
+        """)
+    void eachRiskIsOneFinding(String field, String value, boolean isProblem, String text) {
+        Map<String, String> source = new HashMap<>(Map.of(
+                "repl_backlog_size",
+                "99999999",
+                "min-replicas-to-write",
+                "0",
+                "maxmemory",
+                "1",
+                "cmdstat_psync",
+                "calls=1,",
+                "cmdstat_object|encoding",
+                "calls=1,",
+                "cmdstat_swapdb",
+                "calls=0,"));
+        source.put(field, value);
+        assertThat(Compatibility.of(source, Set.of("object", "evalsha"), true))
+                .singleElement()
+                .matches(finding ->
+                        finding.isProblem() == isProblem && finding.text().contains(text));
+    }
+}
