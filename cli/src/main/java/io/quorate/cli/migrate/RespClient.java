@@ -67,27 +67,30 @@ final class RespClient implements AutoCloseable {
         this.in = new RedisInputStream(socket.getInputStream(), BUFFER_BYTES);
     }
 
-    /** @param credentials where the user specifies the credentials for this server */
-    static RespClient open(RedisSockets sockets, String credentials) throws IOException, CommandFailedException {
+    static RespClient open(RedisSockets sockets, ServerKind kind) throws IOException, CommandFailedException {
         RedisAddress address = sockets.address();
         RespClient client;
         try {
             client = new RespClient(address, sockets.createSocket());
         } catch (JedisException e) {
-            throw new UnavailableException(
-                    address + ": " + sockets.withAdvice(e).getMessage());
+            throw new UnavailableException(address + ": "
+                    + text(sockets.withAdvice(e).getMessage()).replace(ServerKind.REDIS.caOption, kind.caOption));
         }
         try {
             client.timeout(HANDSHAKE_TIMEOUT_MILLIS);
             if (!address.password().isEmpty()) {
-                client.call("AUTH", address.user().isEmpty() ? List.of() : address.user(), address.password());
+                // In Quorate, an empty user is the owner of a token.
+                client.call(
+                        "AUTH",
+                        address.user().isEmpty() && kind != ServerKind.QUORATE ? List.of() : address.user(),
+                        address.password());
             }
             client.info = client.section("server");
             client.timeout(TIMEOUT_MILLIS);
             return client;
         } catch (CommandFailedException e) {
             client.close();
-            throw new CommandFailedException(e.exitCode(), e.getMessage() + " Check " + credentials + ".");
+            throw new CommandFailedException(e.exitCode(), e.getMessage() + " Check " + kind.credentialsOption + ".");
         } catch (IOException e) {
             client.close();
             throw e;

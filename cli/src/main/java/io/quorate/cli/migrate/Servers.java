@@ -26,7 +26,6 @@ import java.util.stream.IntStream;
 
 /** The servers on one side of a migration, and how to find their primaries. Thread-safe. */
 public final class Servers {
-    public static final String TARGET_CREDENTIALS = "--credentials";
 
     /**
      * The primaries, in the order of their slots.
@@ -61,20 +60,17 @@ public final class Servers {
     private final List<RedisAddress> given;
     private final RedisSockets sockets;
     private final Optional<Sentinel> sentinel;
-    private final String credentials;
+    private final ServerKind kind;
 
     /** The servers to ask. One that fails moves to the end. */
     private final CopyOnWriteArrayList<RedisAddress> seeds;
 
-    /**
-     * @param sockets has the TLS settings and the credentials for all servers
-     * @param credentials where the user specifies the credentials
-     */
-    public Servers(List<RedisAddress> given, RedisSockets sockets, Optional<Sentinel> sentinel, String credentials) {
+    /** @param sockets has the TLS settings and the credentials for all servers */
+    public Servers(List<RedisAddress> given, RedisSockets sockets, Optional<Sentinel> sentinel, ServerKind kind) {
         this.given = given;
         this.sockets = sockets;
         this.sentinel = sentinel;
-        this.credentials = credentials;
+        this.kind = kind;
         this.seeds = new CopyOnWriteArrayList<>(
                 given.stream().map(each -> at(each.host(), each.port())).toList());
     }
@@ -85,7 +81,7 @@ public final class Servers {
     }
 
     RespClient connect(RedisAddress address) throws IOException, CommandFailedException {
-        return RespClient.open(sockets.to(address), credentials);
+        return RespClient.open(sockets.to(address), kind);
     }
 
     /** Connects to the first server that responds, and is not a standalone replica. */
@@ -98,20 +94,19 @@ public final class Servers {
                         : RespClient.open(
                                 sockets.to(seed.as(
                                         sentinel.get().user(), sentinel.get().password())),
-                                "--sentinel-credentials");
+                                ServerKind.SENTINEL);
             } catch (UnavailableException e) {
                 failures.add(String.valueOf(e.getMessage()));
                 avoid(seed);
             }
         }
-        String reasons = String.join("; ", failures);
-        throw new UnavailableException(
-                credentials.equals(TARGET_CREDENTIALS) ? reasons.replace("--redis-ca", "--ca") : reasons);
+        throw new UnavailableException(String.join("; ", failures));
     }
 
     private static RespClient unlessReplica(RespClient client) throws IOException, CommandFailedException {
         try {
-            if (mode(client).contains("standalone")
+            if (client.info("quorate_version").isEmpty()
+                    && mode(client).contains("standalone")
                     && "slave".equals(client.section("replication").get("role"))) {
                 throw new UnavailableException(client.address() + " is a replica; specify its primary");
             }

@@ -3,6 +3,7 @@ package io.quorate.cli.command.migrate;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.client.CredentialsFile;
 import io.quorate.cli.migrate.Route;
+import io.quorate.cli.migrate.ServerKind;
 import io.quorate.cli.migrate.Servers;
 import io.quorate.cli.source.DatabaseMapping;
 import io.quorate.cli.source.RedisAddress;
@@ -84,18 +85,24 @@ final class RouteOptions {
             throw CommandFailedException.usage("--sentinel-credentials requires --sentinel.");
         }
         RedisAddress sentinel = authenticated(sources.getFirst().as("", ""), sentinelCredentials);
+        RedisAddress worker = targets.getFirst();
         return Route.of(
                 new Servers(
                         sources,
                         new RedisSockets(sources.getFirst(), redisCa, redisCertificate, redisKey),
                         master.map(name -> new Servers.Sentinel(name, sentinel.user(), sentinel.password())),
-                        "REDISCLI_AUTH and the user in SOURCE"),
+                        ServerKind.REDIS),
                 new Servers(
                         targets,
                         new RedisSockets(
-                                authenticated(targets.getFirst(), credentials), ca, Optional.empty(), Optional.empty()),
+                                authenticated(
+                                        worker.user().isEmpty() ? worker.as("default", worker.password()) : worker,
+                                        credentials),
+                                ca,
+                                Optional.empty(),
+                                Optional.empty()),
                         Optional.empty(),
-                        Servers.TARGET_CREDENTIALS),
+                        ServerKind.QUORATE),
                 DatabaseMapping.parse(sources.getFirst(), databases).targets());
     }
 
