@@ -26,7 +26,7 @@ public final class ExternalPrograms {
         execute(program(file, urls), RUN_TIMEOUT);
     }
 
-    static ProcessBuilder program(String file, List<String> arguments) throws IOException, InterruptedException {
+    public static ProcessBuilder program(String file, List<String> arguments) throws IOException, InterruptedException {
         String interpreter = file.endsWith(".py") ? PYTHON : file.endsWith(".rb") ? "ruby" : "node";
         ProcessBuilder program =
                 new ProcessBuilder(interpreter, SOURCES.resolve(file).toString());

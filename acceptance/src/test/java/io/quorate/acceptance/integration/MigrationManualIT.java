@@ -1,0 +1,273 @@
+package io.quorate.acceptance.integration;
+
+import static io.quorate.acceptance.integration.Programs.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.quorate.acceptance.cluster.PortBlock;
+import io.quorate.acceptance.redis.ExternalPrograms;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the commands of the migration page in Bash, under BullMQ load, and changes only their ports. {@code
+ * -Dquorate.migration.keys} sets the size.
+ */
+class MigrationManualIT {
+    private static final Logger LOG = LoggerFactory.getLogger(MigrationManualIT.class);
+    private static final int KEYS = Integer.getInteger("quorate.migration.keys", 5_000);
+    private static final int PAGE_KEYS = 1_000;
+    private static final Duration TIMEOUT = Programs.TIMEOUT.plusMillis(KEYS);
+    private static final List<Integer> SENTINELS = List.of(26_379, 26_380, 26_381);
+    private static final List<Integer> WORKERS = List.of(27_001, 27_002, 27_003);
+
+    /** The commands that create each kind of key, whose number replaces #. */
+    private static final List<String> KINDS = Oracle.lines("""
+            SET key:# value-#
+            SET key:# # EX 86400
+            HSET key:# name user-# visits #
+            RPUSH key:# a b # a
+            SADD key:# 1 2 #
+            ZADD key:# 1.5 a # b;EXPIRE key:# 86400
+            XADD key:# 1-# f v;XGROUP CREATE key:# g 0;XREADGROUP GROUP g c STREAMS key:# >
+            PFADD key:# a b #
+            SETBIT key:# 100 1
+            GEOADD key:# 13.36 38.11 place-#
+            ---
+            HSET key:# a 1 b #;HEXPIRE key:# 86400 FIELDS 1 b""");
+
+    private final Programs programs = new Programs();
+    private final int firstPort = PortBlock.free();
+    private final List<String> blocks;
+    private String variables = "";
+
+    MigrationManualIT() throws IOException {
+        blocks = Pattern.compile("(?s)```bash\n(.*?)```")
+                .matcher(Files.readString(Path.of("../docs/migrate-from-redis.md")))
+                .results()
+                .map(block -> block.group(1))
+                .toList();
+        assertThat(blocks).hasSize(12);
+        install("quorate", List.of(Programs.QUORATE, "\"$@\""));
+        install("valkey-cli", Oracle.command("cli", "-e \"$@\""));
+        install("valkey-server", Oracle.command("server", "\"$@\" --bind 127.0.0.1 --enable-debug-command yes"));
+    }
+
+    @AfterEach
+    void end() {
+        programs.close();
+    }
+
+    @Test
+    void fromSentinelAndBack() throws Exception {
+        start("up", blocks.get(0));
+        variables = blocks.get(1);
+        server(6_379, "");
+        server(6_380, "--replicaof 127.0.0.1 6379");
+        for (int sentinel : SENTINELS) {
+            Files.writeString(
+                    programs.directory.resolve(port(sentinel) + ".conf"),
+                    "sentinel monitor mymaster 127.0.0.1 " + port(6_379) + " 2\n");
+            start("sentinel", "valkey-server %d.conf --sentinel --port %1$d".formatted(sentinel));
+            eventually(() -> assertThat(call(sentinel, "PING")).contains("PONG"));
+        }
+        migrate("sentinel", SENTINELS, List.of(6_379));
+
+        run("sentinels", blocks.get(9));
+        stop("returned", application("returned", "sentinel", SENTINELS));
+        assertThat(call(6_390, "INFO commandstats")).contains("cmdstat_eval");
+        assertThat(call(6_379, "ROLE")).contains("slave", ":" + port(6_390));
+    }
+
+    @Test
+    void fromAClusterOfThreeShardsAndBack() throws Exception {
+        start("up", blocks.get(10));
+        variables = blocks.get(11);
+        List<Integer> shards = List.of(6_379, 6_380, 6_381);
+        for (int shard : shards) {
+            server(
+                    shard,
+                    "--cluster-enabled yes --cluster-config-file %d.nodes --cluster-port %d"
+                            .formatted(shard, shard + 20_000));
+        }
+        SourceServers.formCluster(shards.stream().map(this::port).toList(), port(26_379));
+        migrate("cluster", shards, shards);
+    }
+
+    private void migrate(String mode, List<Integer> addresses, List<Integer> primaries) throws Exception {
+        for (int primary : primaries) {
+            // A shard rejects the keys of the others.
+            forEachKey(primary, key -> KINDS.get(key % KINDS.size()));
+        }
+        eventually(() -> assertThat(programs.printed("up").lines()).contains("ready"));
+        Process application = application("application", mode, addresses);
+        run("check", blocks.get(2));
+
+        long startNanos = System.nanoTime();
+        Process killed = start("killed", blocks.get(3));
+        // Keys are in a random order in a snapshot, so this is about the middle of it.
+        String sample = IntStream.range(0, 100).mapToObj(key -> "key:" + key).collect(Collectors.joining(" "));
+        await().atMost(TIMEOUT)
+                .until(() ->
+                        !killed.isAlive() || call(7_003, "EXISTS " + sample).matches(":([5-9].|100)\r\n"));
+        assertThat(killed.isAlive()).as(programs.printed("killed")).isTrue();
+        killed.destroyForcibly().waitFor();
+        Process follow = start("follow", blocks.get(3));
+        await().atMost(TIMEOUT)
+                .until(() -> !follow.isAlive() || programs.printed("follow").contains("in sync"));
+        assertThat(programs.printed("follow")).contains("in sync").doesNotContain("new snapshot");
+        LOG.warn("follow, {} ms", (System.nanoTime() - startNanos) / 1_000_000);
+
+        run("compare", blocks.get(4));
+        run("cutover", blocks.get(5));
+        switchTo("application", WORKERS);
+        stop("application", application);
+        awaitSuccess("follow", follow);
+
+        run("export", blocks.get(6));
+        start("loaded", blocks.get(7));
+        eventually(() -> assertThat(call(6_390, "PING")).contains("PONG"));
+        run("compare-export", blocks.get(8));
+        assertThat(digests(List.of(6_390)).equals(digests(primaries)))
+                .as("Valkey's own digests are equal")
+                .isTrue();
+    }
+
+    private List<String> digests(List<Integer> servers) throws IOException {
+        String[] digests = new String[KEYS];
+        for (int server : servers) {
+            List<String> replies = forEachKey(server, _ -> "DEBUG DIGEST-VALUE key:#");
+            IntStream.range(0, KEYS)
+                    .filter(key -> replies.get(key).startsWith("*1")
+                            && !replies.get(key).contains("0".repeat(40)))
+                    .forEach(key -> digests[key] = replies.get(key));
+        }
+        assertThat(Arrays.asList(digests).indexOf(null))
+                .as("the first missing key")
+                .isNegative();
+        return List.of(digests);
+    }
+
+    private List<String> forEachKey(int server, IntFunction<String> commands) throws IOException {
+        List<String> replies = new ArrayList<>();
+        try (RespConnection connection = new RespConnection(port(server))) {
+            for (int first = 0; first < KEYS; first += PAGE_KEYS) {
+                replies.addAll(connection.pipeline(IntStream.range(first, Math.min(KEYS, first + PAGE_KEYS))
+                        .boxed()
+                        .flatMap(key -> Stream.of(
+                                commands.apply(key).replace("#", key.toString()).split(";")))
+                        .map(line -> List.of(line.split(" ")))
+                        .toList()));
+            }
+        }
+        return replies;
+    }
+
+    private Process application(String name, String mode, List<Integer> addresses) throws Exception {
+        ProcessBuilder program = ExternalPrograms.program("bullmq-migration.cjs", List.of(mode));
+        configure(addresses);
+        Process process = programs.start(name, program.environment(), program.command());
+        eventually(() -> assertThat(programs.printed(name)).contains("writing to"));
+        return process;
+    }
+
+    private void configure(List<Integer> addresses) throws IOException {
+        Files.writeString(
+                programs.directory.resolve("ports"),
+                addresses.stream().map(each -> "" + port(each)).collect(Collectors.joining(" ")));
+    }
+
+    private void switchTo(String name, List<Integer> addresses) throws IOException {
+        configure(addresses);
+        eventually(() -> assertThat(programs.printed(name)).contains("writing to " + port(addresses.getFirst())));
+    }
+
+    private void stop(String name, Process application) throws IOException {
+        Files.writeString(programs.directory.resolve("ports"), "stop");
+        String result = awaitSuccess(name, application);
+        LOG.warn(result);
+        assertThat(Integer.parseInt(result.replaceAll(".* (\\d+) ms", "$1")))
+                .as(result)
+                .isLessThan(5_000);
+    }
+
+    private void server(int port, String options) throws IOException {
+        start(
+                "server",
+                "valkey-server --port %d --dbfilename %1$d.rdb --save '' --repl-diskless-sync-delay 0 %s"
+                        .formatted(port, options));
+        eventually(() -> assertThat(call(port, "PING")).contains("PONG"));
+    }
+
+    /** Runs a block, whose comment is the last line of its output, except for the numbers. */
+    private void run(String name, String block) throws IOException {
+        long startNanos = System.nanoTime();
+        String last = awaitSuccess(name, shell(name, block));
+        LOG.warn("{}, {} ms: {}", name, (System.nanoTime() - startNanos) / 1_000_000, last);
+        block.lines()
+                .filter(line -> line.startsWith("# "))
+                .forEach(line ->
+                        assertThat("# " + last.replaceAll("[\\d,]", "")).isEqualTo(line.replaceAll("[\\d,]", "")));
+    }
+
+    private String awaitSuccess(String name, Process process) {
+        assertThat(process.onExit()).as(() -> programs.printed(name)).succeedsWithin(TIMEOUT);
+        assertThat(process.exitValue()).as(() -> programs.printed(name)).isZero();
+        return programs.printed(name).lines().toList().getLast();
+    }
+
+    private Process start(String name, String command) throws IOException {
+        return shell(name, "exec " + command);
+    }
+
+    private Process shell(String name, String script) throws IOException {
+        Map<String, String> environment =
+                new HashMap<>(Map.of("PATH", programs.directory + ":" + System.getenv("PATH")));
+        if (KEYS >= 100_000) {
+            environment.put("QUORATE_JAVA_OPTS", "");
+        }
+        String moved = Pattern.compile("\\b\\d{4,5}\\b")
+                .matcher(variables + script)
+                .replaceAll(number -> "" + port(Integer.parseInt(number.group())));
+        return programs.start(name, environment, List.of("bash", "-ec", moved));
+    }
+
+    /** Maps a port of the page to a free one. */
+    private int port(int documented) {
+        return firstPort
+                + switch (documented) {
+                    case 6_379, 6_380, 6_381 -> documented - 6_379 + 200;
+                    case 6_390 -> 203;
+                    case 26_379, 26_380, 26_381 -> documented - 26_379 + 204;
+                    case 27_001, 27_002, 27_003 -> documented - 27_001 + 101;
+                    case 7_001, 7_002, 7_003, 8_000 -> documented - 8_000;
+                    default -> throw new IllegalArgumentException("unknown port " + documented);
+                };
+    }
+
+    private String call(int server, String command) throws IOException {
+        return SourceServers.call(port(server), command);
+    }
+
+    private void install(String name, List<String> command) throws IOException {
+        Path script = Files.writeString(
+                programs.directory.resolve(name), "#!/bin/sh\nexec " + String.join(" ", command) + "\n");
+        assertThat(script.toFile().setExecutable(true)).isTrue();
+    }
+}
