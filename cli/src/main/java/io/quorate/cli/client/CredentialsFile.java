@@ -101,6 +101,16 @@ public final class CredentialsFile {
         }
     }
 
+    /** Empty if the file has a token. */
+    public String user() {
+        return value(USER);
+    }
+
+    /** The password or the token. */
+    public String secret() {
+        return value(values.containsKey(TOKEN) ? TOKEN : PASSWORD);
+    }
+
     private String value(String name) {
         return values.getOrDefault(name, "");
     }

@@ -15,6 +15,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -121,6 +122,9 @@ public final class ElementSpool implements Iterable<Element>, AutoCloseable {
 
     @Override
     public Iterator<Element> iterator() {
+        if (file == null) {
+            return Collections.unmodifiableList(last).iterator();
+        }
         return IntStream.range(0, chunks())
                 .boxed()
                 .flatMap(number -> chunk(number).stream())

@@ -5,11 +5,15 @@ import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.CredentialsFile;
 import io.quorate.cli.cluster.ClusterDirectory;
 import io.quorate.cli.cluster.SecurityFiles;
+import io.quorate.cli.source.RedisAddress;
+import io.quorate.cli.source.RedisSockets;
 import io.quorate.client.QuorateClientBuilder;
 import io.quorate.client.http.Address;
 import io.quorate.client.http.CaCertificates;
 import io.quorate.client.http.ConnectionSecurity;
 import io.quorate.server.config.Setting;
+import io.quorate.server.peer.HostPort;
+import io.quorate.server.tls.InvalidCertificateException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -81,6 +85,23 @@ public final class ControllerOption {
     public void configureSecurity(QuorateClientBuilder client) throws CommandFailedException {
         caFile().ifPresent(client::certificateAuthority);
         credentialsFile().ifPresent(login -> login.addTo(client));
+    }
+
+    /** Connects to the Redis port of a worker as securely as to the controllers. */
+    public RedisSockets redisSockets(HostPort address) throws CommandFailedException, InvalidCertificateException {
+        boolean isSecure = caFile().isPresent() || addresses().stream().anyMatch(url -> url.matches("(?i)https:.*"));
+        Optional<CredentialsFile> login = credentialsFile();
+        return new RedisSockets(
+                new RedisAddress(
+                        isSecure,
+                        address.host(),
+                        address.port(),
+                        Optional.empty(),
+                        login.map(CredentialsFile::user).orElse(""),
+                        login.map(CredentialsFile::secret).orElse("")),
+                caFile(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     private Optional<Path> caFile() {

@@ -7,6 +7,7 @@ import io.quorate.cli.collection.ElementSpool;
 import io.quorate.cli.transfer.InvalidTransferException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 
 /** The destination of an export. */
 public interface ExportTarget extends AutoCloseable {
@@ -27,6 +28,11 @@ public interface ExportTarget extends AutoCloseable {
     /** Whether a key is to be written. It is asked for each key first. */
     default boolean accepts(Bytes key) throws RequestFailedException {
         return true;
+    }
+
+    /** Reads and writes some of these collections in a quicker way, if the target has one, and returns their keys. */
+    default Set<Bytes> copy(List<Bytes> collections) throws IOException {
+        return Set.of();
     }
 
     default boolean holdsCollections() {

@@ -28,7 +28,9 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /**
@@ -109,11 +111,14 @@ public final class Exporter {
                 page.add(each);
             }
         }
-        writeStrings(page.stream().filter(each -> !isCollection(each.record())).toList(), target);
         List<Bytes> collections = page.stream()
                 .filter(each -> isCollection(each.record()) && !StagingKeys.matches(each.key()))
                 .map(KeyedRecord::key)
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
+        Set<Bytes> copied = target.copy(collections);
+        collections.removeAll(copied);
+        keys += copied.size();
+        writeStrings(page.stream().filter(each -> !isCollection(each.record())).toList(), target);
         if (!target.holdsCollections()) {
             for (KeyedRecord each : page) {
                 if (collections.contains(each.key())) {

@@ -3,9 +3,11 @@ package io.quorate.cli.export;
 import io.quorate.api.Bytes;
 import io.quorate.api.Element;
 import io.quorate.api.KeyedRecord;
+import io.quorate.cli.Printable;
 import io.quorate.cli.client.DatabaseMarker;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.collection.ElementSpool;
+import io.quorate.cli.rdb.PayloadPipeline;
 import io.quorate.cli.rdb.RdbWriter;
 import io.quorate.cli.rdb.StoredLibraries;
 import io.quorate.cli.source.DatabaseMapping;
@@ -13,15 +15,20 @@ import io.quorate.cli.transfer.InvalidTransferException;
 import io.quorate.client.QuorateClient;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.rdb.Payload;
 import io.quorate.core.redis.rdb.RdbFormat;
 import io.quorate.core.redis.rdb.ValueWriter;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Exports to an RDB file, which appears atomically when the export is complete. Not thread-safe. */
@@ -30,28 +37,37 @@ public final class RdbTarget implements ExportTarget {
     private static final int REDIS_DATABASES = 16;
 
     private final PartialExport export;
-    private final RdbFormat newest;
+    private final RdbFormat reader;
     private final DatabaseMapping mapping;
     private final QuorateClient client;
+    private final PayloadPipeline pipeline;
     private final Consumer<String> notes;
 
     /** The database of the keys with each prefix that has occurred: 0 if the prefix has no marker. */
     private final Map<Integer, Integer> databases = new HashMap<>(Map.of(0, 0));
 
     private @Nullable RdbWriter writer;
-    private int requiredDatabases = REDIS_DATABASES;
+    private boolean hasHighDatabase;
+    private boolean hasDisputedEntry;
 
     /**
-     * @param newest see {@link ValueWriter#of(Iterable, RdbFormat)}
+     * @param reader see {@link ValueWriter#of(Iterable, RdbFormat)}
      * @param mapping from the cluster's databases to those of the file
+     * @param pipeline is closed with the target
      */
     public RdbTarget(
-            Path destination, RdbFormat newest, DatabaseMapping mapping, QuorateClient client, Consumer<String> notes)
+            Path destination,
+            RdbFormat reader,
+            DatabaseMapping mapping,
+            QuorateClient client,
+            PayloadPipeline pipeline,
+            Consumer<String> notes)
             throws InvalidTransferException {
-        this.export = PartialExport.ofFile(destination, newest + " " + mapping);
-        this.newest = newest;
+        this.export = PartialExport.ofFile(destination, reader + " " + mapping);
+        this.reader = reader;
         this.mapping = mapping;
         this.client = client;
+        this.pipeline = pipeline;
         this.notes = notes;
     }
 
@@ -93,32 +109,58 @@ public final class RdbTarget implements ExportTarget {
     @Override
     public long write(List<KeyedRecord> page) throws IOException {
         for (KeyedRecord each : page) {
-            writeKey(each, ValueWriter.of(each.record().value().bytes()));
+            writeKey(
+                    each.key(),
+                    each.record().expiresMillis(),
+                    ValueWriter.of(each.record().value().bytes()));
         }
         return writer().length();
     }
 
     @Override
     public long write(KeyedRecord collection, ElementSpool elements) throws IOException {
-        // Only the TTLs of fields justify a version that Redis 7.0 cannot load.
-        boolean isHash = elements.summary().type().equals(Element.Kind.FIELD.type());
-        writeKey(collection, ValueWriter.of(elements, isHash ? newest : RdbFormat.REDIS_7_0));
+        writeKey(collection.key(), collection.record().expiresMillis(), value(collection.key(), elements));
         return writer().length();
     }
 
-    private void writeKey(KeyedRecord keyed, ValueWriter value) throws IOException {
-        int source = databaseOf(keyed.key());
+    @Override
+    public Set<Bytes> copy(List<Bytes> collections) throws IOException {
+        Set<Bytes> copied = new HashSet<>();
+        for (PayloadPipeline.Dump dump : pipeline.dump(collections)) {
+            List<Element> elements = new ArrayList<>();
+            writeKey(
+                    dump.key(),
+                    dump.expiresMillis(),
+                    Payload.decode(dump.payload(), elements::add)
+                            .map(ValueWriter::of)
+                            .orElseGet(() -> value(dump.key(), elements)));
+            copied.add(dump.key());
+        }
+        return copied;
+    }
+
+    private ValueWriter value(Bytes key, Iterable<Element> elements) {
+        if (!hasDisputedEntry
+                && StreamSupport.stream(elements.spliterator(), false).anyMatch(ValueWriter::isDisputed)) {
+            hasDisputedEntry = true;
+            notes.accept(
+                    Printable.of(
+                            "Warning: the stream " + key
+                                    + " has a field or value of a length that servers encode differently."
+                                    + " Valkey 9.1 and Redis 8.8 require --format rdb, and earlier servers --format rdb-redis."));
+        }
+        return ValueWriter.of(elements, reader);
+    }
+
+    private void writeKey(Bytes key, long expiresMillis, ValueWriter value) throws IOException {
+        int source = databaseOf(key);
         int target = mapping.target(source).orElseThrow();
-        if (target >= requiredDatabases) {
-            requiredDatabases = Databases.COUNT;
+        if (target >= REDIS_DATABASES && !hasHighDatabase) {
+            hasHighDatabase = true;
             notes.accept("The file has keys in database " + target + ", so start its server with --databases "
                     + Databases.COUNT + ", or choose the databases with --db.");
         }
-        writer().writeKey(
-                        target,
-                        Databases.clientKey(source, keyed.key()),
-                        keyed.record().expiresMillis(),
-                        value);
+        writer().writeKey(target, Databases.clientKey(source, key), expiresMillis, value);
     }
 
     @Override
@@ -144,6 +186,7 @@ public final class RdbTarget implements ExportTarget {
 
     @Override
     public void close() throws IOException {
+        pipeline.close();
         if (writer != null) {
             writer.close();
         }

@@ -52,7 +52,7 @@ final class FileFormats {
                     RdbReader.verify(TextDecoding.decompressed(whole));
                 }
             }
-            return new RdbSource(all, rdb.databases().run());
+            return new RdbSource(all, rdb.databases().run(), rdb.pipeline());
         }
         if (rdb.isRequired()) {
             throw new IOException("it is not an RDB file, which --db requires");

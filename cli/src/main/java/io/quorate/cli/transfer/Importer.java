@@ -21,8 +21,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -58,8 +61,9 @@ public final class Importer {
     private final List<KeyedRecord> sample = new ArrayList<>();
     private int warnings;
     private boolean hasWarned;
-    private boolean hasExactExpiry;
-    private List<Bytes> libraries = List.of();
+
+    /** The source, if it is an RDB file. */
+    private @Nullable RdbSource rdb;
 
     /**
      * The result of an import.
@@ -101,9 +105,9 @@ public final class Importer {
             }
             ImportMarkers markers =
                     new ImportMarkers(client, options, source, start.place().number() > 0);
-            hasExactExpiry = source.hasExactExpiry();
+            rdb = source instanceof RdbSource file ? file : null;
             Result result = write(batches, markers, start, journal);
-            libraries = source.libraries();
+
             List<String> losses = Stream.concat(source.warnings().stream(), markers.warnings().stream())
                     .toList();
             hasWarned = !losses.isEmpty();
@@ -165,7 +169,7 @@ public final class Importer {
 
     /** Returns the input's libraries of functions, which the caller stores. */
     public List<Bytes> libraries() {
-        return libraries;
+        return rdb == null ? List.of() : rdb.libraries();
     }
 
     /** Returns the first records of the input. */
@@ -200,13 +204,28 @@ public final class Importer {
                 .toList();
         Iterator<BulkResult> ofStrings = client.bulkWrite(strings).iterator();
         AtomicReference<@Nullable Refusal> failure = new AtomicReference<>();
-        Iterator<BulkResult> ofCollections = items.stream()
-                .filter(item -> item.elements().isPresent())
+        Map<Bytes, BulkResult> ofCollections =
+                new HashMap<>(rdb == null ? Map.of() : rdb.restore(items, !options.onlyAbsent()));
+        List<Item> rest = items.stream()
+                .filter(item -> {
+                    BulkResult result = ofCollections.get(item.record().key());
+                    return item.elements().isPresent() && (result == null || result instanceof BulkResult.Unknown);
+                })
+                .toList();
+        Iterator<BulkResult> uploads = rest.stream()
                 .gather(Gatherers.mapConcurrent(CONCURRENT_COLLECTIONS, item -> upload(item, failure)))
                 .toList()
                 .iterator();
+        // After a RESTORE without a result, a key that exists may be the import's own.
+        rest.forEach(item -> ofCollections.merge(
+                item.record().key(),
+                uploads.next(),
+                (_, result) ->
+                        result instanceof BulkResult.ConditionFailed ? new BulkResult.ConditionFailed(true) : result));
         return items.stream()
-                .map(item -> (item.elements().isEmpty() ? ofStrings : ofCollections).next())
+                .map(item -> item.elements().isEmpty()
+                        ? ofStrings.next()
+                        : Objects.requireNonNull(ofCollections.get(item.record().key())))
                 .toList();
     }
 
@@ -235,13 +254,16 @@ public final class Importer {
                 lifetime(each.record().expiresMillis()));
     }
 
-    /** A TTL does not depend on the cluster's clock, but has a maximum, which an expiry time does not have. */
+    /**
+     * A TTL does not depend on the cluster's clock, but has a maximum, which an expiry time does not have.
+     * The keys of an RDB file keep their exact times, as in Redis.
+     */
     private Lifetime lifetime(long expiresMillis) {
         if (expiresMillis == Record.NEVER) {
             return Lifetime.FOREVER;
         }
         long ttlMillis = Math.max(1, expiresMillis - clockMillis.getAsLong());
-        return hasExactExpiry || ttlMillis > Lifetime.MAX_MILLIS
+        return rdb != null || ttlMillis > Lifetime.MAX_MILLIS
                 ? new Lifetime.Until(expiresMillis)
                 : new Lifetime.For(ttlMillis);
     }

@@ -1,6 +1,7 @@
 package io.quorate.cli.transfer;
 
 import io.quorate.cli.client.AdminClient;
+import io.quorate.cli.rdb.PayloadPipeline;
 import io.quorate.cli.source.DatabaseMapping;
 import java.util.Optional;
 
@@ -9,7 +10,10 @@ import java.util.Optional;
  *
  * @param databases called only then, because it may ask the cluster
  * @param isRequired whether any other format is an error
+ * @param pipeline is closed with the source
  */
-public record RdbOptions(AdminClient.Call<DatabaseMapping> databases, boolean isRequired) {
-    public static final RdbOptions DEFAULT = new RdbOptions(() -> DatabaseMapping.of(Optional.empty(), false), false);
+public record RdbOptions(
+        AdminClient.Call<DatabaseMapping> databases, boolean isRequired, Optional<PayloadPipeline> pipeline) {
+    public static final RdbOptions DEFAULT =
+            new RdbOptions(() -> DatabaseMapping.of(Optional.empty(), false), false, Optional.empty());
 }

@@ -2,17 +2,22 @@ package io.quorate.cli.transfer;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Value;
+import io.quorate.cli.rdb.PayloadPipeline;
 import io.quorate.cli.rdb.RdbReader;
 import io.quorate.cli.rdb.RdbRecord;
 import io.quorate.cli.source.DatabaseMapping;
+import io.quorate.client.BulkResult;
 import io.quorate.core.log.Entry;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.ReservedKeys;
+import io.quorate.core.redis.rdb.Payload;
+import io.quorate.core.redis.rdb.RdbFormat;
 import io.quorate.server.redis.function.FunctionDump;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -28,6 +33,7 @@ final class RdbSource implements RecordSource {
     private final InputStream in;
     private final RdbReader reader;
     private final DatabaseMapping mapping;
+    private final Optional<PayloadPipeline> pipeline;
     private final Set<Integer> used = new TreeSet<>();
     private final Set<Integer> destinations = new TreeSet<>();
 
@@ -37,7 +43,8 @@ final class RdbSource implements RecordSource {
     private final List<Bytes> libraries = new ArrayList<>();
     private long libraryBytes;
 
-    RdbSource(InputStream in, DatabaseMapping mapping) throws IOException {
+    RdbSource(InputStream in, DatabaseMapping mapping, Optional<PayloadPipeline> pipeline) throws IOException {
+        this.pipeline = pipeline;
         this.in = in;
         this.reader = new RdbReader(in);
         this.mapping = mapping;
@@ -118,18 +125,28 @@ final class RdbSource implements RecordSource {
         return destinations.contains(database);
     }
 
-    @Override
-    public List<Bytes> libraries() {
+    /** Returns the libraries of functions among the entries that have been read. */
+    List<Bytes> libraries() {
         return libraries;
     }
 
-    @Override
-    public boolean hasExactExpiry() {
-        return true;
+    /** Writes the small collections among items of this source; see {@link PayloadPipeline#restore}. */
+    Map<Bytes, BulkResult> restore(List<BatchSource.Item> items, boolean replaces) {
+        List<PayloadPipeline.Dump> dumps = new ArrayList<>();
+        for (BatchSource.Item item : items) {
+            item.elements()
+                    .filter(all -> all.bytes() <= PayloadPipeline.MAX_BYTES)
+                    .ifPresent(all -> dumps.add(new PayloadPipeline.Dump(
+                            item.record().key(),
+                            Payload.encode(all, RdbFormat.REDIS_7_2),
+                            item.record().record().expiresMillis())));
+        }
+        return pipeline.map(open -> open.restore(dumps, replaces)).orElse(Map.of());
     }
 
     @Override
     public void close() throws IOException {
+        pipeline.ifPresent(PayloadPipeline::close);
         in.close();
     }
 }

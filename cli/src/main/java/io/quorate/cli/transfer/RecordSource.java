@@ -1,6 +1,5 @@
 package io.quorate.cli.transfer;
 
-import io.quorate.api.Bytes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -29,16 +28,6 @@ public interface RecordSource extends AutoCloseable {
 
     /** Whether the source has the marker of this Redis database, although the marker is not among its entries. */
     default boolean isMarked(int database) {
-        return false;
-    }
-
-    /** Returns the libraries of functions among the entries that have been read. */
-    default List<Bytes> libraries() {
-        return List.of();
-    }
-
-    /** Whether keys expire at their time by the cluster's clock, as in a Redis server that loads a file. */
-    default boolean hasExactExpiry() {
         return false;
     }
 

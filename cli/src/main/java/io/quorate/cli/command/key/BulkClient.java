@@ -8,17 +8,23 @@ import io.quorate.cli.client.DatabaseMarker;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
+import io.quorate.cli.rdb.PayloadPipeline;
 import io.quorate.cli.source.DatabaseMapping;
+import io.quorate.cli.source.RedisSockets;
 import io.quorate.cli.transfer.ClusterInfo;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
 import io.quorate.client.Refusal;
 import io.quorate.client.RetryPolicy;
 import io.quorate.client.routing.Router;
+import io.quorate.server.peer.HostPort;
+import io.quorate.server.tls.InvalidCertificateException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Configures the Java client for commands that process many keys: they retry across a failover, and report why they wait. */
@@ -27,6 +33,9 @@ public final class BulkClient {
 
     /** Connection failures count against this limit for each worker, so it is far above {@link Retries#ATTEMPTS}. */
     private static final int MAX_REQUESTS = 100_000;
+
+    /** The workers whose Redis ports are tried. Behind a firewall, each takes a timeout. */
+    private static final int MAX_REDIS_PORTS = 8;
 
     private BulkClient() {}
 
@@ -96,12 +105,7 @@ public final class BulkClient {
                 AdminClient controllers = cluster.client()) {
             // Unlike a request to a controller, this waits for a cluster that is starting.
             new DatabaseMarker(client, 1).find();
-            List<Integer> numbers = controllers
-                    .json("/map")
-                    .path("workers")
-                    .valueStream()
-                    .map(worker -> worker.path("redis"))
-                    .filter(redis -> redis.hasNonNull("standalone"))
+            List<Integer> numbers = redisEndpoints(controllers.json("/map"))
                     .map(redis -> redis.path("database").asInt(0))
                     .distinct()
                     .sorted()
@@ -113,6 +117,31 @@ public final class BulkClient {
             return mapping.swapping(numbers.isEmpty() ? 0 : numbers.getFirst());
         } catch (CommandFailedException invalid) {
             throw RequestFailedException.badRequest(String.valueOf(invalid.getMessage()));
+        }
+    }
+
+    private static Stream<JsonNode> redisEndpoints(JsonNode map) {
+        return map.path("workers")
+                .valueStream()
+                .map(worker -> worker.path("redis"))
+                .filter(redis -> redis.hasNonNull("standalone"))
+                .distinct();
+    }
+
+    /** Returns no ports on failure, because HTTP can do their work. */
+    static PayloadPipeline.Ports redisPorts(ControllerOption cluster) {
+        try (AdminClient controllers = cluster.client()) {
+            JsonNode map = controllers.json("/map");
+            List<RedisSockets> workers = new ArrayList<>();
+            for (HostPort address : redisEndpoints(map)
+                    .flatMap(redis -> HostPort.parse(redis.path("standalone").asString("")).stream())
+                    .limit(MAX_REDIS_PORTS)
+                    .toList()) {
+                workers.add(cluster.redisSockets(address));
+            }
+            return new PayloadPipeline.Ports(map.path("cluster").asString(""), workers);
+        } catch (RequestFailedException | CommandFailedException | InvalidCertificateException unavailable) {
+            return PayloadPipeline.Ports.NONE;
         }
     }
 

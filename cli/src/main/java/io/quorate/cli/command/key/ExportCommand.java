@@ -13,6 +13,7 @@ import io.quorate.cli.export.Exporter;
 import io.quorate.cli.export.JsonLinesTarget;
 import io.quorate.cli.export.RdbTarget;
 import io.quorate.cli.export.StreamTarget;
+import io.quorate.cli.rdb.PayloadPipeline;
 import io.quorate.cli.source.DatabaseMapping;
 import io.quorate.cli.transfer.InvalidTransferException;
 import io.quorate.client.QuorateClient;
@@ -83,6 +84,7 @@ public final class ExportCommand extends RemoteCommand {
                                 rdb.get(),
                                 BulkClient.swapped(mapping(), cluster, out),
                                 client,
+                                new PayloadPipeline(() -> BulkClient.redisPorts(cluster), out::note),
                                 out::note)) {
             run.run(client, BulkClient.clusterInfo(cluster).id(), prefix, target, resume);
         } catch (RequestFailedException failure) {

@@ -11,6 +11,7 @@ import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.RemoteCommand;
+import io.quorate.cli.rdb.PayloadPipeline;
 import io.quorate.cli.rdb.StoredLibraries;
 import io.quorate.cli.source.DatabaseMapping;
 import io.quorate.cli.source.Quotes;
@@ -208,7 +209,10 @@ public final class ImportCommand extends RemoteCommand {
         if (redis.isPresent()) {
             return new ImportInput.Redis(sockets(redis.get()), asJson, mapping);
         }
-        RdbOptions rdb = new RdbOptions(mapping, !databases.isEmpty());
+        RdbOptions rdb = new RdbOptions(
+                mapping,
+                !databases.isEmpty(),
+                Optional.of(new PayloadPipeline(() -> BulkClient.redisPorts(cluster), out::note)));
         if (location.isStandardStream()) {
             return new ImportInput.StandardInput(System.in, quotes, rdb);
         }

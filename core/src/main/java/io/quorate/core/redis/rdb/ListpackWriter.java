@@ -7,7 +7,22 @@ import io.quorate.core.collection.BytePacker;
 final class ListpackWriter {
     private final BytePacker body = new BytePacker(Long.SIZE);
     private final RdbOutput out = new RdbOutput(body::raw);
+    private final boolean pads;
     private int count;
+
+    /** @param pads whether an {@linkplain #isDisputed disputed} length gets a leading zero */
+    ListpackWriter(boolean pads) {
+        this.pads = pads;
+    }
+
+    /**
+     * Whether the length of the string's item exactly fills two or three groups of 7 bits. Redis before 8.8 requires a leading zero
+     * there, which Redis 8.8 and Valkey 9.1 reject, whatever the RDB version.
+     */
+    static boolean isDisputed(Bytes string) {
+        int length = 1 + Integer.BYTES + string.length();
+        return length == (1 << 14) - 1 || length == (1 << 21) - 1;
+    }
 
     ListpackWriter add(long number) {
         if (number >= 0 && number < 0x80) {
@@ -34,9 +49,8 @@ final class ListpackWriter {
         return end(1 + Integer.BYTES + length);
     }
 
-    /** Redis expects a leading zero if the length exactly fills two or more groups of 7 bits. */
     private ListpackWriter end(int length) {
-        int groups = length < 0x80 ? 1 : BytePacker.sizeOf(length + 1L);
+        int groups = BytePacker.sizeOf(pads && length >= 0x80 ? length + 1L : length);
         for (int group = groups - 1; group >= 0; group--) {
             out.unsignedByte(((length >>> (7 * group)) & 0x7F) | (group == groups - 1 ? 0 : 0x80));
         }

@@ -20,8 +20,8 @@ public final class Payload {
     private Payload() {}
 
     /** See {@link ValueWriter#of(Iterable, RdbFormat)}. */
-    public static Bytes encode(Iterable<Element> elements, RdbFormat newest) {
-        return encode(ValueWriter.of(elements, newest));
+    public static Bytes encode(Iterable<Element> elements, RdbFormat reader) {
+        return encode(ValueWriter.of(elements, reader));
     }
 
     public static Bytes encode(ValueWriter value) {

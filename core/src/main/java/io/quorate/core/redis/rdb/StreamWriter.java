@@ -26,6 +26,7 @@ final class StreamWriter {
     private record Group(Element element, Map<Bytes, Owner> consumers) {}
 
     private final Iterable<Element> elements;
+    private final RdbFormat reader;
     private final Map<Bytes, Group> groups = new TreeMap<>();
     private StreamId firstId = StreamId.MIN;
     private StreamId lastId = StreamId.MIN;
@@ -34,7 +35,8 @@ final class StreamWriter {
     private long length;
     private long nodes;
 
-    StreamWriter(Iterable<Element> elements) {
+    StreamWriter(Iterable<Element> elements, RdbFormat reader) {
+        this.reader = reader;
         this.elements = elements;
         visit(
                 node -> {
@@ -87,15 +89,15 @@ final class StreamWriter {
         }
     }
 
-    /** Returns the oldest type that holds the stream, as far as the format allows. */
-    int type(RdbFormat newest) {
+    int type() {
         if (groups.isEmpty()) {
             return entriesAdded == length && maxDeletedId.equals(StreamId.MIN) ? ValueType.STREAM : ValueType.STREAM_2;
         }
-        return newest.version() < RdbFormat.REDIS_7_2.version() ? ValueType.STREAM_2 : ValueType.STREAM_3;
+        return reader == RdbFormat.REDIS_7_2 ? ValueType.STREAM_3 : ValueType.STREAM_2;
     }
 
-    void write(RdbOutput out, int type) {
+    void write(RdbOutput out) {
+        int type = type();
         out.number(nodes);
         visit(node -> writeNode(out, node), _ -> {});
         out.number(length);
@@ -109,10 +111,13 @@ final class StreamWriter {
         groups.values().forEach(group -> writeGroup(out, group, type));
     }
 
-    private static void writeNode(RdbOutput out, List<Element> node) {
+    private void writeNode(RdbOutput out, List<Element> node) {
         StreamId base = id(node.getFirst(), "id");
         List<Bytes> shared = fields(node.getFirst());
-        ListpackWriter items = new ListpackWriter().add(node.size()).add(0).add(shared.size());
+        ListpackWriter items = new ListpackWriter(reader == RdbFormat.REDIS_7_4)
+                .add(node.size())
+                .add(0)
+                .add(shared.size());
         shared.forEach(items::add);
         items.add(0);
         for (Element entry : node) {

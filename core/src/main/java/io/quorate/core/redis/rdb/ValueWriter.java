@@ -28,10 +28,11 @@ public record ValueWriter(int type, Consumer<RdbOutput> content) {
 
     /**
      * @param elements those of one valid value. They are iterated several times, and not kept
-     * @param newest the format that the reader is known to have. The TTLs of fields are never left out: they get Valkey's
-     *     encoding unless this is that of Redis 7.4
+     * @param reader decides what the servers disagree on. {@link RdbFormat#REDIS_7_4} gets Redis's encoding of the TTLs of fields
+     *     and of {@linkplain #isDisputed disputed} entries, and all others that of Valkey 9.1. Only {@link RdbFormat#REDIS_7_2}
+     *     gets the active times of consumers, which Redis 7.0 cannot load
      */
-    public static ValueWriter of(Iterable<Element> elements, RdbFormat newest) {
+    public static ValueWriter of(Iterable<Element> elements, RdbFormat reader) {
         return switch (Elements.typeOf(elements.iterator().next())) {
             case STRING -> new ValueWriter(ValueType.STRING, out -> writeChunks(out, elements));
             case LIST -> counted(ValueType.LIST, elements, ValueWriter::writeParts);
@@ -43,13 +44,17 @@ public record ValueWriter(int type, Consumer<RdbOutput> content) {
                         (out, each) -> out.string(each.part("member"))
                                 .littleEndian(
                                         Double.doubleToLongBits(ValueReader.score(each.part("score"))), Long.BYTES));
-            case HASH -> hash(elements, newest);
+            case HASH -> hash(elements, reader);
             case STREAM -> {
-                StreamWriter stream = new StreamWriter(elements);
-                int type = stream.type(newest);
-                yield new ValueWriter(type, out -> stream.write(out, type));
+                StreamWriter stream = new StreamWriter(elements, reader);
+                yield new ValueWriter(stream.type(), stream::write);
             }
         };
+    }
+
+    /** Whether this is a stream entry that has no encoding that all servers accept. */
+    public static boolean isDisputed(Element element) {
+        return element.kind() == Kind.ENTRY && element.parts().stream().anyMatch(ListpackWriter::isDisputed);
     }
 
     /** The oldest format that has the type. */
@@ -74,7 +79,7 @@ public record ValueWriter(int type, Consumer<RdbOutput> content) {
         element.parts().forEach(out::string);
     }
 
-    private static ValueWriter hash(Iterable<Element> fields, RdbFormat newest) {
+    private static ValueWriter hash(Iterable<Element> fields, RdbFormat reader) {
         OptionalLong earliest = StreamSupport.stream(fields.spliterator(), false)
                 .filter(each -> each.kind() == Kind.EXPIRING_FIELD)
                 .mapToLong(ValueWriter::redisMillis)
@@ -82,7 +87,7 @@ public record ValueWriter(int type, Consumer<RdbOutput> content) {
         if (earliest.isEmpty()) {
             return counted(ValueType.HASH, fields, ValueWriter::writeParts);
         }
-        if (newest != RdbFormat.REDIS_7_4) {
+        if (reader != RdbFormat.REDIS_7_4) {
             return counted(
                     ValueType.HASH_2,
                     fields,

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import io.quorate.api.Bytes;
+import io.quorate.api.Element;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.rdb.Payload;
 import io.quorate.core.redis.rdb.RdbFormat;
+import io.quorate.core.redis.rdb.ValueWriter;
+import io.quorate.core.redis.stream.StreamElements;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -92,6 +95,16 @@ class DumpCommandsTest {
                 .isEqualTo(BAD_FORMAT);
         assertThat(partition.wasLong).isFalse();
         assertThat(partition.call("GET", "k")).isEqualTo(Reply.bulk("old"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"VALKEY_9, 787fff", "REDIS_7_4, 7800ffff"})
+    void aDisputedEntryIsEncodedForItsReader(RdbFormat reader, String end) {
+        Element entry = StreamElements.element(Element.Kind.ENTRY, "1-0", "f", "x".repeat(16_378));
+        assertThat(ValueWriter.isDisputed(entry)).isTrue();
+        assertThat(HexFormat.of()
+                        .formatHex(Payload.encode(List.of(entry), reader).toArray()))
+                .contains(end);
     }
 
     @Test
