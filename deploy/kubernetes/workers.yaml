@@ -9,6 +9,9 @@ spec:
   selector: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: worker}
   ports:
     - {name: http, port: 8001}
+    - {name: redis, port: 7001}
+    - {name: redis-cluster, port: 7002}
+    - {name: sentinel, port: 26379}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -63,6 +66,9 @@ spec:
             - name: CONTROLLER
               value: http://quorate-controller-0.$(DOMAIN):8000,http://quorate-controller-1.$(DOMAIN):8000,http://quorate-controller-2.$(DOMAIN):8000
             - {name: ADDRESS, value: "http://$(ID).quorate-worker.$(NAMESPACE).svc:8001"}
+            # These ports refer clients to the host of ADDRESS, which outlives the pod and is in its certificate.
+            - {name: SENTINEL_PORT, value: "26379"}
+            - {name: CLUSTER_PORT, value: "7002"}
             # Replication does not wait for the DNS. With IPv6, put the address in brackets.
             - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
             - {name: ADVERTISE_PEER, value: "$(POD_IP):9001"}
@@ -73,6 +79,8 @@ spec:
           ports:
             - {name: http, containerPort: 8001}
             - {name: redis, containerPort: 7001}
+            - {name: redis-cluster, containerPort: 7002}
+            - {name: sentinel, containerPort: 26379}
             - {name: peer, containerPort: 9001}
           startupProbe: {httpGet: {path: /livez, port: http}, periodSeconds: 2, failureThreshold: 300}
           livenessProbe: {httpGet: {path: /livez, port: http}, timeoutSeconds: 5, failureThreshold: 6}
@@ -112,3 +120,5 @@ spec:
   ports:
     - {name: http, port: 8001, targetPort: http}
     - {name: redis, port: 6379, targetPort: redis}
+    - {name: redis-cluster, port: 7002, targetPort: redis-cluster}
+    - {name: sentinel, port: 26379, targetPort: sentinel}

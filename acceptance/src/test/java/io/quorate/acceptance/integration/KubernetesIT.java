@@ -11,8 +11,12 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.quorate.acceptance.torture.machine.Namespaces;
 import io.quorate.acceptance.torture.machine.RunTag;
 import io.quorate.api.Bytes;
+import io.quorate.cli.node.NodeOptions;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.WriteResult;
+import io.quorate.server.config.PropertiesFile;
+import io.quorate.server.config.Role;
+import io.quorate.server.config.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,6 +90,26 @@ class KubernetesIT {
                 .allMatch(probe -> probe.getHttpGet().getPath().equals("/rolloutz"));
     }
 
+    private void loadSets() throws IOException {
+        manifests("kubernetes").stream()
+                .filter(StatefulSet.class::isInstance)
+                .forEach(each -> sets.put(each.getMetadata().getName(), (StatefulSet) each));
+    }
+
+    @Test
+    void aWorkerAdvertisesItsStableNameAndItsContainerPorts() throws Exception {
+        loadSets();
+        String pod = "quorate-worker-1";
+        var container =
+                set(pod).getSpec().getTemplate().getSpec().getContainers().getFirst();
+        Map<String, String> ports = new HashMap<>();
+        container.getPorts().forEach(port -> ports.put(port.getName(), name(pod) + ":" + port.getContainerPort()));
+        Settings settings = Settings.of(Role.WORKER, Map.of(), environment(pod, "127.0.0.1"), PropertiesFile.NONE);
+
+        assertThat(new NodeOptions(settings, true).worker().advertisedRedis().addresses())
+                .containsExactly(ports.get("redis"), ports.get("sentinel"), ports.get("redis-cluster"));
+    }
+
     private static Probe readiness(StatefulSet set) {
         return set.getSpec().getTemplate().getSpec().getContainers().getFirst().getReadinessProbe();
     }
@@ -93,9 +117,7 @@ class KubernetesIT {
     @Test
     @Tag("long")
     void noRequestFailsWhileEveryPodRestartsWithANewAddress() throws IOException {
-        manifests("kubernetes").stream()
-                .filter(StatefulSet.class::isInstance)
-                .forEach(each -> sets.put(each.getMetadata().getName(), (StatefulSet) each));
+        loadSets();
         List<String> places =
                 IntStream.range(0, 2 * PODS.size()).mapToObj(i -> "p" + i).toList();
         Iterator<String> free = places.iterator();
@@ -154,22 +176,30 @@ class KubernetesIT {
                 StandardCopyOption.ATOMIC_MOVE);
         var container =
                 set(pod).getSpec().getTemplate().getSpec().getContainers().getFirst();
+        Map<String, String> variables = environment(pod, network.host(place));
+        variables.put("DATA_DIR", disk);
+        variables.put("QUORATE_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -Djdk.net.hosts.file=" + hosts);
+        running.put(
+                pod,
+                programs.start(
+                        pod,
+                        variables,
+                        network.inside(place, Programs.words("quorate " + String.join(" ", container.getArgs())))));
+    }
+
+    private Map<String, String> environment(String pod, String ip) {
+        var container =
+                set(pod).getSpec().getTemplate().getSpec().getContainers().getFirst();
         Map<String, String> fields = Map.of(
                 "metadata.name",
                 pod,
                 "metadata.namespace",
                 "test",
                 "status.podIP",
-                network.host(place),
+                ip,
                 "metadata.labels['topology.kubernetes.io/zone']",
                 "zone-" + PODS.indexOf(pod) % 3);
-        Map<String, String> variables = new HashMap<>(Map.of(
-                "HOST",
-                "0.0.0.0",
-                "DATA_DIR",
-                disk,
-                "QUORATE_JAVA_OPTS",
-                "-XX:TieredStopAtLevel=1 -Djdk.net.hosts.file=" + hosts));
+        Map<String, String> variables = new HashMap<>(Map.of("HOST", "0.0.0.0"));
         for (EnvVar each : container.getEnv()) {
             String value = each.getValueFrom() == null
                     ? each.getValue()
@@ -180,12 +210,7 @@ class KubernetesIT {
                             .matcher(Objects.requireNonNull(value))
                             .replaceAll(name -> Objects.requireNonNull(variables.get(name.group(1)))));
         }
-        running.put(
-                pod,
-                programs.start(
-                        pod,
-                        variables,
-                        network.inside(place, Programs.words("quorate " + String.join(" ", container.getArgs())))));
+        return variables;
     }
 
     /** Probes as the kubelet does: the initial delay is part of the manifest under test. */
