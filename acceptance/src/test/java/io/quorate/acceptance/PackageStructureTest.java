@@ -30,7 +30,7 @@ class PackageStructureTest {
             Map.entry("client", "lock transaction json http timing protocol routing call stream recipe"),
             Map.entry(
                     "core",
-                    "access cluster log collection redis redis.collection redis.stream redis.transfer "
+                    "access cluster log collection redis redis.collection redis.stream redis.transfer redis.rdb "
                             + "redis.delivery redis.command "
                             + "backup transaction message scan activity wire port watch controller.state "
                             + "controller.backup controller.liveness controller.leadership controller.placement controller "

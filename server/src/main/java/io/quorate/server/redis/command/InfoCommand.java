@@ -25,6 +25,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -116,6 +117,8 @@ final class InfoCommand {
                 server_name:quorate
                 quorate_version:%s
                 quorate_worker:%s
+                quorate_partitions:%d
+                quorate_partitioner:%s
                 quorate_redis_database:%d
                 os:%s
                 process_id:%d
@@ -128,6 +131,8 @@ final class InfoCommand {
                         client.settings().mode().label(),
                         status.software().version(),
                         status.worker(),
+                        client.cluster().map().partitions(),
+                        client.cluster().map().partitioner(),
                         client.settings().swapped(0),
                         System.getProperty("os.name"),
                         ProcessHandle.current().pid(),
@@ -207,13 +212,15 @@ final class InfoCommand {
                 replicas:%d
                 write_quorum:%d
                 map_version:%d
+                cluster_id:%s
                 """.formatted(
                         map.partitions(),
                         status.partitionsHeld(),
                         status.partitionsLed(),
                         map.replicas(),
                         map.writeQuorum(),
-                        map.version()));
+                        map.version(),
+                        map.cluster().map(UUID::toString).orElse("")));
     }
 
     private Reply keyspace(RedisSettings settings, Optional<List<KeyCount.Count>> counts) {
