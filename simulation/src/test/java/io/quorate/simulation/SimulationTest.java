@@ -2,6 +2,7 @@ package io.quorate.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.Partitioner;
 import io.quorate.simulation.cluster.Coverage;
 import io.quorate.simulation.cluster.Coverage.RareEvent;
 import io.quorate.simulation.cluster.Coverage.Step;
@@ -70,6 +71,19 @@ class SimulationTest {
         assertThat(Arrays.stream(RareEvent.values()).filter(rareEvent -> covered.count(rareEvent) == 0))
                 .as("rare events that never occurred")
                 .isEmpty();
+    }
+
+    /** The seeds have Redis clients, only HTTP clients, queues, and collections. */
+    @Test
+    @Tag("slow")
+    void everyInvariantHoldsWithCrc16Slots() {
+        for (long seed : List.of(1_300_000L, 1_300_013L, 1_300_065L, 1_300_078L)) {
+            SeedRun.Report report = new SeedRun(seed, THREE_MINUTES_MILLIS, Optional.empty()).run();
+
+            assertThat(SimulatedCluster.Topology.of(seed).partitioner()).isEqualTo(Partitioner.CRC16);
+            assertThat(report.failure()).as("seed %d", seed).isEmpty();
+            assertThat(report.operations()).isGreaterThanOrEqualTo(500);
+        }
     }
 
     @Test

@@ -35,7 +35,6 @@ import java.util.function.LongSupplier;
  */
 final class CollectionCalls {
 
-    private static final int DATABASES = 2;
     private static final int MAX_IN_FLIGHT = 6;
     private static final double HTTP_WRITES = 0.1;
 
@@ -74,7 +73,8 @@ final class CollectionCalls {
         this.requestIds = requestIds;
         this.workload = new CollectionWorkload(cluster.time.random());
         Partitioning partitioning = cluster.topology().partitioning();
-        for (int database = 0; database < DATABASES && cluster.hasCollections(); database++) {
+        List<Integer> databases = cluster.hasCollections() ? RedisWorkload.databases(partitioning) : List.of();
+        for (int database : databases) {
             int partition = RedisWorkload.partitionOf(partitioning, database);
             logs.add(new CollectionLog(database, partition, invariants.committed(partition)));
         }
@@ -82,7 +82,7 @@ final class CollectionCalls {
     }
 
     void operate(SimulatedWorker worker, boolean faultFree) {
-        CollectionLog log = logs.get(cluster.time.random().nextInt(DATABASES));
+        CollectionLog log = logs.get(cluster.time.random().nextInt(logs.size()));
         blocking.maintain(log, worker, faultFree);
         inFlight.values().removeIf(request -> !request.isOpen());
         if (faultFree || inFlight.size() < MAX_IN_FLIGHT) {

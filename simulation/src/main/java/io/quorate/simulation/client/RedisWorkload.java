@@ -1,6 +1,7 @@
 package io.quorate.simulation.client;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
@@ -24,7 +25,7 @@ final class RedisWorkload {
     /** More keys than a leader loads at a time. */
     private static final int ABSENT_KEYS = 70;
 
-    /** The keys of database 0 share this hash tag, which maps to another partition than database 1. */
+    /** The keys of database 0 share this hash tag, which maps to another partition than the other database. */
     static final String HASH_TAG = "{redis}";
 
     /** Calls for one partition and database. */
@@ -48,9 +49,10 @@ final class RedisWorkload {
             return new Pipeline(time.random().nextInt(partitions), List.of(call(RedisCall.Kind.PUBLISH, 0, "news")));
         }
         if (time.chance(FLUSHES)) {
-            return new Pipeline(partitionOf(1), List.of(call(RedisCall.Kind.FLUSH, 1, "")));
+            int flushed = databases(partitioning).getLast();
+            return new Pipeline(partitionOf(flushed), List.of(call(RedisCall.Kind.FLUSH, flushed, "")));
         }
-        int database = time.random().nextInt(2);
+        int database = databases(partitioning).get(time.random().nextInt(2));
         if (time.chance(SETTINGS)) {
             return new Pipeline(partitionOf(database), List.of(call(RedisCall.Kind.CONFIGURE, 0, "")));
         }
@@ -86,6 +88,11 @@ final class RedisWorkload {
                 .orElse(Revision.NONE);
         long ttlMillis = 1L + time.random().nextInt(MAX_TTL_MILLIS);
         return new RedisCall(kind, database, key, RedisCall.TOKEN_PREFIX + ++tokens, ttlMillis, watched);
+    }
+
+    /** Returns two databases in different partitions, because a retry record does not name its database. */
+    static List<Integer> databases(Partitioning partitioning) {
+        return List.of(0, partitioning.partitioner() == Partitioner.CRC16 ? 2 : 1);
     }
 
     private int partitionOf(int database) {

@@ -85,7 +85,7 @@ public final class SimulatedCluster {
     public record Topology(
             int workers, int controllers, int partitions, int replicas, int writeQuorum, Partitioner partitioner) {
         /** From this seed on, three in thirteen use CRC16. The recorded seeds of injected bugs are lower. */
-        public static final long FIRST_CRC16_SEED = 1_300_000;
+        private static final long FIRST_CRC16_SEED = 1_300_000;
 
         public Topology(int workers, int controllers, int partitions, int replicas, int writeQuorum) {
             this(workers, controllers, partitions, replicas, writeQuorum, Partitioner.SHA256);
