@@ -6,6 +6,7 @@ import { KeyPanel } from "./key.js";
 import { DELIMITERS, Listing } from "./listing.js";
 import { Card, Field, Text, WorkerChoice } from "./parts.js";
 import { usePoll } from "./poll.js";
+import { redisDatabaseOf } from "./redis.js";
 import { PrefixActions } from "./prefix.js";
 import { hrefOf, keyIn } from "./route.js";
 import { firstPrefixOf } from "./session.js";
@@ -97,7 +98,7 @@ function Path({ database, parts, here }) {
   </nav>`;
 }
 
-/** @param {{ prefix: Key, used: string[], workers: unknown[], worker: string, isTree: boolean, here: Here }} properties */
+/** @param {{ prefix: Key, used: string[], workers: import("./overview.js").Worker[], worker: string, isTree: boolean, here: Here }} properties */
 function Filters({ prefix, used, workers, worker, isTree, here }) {
   const database = databaseOf(prefix);
   const inUrl = nameOf(prefix).slice(database.length);
@@ -110,12 +111,14 @@ function Filters({ prefix, used, workers, worker, isTree, here }) {
   }, [typed]);
   const go = (/** @type {Record<string, Key>} */ changed) => location.assign(here(changed));
   const databases = [...new Set(["", "{redis:1}", database, ...used])].map((each) => ({ each, number: Number(DATABASE.exec(each)?.[1] ?? 0) }));
+  const swapped = redisDatabaseOf(workers);
+  const labels = swapped ? { 0: `HTTP (${swapped} for Redis clients)`, [swapped]: `${swapped} (0 for Redis clients)` } : { 0: "0 and HTTP" };
   // What was typed is shown until the URL changes in another way.
   useEffect(() => setTyped((/** @type {string | null} */ text) => (text === inUrl || document.activeElement?.matches("input[type=search]") ? text : null)), [inUrl, database]);
   return html`<div class="filters" role="search">
     <${Field} label="Redis database">
       ${(/** @type {string} */ id) => html`<select id=${id} value=${database} onChange=${(/** @type {Input} */ { target }) => go({ prefix: target.value, key: "" })}>
-        ${databases.sort((one, other) => one.number - other.number).map(({ each, number }) => html`<option value=${each}>${number || "0 and HTTP"}</option>`)}
+        ${databases.sort((one, other) => one.number - other.number).map(({ each, number }) => html`<option value=${each}>${labels[number] ?? number}</option>`)}
       </select>`}
     <//>
     <${Field} label="Prefix">

@@ -9,6 +9,9 @@ const COLUMNS = ["Worker", "URL", "Connections", "Blocked clients", "Subscriptio
 
 /** @typedef {import("./overview.js").Worker} Worker */
 
+/** @param {Worker[]} workers */
+export const redisDatabaseOf = (workers) => workers.find(({ redis }) => redis?.standalone)?.redis?.database ?? 0;
+
 /** @param {{ workers: Worker[], polled: import("./poll.js").Polled<import("./overview.js").Overview> }} properties */
 export function Redis({ workers, polled }) {
   const overview = polled.value;
@@ -16,7 +19,7 @@ export function Redis({ workers, polled }) {
     const last = overview?.workers[id];
     return overview && last && last.ageMillis < 2 * overview.intervalMillis ? last.sample.redis : {};
   };
-  const swapped = workers.find(({ redis }) => redis?.standalone)?.redis?.database ?? 0;
+  const swapped = redisDatabaseOf(workers);
   return html`<${Card} title="Redis" name="redis" aside=${html`<p class="hint">Any worker accepts any key</p>`}>
     <${PollStatus} polled=${polled} />
     <${Table} label="Redis statistics" columns=${COLUMNS}>

@@ -29,7 +29,8 @@ import java.util.stream.Stream;
  * @param writeQuorum WRITE_QUORUM at creation
  * @param storage STORAGE; fixed at creation
  * @param created whether the cluster has been ready at least once
- * @param settings the other settings of the last startup, by variable name, and PARTITIONER if it was ever given
+ * @param settings the other settings of the last startup, by variable name, and any earlier PARTITIONER and
+ *     REDIS_DATABASE
  * @param secure whether the nodes have certificates and require TLS
  */
 public record ClusterPlan(

@@ -63,8 +63,9 @@ public record ClusterRequest(
                 "--partitioner",
                 lowerCase(existing.setting(Setting.PARTITIONER)),
                 settings.given(Setting.PARTITIONER).map(ClusterRequest::lowerCase));
+        // Without REDIS_DATABASE, the keys of Redis clients would seem to be lost.
         Map<String, String> retained = new TreeMap<>(existing.settings());
-        retained.keySet().retainAll(Set.of(Setting.PARTITIONER.variable()));
+        retained.keySet().retainAll(Set.of(Setting.PARTITIONER.variable(), Setting.REDIS_DATABASE.variable()));
         retained.putAll(explicitSettings());
         if (!existing.created()) {
             requireUnchanged(directory, "--replicas", existing.replicas(), settings.givenNumber(Setting.REPLICAS));

@@ -183,10 +183,12 @@ class ClusterPlanTest {
     }
 
     @Test
-    void thePartitionerIsRetainedAndCannotBeChanged() throws Exception {
-        ClusterPlan created = request(1, 3, Map.of("PARTITIONER", "CRC16")).create();
+    void thePartitionerAndTheRedisDatabaseAreRetained() throws Exception {
+        ClusterPlan created = request(1, 3, Map.of("PARTITIONER", "CRC16", "REDIS_DATABASE", "16"))
+                .create();
         ClusterPlan reopened = request(1, 3, Map.of()).reopen(created, directory);
 
+        assertThat(reopened.setting(Setting.REDIS_DATABASE)).isEqualTo("16");
         assertThatThrownBy(() -> request(1, 3, Map.of("PARTITIONER", "sha256")).reopen(reopened, directory))
                 .hasMessageContaining("created with --partitioner crc16, not sha256");
     }

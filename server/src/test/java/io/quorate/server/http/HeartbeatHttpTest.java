@@ -78,6 +78,23 @@ class HeartbeatHttpTest {
     }
 
     @Test
+    void theRedisEndpointsAndThePartitionerAreStableAndValidated() throws IOException {
+        controller.response = ACCEPTED;
+        String redis = "\"redis\":{\"standalone\":\"h:1\",\"sentinel\":null,\"cluster\":\"h:2\",\"database\":16}";
+        String body = json(ClusterSamples.heartbeat("w1"))
+                .replace(":9001\"", ":9001\"," + redis)
+                .replace(":700}", ":700},\"partitioner\":\"crc16\"");
+
+        assertThat(json(HeartbeatJson.readHeartbeat(Bytes.utf8(body)).orElseThrow()))
+                .isEqualTo(body);
+        assertThat(sendBody(port, "POST", "/heartbeat", body, JSON).status()).isEqualTo(200);
+        for (String invalid : List.of(body.replace("h:2", "h"), body.replace(":16}", ":-1}"))) {
+            assertThat(sendBody(port, "POST", "/heartbeat", invalid, JSON).status())
+                    .isEqualTo(400);
+        }
+    }
+
+    @Test
     void theFirstReleaseIsRecognizedByItsMissingVersion() {
         String later =
                 ",\"software\":{\"version\":\"1.2.3\",\"level\":1,\"certified\":false},\"stopped\":0,\"diskLow\":false"

@@ -16,7 +16,6 @@ import io.quorate.server.http.exchange.Problems;
 import io.quorate.server.http.exchange.Routes;
 import io.quorate.server.http.outgoing.HeartbeatJson;
 import io.quorate.server.http.outgoing.HttpAddress;
-import io.quorate.server.peer.HostPort;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
@@ -28,6 +27,7 @@ final class HeartbeatHandler {
 
     private static final Pattern WORKER_ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}(~([2-9]|[1-9][0-9]))?");
     private static final int MAX_ADDRESS_CHARS = 512;
+    private static final Pattern HOST_AND_PORT = Pattern.compile("\\S{1,255}:\\d{1,9}");
 
     private final ControllerService service;
     private final BiPredicate<ChannelPipeline, String> mayReport;
@@ -85,10 +85,7 @@ final class HeartbeatHandler {
                 && address.http().length() <= MAX_ADDRESS_CHARS
                 && !address.peer().isBlank()
                 && address.peer().length() <= MAX_ADDRESS_CHARS
-                && address.redis()
-                        .addresses()
-                        .allMatch(at -> at.length() <= MAX_ADDRESS_CHARS
-                                && HostPort.parse(at).isPresent())
+                && address.redis().addresses().allMatch(HOST_AND_PORT.asMatchPredicate())
                 && address.redis().database() >= 0
                 && address.redis().database() < Databases.COUNT;
     }
