@@ -245,7 +245,7 @@ public final class MixedReleaseCluster implements AutoCloseable {
         return get("c1", "/health").path("clusterLevel").asInt(0);
     }
 
-    private JsonNode get(String id, String target) {
+    public JsonNode get(String id, String target) {
         try {
             HttpRequest request = HttpRequest.newBuilder(URI.create(address(id) + target))
                     .timeout(TIMEOUT)

@@ -26,6 +26,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
+import tools.jackson.databind.JsonNode;
 
 /** A rolling upgrade from the previous release, with a rollback halfway, under load and during a backup. */
 class MixedReleasesIT {
@@ -105,6 +106,11 @@ class MixedReleasesIT {
         assertThat(cluster.level()).isEqualTo(FeatureLevel.V0_3);
         replace(cluster, present, "w4");
         await("the level of the current release").atMost(TIMEOUT).until(() -> cluster.level() == FeatureLevel.CURRENT);
+        await("the Redis addresses of workers that registered below that level")
+                .atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(cluster.get("w2", "/map").findValues("standalone"))
+                        .hasSize(4)
+                        .allMatch(JsonNode::isString));
         cluster.run("backup", "stop");
         cluster.run("backup", "verify", backup);
     }
