@@ -35,7 +35,7 @@ class WebPageIT {
 
     @BeforeAll
     void open() {
-        cluster = ClusterUnderTest.inOneProcess("web-page");
+        cluster = ClusterUnderTest.inOneProcess("web-page", "--partitioner=crc16");
         browser = new PageBrowser();
     }
 
@@ -138,6 +138,10 @@ class WebPageIT {
             try (Page page = browser.open(cluster, ColorScheme.LIGHT, "cluster")) {
                 assertThat(PageBrowser.card(page, "Redis").locator("tbody tr:first-child > *"))
                         .hasText(new String[] {"w1", url, "1", "0", "0", "0", "2", "0", "0", "0 B"});
+                Locator advertised = PageBrowser.card(page, "Advertised addresses");
+                assertThat(advertised).containsText("CRC16 slots");
+                assertThat(advertised.locator("tbody tr:first-child > *"))
+                        .hasText(new String[] {"w1", "127.0.0.1:" + cluster.redisPort("w1"), "off", "off", "0"});
             }
         }
     }

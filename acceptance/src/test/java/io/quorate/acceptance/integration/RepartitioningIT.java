@@ -11,13 +11,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.StreamEntryID;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.params.SetParams;
 
-/** The two documented ways to move the data to a cluster with more partitions. */
+/** The two documented ways to move the data to a cluster with more partitions and another partitioner. */
 @Tag("long")
 class RepartitioningIT {
     private static final int TIMEOUT_MILLIS = 30_000;
@@ -27,11 +28,12 @@ class RepartitioningIT {
     private static final String[] MEMBERS =
             IntStream.range(0, 600).mapToObj(number -> "member-" + number).toArray(String[]::new);
 
-    @Test
-    void byARestoreOrByAMirrorUntilTheSwitch() throws IOException {
-        try (TestCluster old = TestCluster.launch(1, "PARTITIONS=4");
-                TestCluster restored = TestCluster.launch(1, "PARTITIONS=32");
-                TestCluster mirrored = TestCluster.launch(1, "PARTITIONS=32");
+    @ParameterizedTest
+    @CsvSource({"sha256, crc16", "crc16, sha256"})
+    void byARestoreOrByAMirrorUntilTheSwitch(String before, String after) throws IOException {
+        try (TestCluster old = TestCluster.launch(1, "PARTITIONS=4", "PARTITIONER=" + before);
+                TestCluster restored = TestCluster.launch(1, "PARTITIONS=32", "PARTITIONER=" + after);
+                TestCluster mirrored = TestCluster.launch(1, "PARTITIONS=32", "PARTITIONER=" + after);
                 Programs programs = new Programs()) {
             String from = " --controller " + old.address("c1");
             String mirror = "quorate mirror --to " + mirrored.address("c1") + from;
