@@ -15,11 +15,6 @@ x-worker: &worker
   depends_on:
     - controller
 
-x-worker-environment: &worker-environment
-  CONTROLLER: http://controller:8000
-  # For Sentinel and Redis Cluster clients outside this network: ADVERTISE_REDIS=127.0.0.1 docker compose up -d
-  ADVERTISE_REDIS: ${ADVERTISE_REDIS:-}
-
 services:
   controller:
     <<: *process
@@ -39,46 +34,26 @@ services:
 
   worker1:
     <<: *worker
-    environment:
-      <<: *worker-environment
-      ID: w1
-      ADDRESS: http://worker1:8001
-      SENTINEL_PORT: "27001"
-      CLUSTER_PORT: "28001"
-    ports: ["8001:8001", "7001:7001", "27001:27001", "28001:28001"]
+    environment: { ID: w1, CONTROLLER: "http://controller:8000", ADDRESS: "http://worker1:8001" }
+    ports: ["8001:8001", "7001:7001"]
     volumes: ["worker1_data:/app/data"]
 
   worker2:
     <<: *worker
-    environment:
-      <<: *worker-environment
-      ID: w2
-      ADDRESS: http://worker2:8002
-      SENTINEL_PORT: "27002"
-      CLUSTER_PORT: "28002"
-    ports: ["8002:8002", "7002:7002", "27002:27002", "28002:28002"]
+    environment: { ID: w2, CONTROLLER: "http://controller:8000", ADDRESS: "http://worker2:8002" }
+    ports: ["8002:8002", "7002:7002"]
     volumes: ["worker2_data:/app/data"]
 
   worker3:
     <<: *worker
-    environment:
-      <<: *worker-environment
-      ID: w3
-      ADDRESS: http://worker3:8003
-      SENTINEL_PORT: "27003"
-      CLUSTER_PORT: "28003"
-    ports: ["8003:8003", "7003:7003", "27003:27003", "28003:28003"]
+    environment: { ID: w3, CONTROLLER: "http://controller:8000", ADDRESS: "http://worker3:8003" }
+    ports: ["8003:8003", "7003:7003"]
     volumes: ["worker3_data:/app/data"]
 
   worker4:
     <<: *worker
-    environment:
-      <<: *worker-environment
-      ID: w4
-      ADDRESS: http://worker4:8004
-      SENTINEL_PORT: "27004"
-      CLUSTER_PORT: "28004"
-    ports: ["8004:8004", "7004:7004", "27004:27004", "28004:28004"]
+    environment: { ID: w4, CONTROLLER: "http://controller:8000", ADDRESS: "http://worker4:8004" }
+    ports: ["8004:8004", "7004:7004"]
     volumes: ["worker4_data:/app/data"]
 
 volumes:

@@ -45,6 +45,8 @@ class ClusterClientsIT {
                 // redis-py 4.3 never recovers from the loss of its first seed, with Valkey either.
                 machines.kill("w2");
                 check(clients, "a failover");
+                Programs.eventually(
+                        () -> assertThat(tool("cli", "cluster nodes")).hasLineCount(2));
                 machines.startWorker("w2", FLAGS);
                 machines.startWorker("w4", FLAGS);
                 Programs.eventually(

@@ -150,18 +150,20 @@ public final class ClusterCommands {
         return new Reply.Array(List.of(new Reply.Int(range.first()), new Reply.Int(range.last()), node));
     }
 
-    private static Map<Node, List<SlotRange>> byNode(Topology topology) {
+    /** Omits a failed worker without slots. Lettuce would keep its connection, whose backoff outlasts the worker's return. */
+    private static Map<Node, List<SlotRange>> byNode(Topology topology, Discovery discovery) {
         Map<Node, List<SlotRange>> ranges = new LinkedHashMap<>();
         topology.nodes().values().forEach(node -> ranges.put(node, new ArrayList<>()));
         topology.ranges()
                 .forEach(range ->
                         Objects.requireNonNull(ranges.get(range.owner())).add(range));
+        ranges.entrySet().removeIf(each -> each.getValue().isEmpty() && discovery.isDown(each.getKey()));
         return ranges;
     }
 
     private static Reply shards(Topology topology, Discovery discovery) {
         List<Reply> shards = new ArrayList<>();
-        byNode(topology).forEach((node, ranges) -> {
+        byNode(topology, discovery).forEach((node, ranges) -> {
             Reply host = Reply.bulk(node.host());
             Reply master = Reply.map(
                     "id port ip endpoint role replication-offset health",
@@ -182,7 +184,7 @@ public final class ClusterCommands {
 
     private static Reply nodes(Topology topology, Discovery discovery, long epoch) {
         StringBuilder text = new StringBuilder();
-        byNode(topology).forEach((node, ranges) -> {
+        byNode(topology, discovery).forEach((node, ranges) -> {
             boolean isDown = discovery.isDown(node);
             String flags = (discovery.isSelf(node) ? "myself," : "") + (isDown ? "master,fail" : "master");
             text.append("%s %s@0 %s - 0 0 %s %s"
