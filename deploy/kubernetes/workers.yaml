@@ -66,9 +66,6 @@ spec:
             - name: CONTROLLER
               value: http://quorate-controller-0.$(DOMAIN):8000,http://quorate-controller-1.$(DOMAIN):8000,http://quorate-controller-2.$(DOMAIN):8000
             - {name: ADDRESS, value: "http://$(ID).quorate-worker.$(NAMESPACE).svc:8001"}
-            # These ports refer clients to the host of ADDRESS, which outlives the pod and is in its certificate.
-            - {name: SENTINEL_PORT, value: "26379"}
-            - {name: CLUSTER_PORT, value: "7002"}
             # Replication does not wait for the DNS. With IPv6, put the address in brackets.
             - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
             - {name: ADVERTISE_PEER, value: "$(POD_IP):9001"}

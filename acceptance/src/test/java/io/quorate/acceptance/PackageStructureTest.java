@@ -43,7 +43,7 @@ class PackageStructureTest {
             Map.entry("server.log", "disk block ."),
             Map.entry("server.wiring", ". controller worker"),
             Map.entry("simulation", "history machine cluster check transaction queue client fault . recording lab"),
-            Map.entry("cli.command", ". key backup admin run access"),
+            Map.entry("cli.command", ". key backup admin run access migrate"),
             Map.entry("acceptance.torture", "machine cluster client fault ."));
 
     private static final Map<String, Set<String>> USES = uses();

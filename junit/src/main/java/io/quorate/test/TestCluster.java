@@ -139,8 +139,19 @@ public final class TestCluster implements AutoCloseable {
                                 "PORT=" + own.http(),
                                 "PEER_PORT=" + own.peer(),
                                 "REDIS_PORT=" + own.redis(),
-                                "SENTINEL_PORT=" + own.sentinel(),
-                                "CLUSTER_PORT=" + own.cluster()));
+                                "SENTINEL_PORT=" + (isOn("SENTINEL_PORT") ? own.sentinel() : "off"),
+                                "CLUSTER_PORT=" + (isOn("CLUSTER_PORT") ? own.cluster() : "off")));
+    }
+
+    private boolean isOn(String port) {
+        return settings.contains(port + "=on");
+    }
+
+    private String optionalAddress(String setting, int port) {
+        if (!isOn(setting)) {
+            throw new IllegalStateException("Add the setting " + setting + "=on to the test cluster.");
+        }
+        return "127.0.0.1:" + port;
     }
 
     /** Returns a client, which is closed with the cluster. */
@@ -163,14 +174,14 @@ public final class TestCluster implements AutoCloseable {
         return "redis://127.0.0.1:" + ports(worker).redis();
     }
 
-    /** Returns the {@code host:port} of a worker for Sentinel clients. The default master name is {@code mymaster}. */
+    /** Returns the {@code host:port} of a worker for Sentinel clients. Requires {@code SENTINEL_PORT=on}. */
     public String sentinelAddress(String worker) {
-        return "127.0.0.1:" + ports(worker).sentinel();
+        return optionalAddress("SENTINEL_PORT", ports(worker).sentinel());
     }
 
-    /** Returns the {@code host:port} of a worker for Redis Cluster clients. */
+    /** Returns the {@code host:port} of a worker for Redis Cluster clients. Requires {@code CLUSTER_PORT=on}. */
     public String clusterAddress(String worker) {
-        return "127.0.0.1:" + ports(worker).cluster();
+        return optionalAddress("CLUSTER_PORT", ports(worker).cluster());
     }
 
     /** Returns the leader of the key's partition according to the controller, waiting until there is one. */

@@ -17,6 +17,8 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
 
 /** The JUnit extension, used as documented. */
 @Quorate
@@ -55,6 +57,16 @@ class ExtensionIT {
             assertThat(cluster.client().get(KEY)).isInstanceOf(ReadResult.Found.class);
         });
         return leader;
+    }
+
+    @Test
+    void theSentinelPortIsOpenedOnRequest() {
+        try (TestCluster cluster = TestCluster.launch(1, "SENTINEL_PORT=on");
+                Jedis sentinel = new Jedis(HostAndPort.from(cluster.sentinelAddress("w1")))) {
+            assertThat("redis://" + String.join(":", sentinel.sentinelGetMasterAddrByName("mymaster")))
+                    .isEqualTo(cluster.redisAddress("w1"));
+            assertThatThrownBy(() -> cluster.clusterAddress("w1")).hasMessageContaining("CLUSTER_PORT=on");
+        }
     }
 
     @Test

@@ -104,7 +104,12 @@ class KubernetesIT {
                 set(pod).getSpec().getTemplate().getSpec().getContainers().getFirst();
         Map<String, String> ports = new HashMap<>();
         container.getPorts().forEach(port -> ports.put(port.getName(), name(pod) + ":" + port.getContainerPort()));
-        Settings settings = Settings.of(Role.WORKER, Map.of(), environment(pod, "127.0.0.1"), PropertiesFile.NONE);
+        Map<String, String> variables = environment(pod, "127.0.0.1");
+        Pattern.compile(" (SENTINEL_PORT|CLUSTER_PORT)=(\\d+)")
+                .matcher(Files.readString(Path.of("../docs/install.md")))
+                .results()
+                .forEach(setting -> variables.put(setting.group(1), setting.group(2)));
+        Settings settings = Settings.of(Role.WORKER, Map.of(), variables, PropertiesFile.NONE);
 
         assertThat(new NodeOptions(settings, true).worker().advertisedRedis().addresses())
                 .containsExactly(ports.get("redis"), ports.get("sentinel"), ports.get("redis-cluster"));

@@ -1,0 +1,30 @@
+# Adds the ports for Sentinel and Redis Cluster clients:
+#   docker compose -f compose.yaml -f compose.redis.yaml up -d
+
+x-redis: &redis
+  # For clients outside this network, the host at which they reach the published ports.
+  ADVERTISE_REDIS: ${ADVERTISE_REDIS:-}
+  REDIS_DATABASE: ${REDIS_DATABASE:-}
+  REDELIVER: ${REDELIVER:-}
+  SENTINEL_MASTERS: ${SENTINEL_MASTERS:-}
+
+services:
+  controller:
+    environment:
+      PARTITIONER: ${PARTITIONER:-}
+
+  worker1:
+    environment: { <<: *redis, SENTINEL_PORT: "27001", CLUSTER_PORT: "28001" }
+    ports: ["27001:27001", "28001:28001"]
+
+  worker2:
+    environment: { <<: *redis, SENTINEL_PORT: "27002", CLUSTER_PORT: "28002" }
+    ports: ["27002:27002", "28002:28002"]
+
+  worker3:
+    environment: { <<: *redis, SENTINEL_PORT: "27003", CLUSTER_PORT: "28003" }
+    ports: ["27003:27003", "28003:28003"]
+
+  worker4:
+    environment: { <<: *redis, SENTINEL_PORT: "27004", CLUSTER_PORT: "28004" }
+    ports: ["27004:27004", "28004:28004"]
