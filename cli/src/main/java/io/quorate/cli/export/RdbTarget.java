@@ -143,11 +143,9 @@ public final class RdbTarget implements ExportTarget {
         if (!hasDisputedEntry
                 && StreamSupport.stream(elements.spliterator(), false).anyMatch(ValueWriter::isDisputed)) {
             hasDisputedEntry = true;
-            notes.accept(
-                    Printable.of(
-                            "Warning: the stream " + key
-                                    + " has a field or value of a length that servers encode differently."
-                                    + " Valkey 9.1 and Redis 8.8 require --format rdb, and earlier servers --format rdb-redis."));
+            notes.accept(Printable.of("Warning: the stream " + key
+                    + " has a field or value of a length that servers encode differently."
+                    + " Valkey 9.1 and Redis 8.8 require --format rdb, and earlier servers --format rdb-redis."));
         }
         return ValueWriter.of(elements, reader);
     }

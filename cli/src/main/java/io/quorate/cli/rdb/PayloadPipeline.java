@@ -38,9 +38,10 @@ public final class PayloadPipeline implements AutoCloseable {
     /** The commands whose replies are awaited together. A worker accepts 1,024 before it stops reading. */
     private static final int WINDOW_COMMANDS = 1_000;
 
-    /** Returns the payload and expiry time of a small key, if Lua can represent that time. */
+    /** Returns the payload and expiry time of a small collection, if Lua can represent that time. */
     private static final String DUMP_SCRIPT = """
             local key, limit = KEYS[1], tonumber(ARGV[1])
+            if redis.call('TYPE', key).ok == 'string' then return end
             if (redis.call('MEMORY', 'USAGE', key) or limit) >= limit then return end
             local payload, expires = redis.call('DUMP', key), redis.call('PEXPIRETIME', key)
             if #payload < limit and expires < 2^53 then return {payload, expires} end
@@ -97,7 +98,7 @@ public final class PayloadPipeline implements AutoCloseable {
         return results;
     }
 
-    /** Returns those of the keys that exist and are small. */
+    /** Returns those of the keys that hold small collections. */
     public List<Dump> dump(List<Bytes> keys) {
         List<Dump> dumps = new ArrayList<>();
         run(
