@@ -7,6 +7,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Element;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.rdb.Payload;
+import io.quorate.core.redis.rdb.RdbException;
 import io.quorate.core.redis.rdb.RdbFormat;
 import io.quorate.core.redis.rdb.ValueWriter;
 import io.quorate.core.redis.stream.StreamElements;
@@ -154,7 +155,7 @@ class DumpCommandsTest {
             Bytes payload = sealed(RdbFormat.isValkey(original[end]) ? RdbFormat.VALKEY_9 : RdbFormat.REDIS_7_4, hex);
             long before = THREAD.getCurrentThreadAllocatedBytes();
             Reply reply = partition.call("RESTORE", "k", 0, payload, "REPLACE");
-            assertThat(THREAD.getCurrentThreadAllocatedBytes() - before).as(hex).isLessThan(4 << 20);
+            assertThat(THREAD.getCurrentThreadAllocatedBytes() - before).as(hex).isLessThan(allowedBytes(payload));
             if (reply.equals(Reply.OK)) {
                 stored++;
                 assertThat(partition.call("RESTORE", "copy", 0, dump("k"), "REPLACE"))
@@ -175,6 +176,16 @@ class DumpCommandsTest {
             }
         }
         assertThat(stored).isBetween(ROUNDS / 10, ROUNDS * 9 / 10);
+    }
+
+    /** Allocation includes garbage, and each element that is added copies its pages. */
+    private static long allowedBytes(Bytes payload) {
+        List<Element> elements = new ArrayList<>();
+        try {
+            Payload.decode(payload, elements::add);
+        } catch (RdbException rejected) { // The earlier elements still count.
+        }
+        return (4L << 20) + elements.size() * (8L << 10);
     }
 
     private List<byte[]> realPayloads() throws IOException {
