@@ -183,7 +183,8 @@ class AccessIT {
             // MONITOR also needs read permission for all keys, and no user has both.
             return user.equals("monitor") && command.name().equals("LATENCY");
         }
-        if (command.family() == CommandFamily.LISTING) {
+        // This port refuses CLUSTERSCAN to every user, before it looks at permissions.
+        if (command.family() == CommandFamily.LISTING && !command.name().equals("CLUSTERSCAN")) {
             return user.equals("allreader");
         }
         if (command.firstKey() == 0 && !usesChannel(command)) {
