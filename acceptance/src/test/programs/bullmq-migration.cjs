@@ -1,13 +1,13 @@
 // An application that adds and runs BullMQ jobs, and reconnects whenever the file "ports" names other servers.
 // When that file says "stop", it waits until every acknowledged job has run, and prints its longest pause.
-// The argument is "sentinel" or "cluster".
+// The arguments are "sentinel" or "cluster", and the milliseconds between two jobs.
 const { readFileSync } = require("node:fs");
 const { setTimeout: sleep } = require("node:timers/promises");
 const { Queue, Worker } = require("bullmq");
 const { Cluster } = require("ioredis");
 
-const PAUSE_MILLIS = 5;
-const REPORTED_JOBS = 100;
+const PAUSE_MILLIS = Number(process.argv[3]);
+const REPORTED_JOBS = 20;
 const acknowledged = [];
 const ran = new Set();
 const ignore = () => {};

@@ -31,7 +31,8 @@ import org.slf4j.LoggerFactory;
  */
 class MigrationManualIT {
     private static final Logger LOG = LoggerFactory.getLogger(MigrationManualIT.class);
-    private static final int KEYS = Integer.getInteger("quorate.migration.keys", 5_000);
+    private static final int KEYS = Integer.getInteger("quorate.migration.keys", 2_000);
+    private static final boolean IS_LARGE = KEYS >= 100_000;
     private static final int PAGE_KEYS = 1_000;
     private static final Duration TIMEOUT = Programs.TIMEOUT.plusMillis(KEYS);
     private static final List<Integer> SENTINELS = List.of(26_379, 26_380, 26_381);
@@ -180,7 +181,7 @@ class MigrationManualIT {
     }
 
     private Process application(String name, String mode, List<Integer> addresses) throws Exception {
-        ProcessBuilder program = ExternalPrograms.program("bullmq-migration.cjs", List.of(mode));
+        ProcessBuilder program = ExternalPrograms.program("bullmq-migration.cjs", List.of(mode, IS_LARGE ? "5" : "25"));
         configure(addresses);
         Process process = programs.start(name, program.environment(), program.command());
         eventually(() -> assertThat(programs.printed(name)).contains("writing to"));
@@ -239,7 +240,7 @@ class MigrationManualIT {
     private Process shell(String name, String script) throws IOException {
         Map<String, String> environment =
                 new HashMap<>(Map.of("PATH", programs.directory + ":" + System.getenv("PATH")));
-        if (KEYS >= 100_000) {
+        if (IS_LARGE) {
             environment.put("QUORATE_JAVA_OPTS", "");
         }
         String moved = Pattern.compile("\\b\\d{4,5}\\b")

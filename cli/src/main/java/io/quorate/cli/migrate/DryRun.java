@@ -60,8 +60,10 @@ public final class DryRun {
             Set<String> supported = list(target.call("COMMAND", "LIST")).stream()
                     .map(RespClient::text)
                     .collect(Collectors.toSet());
-            long maxBytes =
-                    target.config("proto-max-bulk-len").map(Long::valueOf).orElse((long) Limits.MAX_LARGE_VALUE_BYTES);
+            long maxBytes = target.config("proto-max-bulk-len")
+                    .map(Long::valueOf)
+                    .filter(limit -> limit < Limits.MAX_LARGE_VALUE_BYTES)
+                    .orElse((long) Limits.MAX_LARGE_VALUE_BYTES);
             for (RedisAddress primary : topology.primaries()) {
                 try (RespClient source = route.source().connect(primary)) {
                     checkServer(source, supported, !topology.isCluster() && databases.containsValue(0));

@@ -25,7 +25,7 @@ public final class Progress {
 
     /**
      * @param keys those that this process has read from the current snapshots
-     * @param changes the commands that this process has read from the streams
+     * @param changes the commands of the streams that this process has sent
      * @param pendingBytes what has been received but not applied
      * @param lagMillis the age of the latest state of the source that the target is known to have reached
      * @param trouble why a server cannot be used, or an empty string

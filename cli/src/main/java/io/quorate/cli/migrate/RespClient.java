@@ -93,7 +93,9 @@ final class RespClient implements AutoCloseable {
             throw new CommandFailedException(e.exitCode(), e.getMessage() + " Check " + kind.credentialsOption + ".");
         } catch (IOException e) {
             client.close();
-            throw e;
+            throw address.tls() || !text(e.getMessage()).matches(".*(reset|end of stream)")
+                    ? e
+                    : new UnavailableException(e.getMessage() + " (if it requires TLS, use rediss://)");
         }
     }
 

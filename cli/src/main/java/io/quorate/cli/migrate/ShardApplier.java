@@ -169,9 +169,9 @@ final class ShardApplier implements AutoCloseable {
                 case "SELECT" -> selected = (int) number(command.at(1));
                 case "FUNCTION" -> state.put("functions", "changed");
                 default -> {
-                    List<Operation> operations = translator.translate(selected, command);
-                    target.add(link.name(), reader.offset(), operations);
-                    progress.changes.addAndGet(operations.isEmpty() ? 0 : 1);
+                    if (target.add(link.name(), reader.offset(), translator.translate(selected, command))) {
+                        progress.changes.incrementAndGet();
+                    }
                 }
             }
         }

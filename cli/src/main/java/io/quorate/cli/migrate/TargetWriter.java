@@ -177,18 +177,21 @@ final class TargetWriter {
                 .get(key.database() > 0 ? 0 : partitioning.of(key.name()));
     }
 
-    /** Queues the operations of a position, unless their partition has reached it. Several must be idempotent. */
-    void add(String ofShard, long position, List<Operation> operations) throws IOException, CommandFailedException {
+    /** Queues the operations whose partition has not reached the position, if any. Several must be idempotent. */
+    boolean add(String ofShard, long position, List<Operation> operations) throws IOException, CommandFailedException {
         if (!ofShard.equals(shard)) {
             flush();
             shard = ofShard;
         }
+        boolean isNew = false;
         for (Operation operation : operations) {
             String reached = partitionOf(operation.keys().getFirst()).positions.get(shard);
             if (reached == null || Long.parseLong(reached) < position) {
                 queue(operation, operations.size() == 1 ? Long.toString(position) : "");
+                isNew = true;
             }
         }
+        return isNew;
     }
 
     /** Queues an operation that is not part of a snapshot or stream. */
