@@ -11,8 +11,8 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.zip.CRC32C;
@@ -24,15 +24,15 @@ import java.util.zip.CRC32C;
  * @param nodes the workers that have the port, by ID
  * @param owners by partition; empty if no worker has the port
  */
-public record Topology(SortedMap<String, Node> nodes, List<Node> owners) {
-    public static final Topology EMPTY = new Topology(Collections.emptySortedMap(), List.of());
+public record Topology(NavigableMap<String, Node> nodes, List<Node> owners) {
+    public static final Topology EMPTY = new Topology(Collections.emptyNavigableMap(), List.of());
 
     /** Consecutive slots, including the last. */
     public record SlotRange(int first, int last, Node owner) {}
 
     /** @param previous keeps the partitions that have no leader, so that an election moves clients at most once */
     static Topology of(ClusterMap map, ServerMode mode, Topology previous) {
-        SortedMap<String, Node> nodes = nodes(map, mode);
+        NavigableMap<String, Node> nodes = nodes(map, mode);
         if (nodes.isEmpty()) {
             return EMPTY;
         }
@@ -55,8 +55,8 @@ public record Topology(SortedMap<String, Node> nodes, List<Node> owners) {
         return map.route(partition).flatMap(PartitionRoute::leader).map(leader -> Loops.process(leader.worker()));
     }
 
-    private static SortedMap<String, Node> nodes(ClusterMap map, ServerMode mode) {
-        SortedMap<String, Node> nodes = new TreeMap<>();
+    private static NavigableMap<String, Node> nodes(ClusterMap map, ServerMode mode) {
+        NavigableMap<String, Node> nodes = new TreeMap<>();
         map.workers()
                 .forEach((worker, addresses) -> address(addresses.redis(), mode)
                         .filter(_ -> Loops.number(worker) == 1)
@@ -72,7 +72,7 @@ public record Topology(SortedMap<String, Node> nodes, List<Node> owners) {
                                             host,
                                             Integer.parseInt(address.substring(colon + 1))));
                         }));
-        return Collections.unmodifiableSortedMap(nodes);
+        return Collections.unmodifiableNavigableMap(nodes);
     }
 
     private static Optional<String> address(RedisEndpoints endpoints, ServerMode mode) {
