@@ -68,9 +68,9 @@ class LimitRollbackTest {
 
     @Test
     void aMissingCommandDiscardsOnlyAScriptThatFails() {
-        assertThat(script("redis.call('RESTORE', '{t}k', 'a')", "")).endsWith("nothing was changed");
+        assertThat(script("redis.call('MIGRATE', '{t}k', 'a')", "")).endsWith("nothing was changed");
         assertThat(cluster.records).isEmpty();
-        assertThat(script("redis.pcall('RESTORE', '{t}k', 'a') return 7", "")).isEqualTo(":7");
+        assertThat(script("redis.pcall('MIGRATE', '{t}k', 'a') return 7", "")).isEqualTo(":7");
         assertThat(cluster.text("{t}first")).isEqualTo("1");
     }
 

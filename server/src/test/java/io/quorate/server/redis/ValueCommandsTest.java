@@ -191,7 +191,7 @@ class ValueCommandsTest {
         "SETEX k -1 v, ERR invalid expire time in 'setex' command",
         "GETEX k FOO, ERR syntax error",
         "GET '', ERR a key has at least one byte here",
-        "RESTORE k f v, 'ERR unknown command ''RESTORE'', with args beginning with: ''k'' ''f'' ''v'''",
+        "MIGRATE k f v, 'ERR unknown command ''MIGRATE'', with args beginning with: ''k'' ''f'' ''v'''",
         "NOSUCH a b, 'ERR unknown command ''NOSUCH'', with args beginning with: ''a'' ''b'''",
     })
     void invalidCommandsAreExplained(String line, String expected) {

@@ -49,7 +49,7 @@ public final class Interpreter implements Keyspace.Guard {
 
     /** The commands that a script can call in Redis, but not here. */
     private static final List<String> MISSING_IN_SCRIPTS =
-            List.of("FLUSHALL", "FLUSHDB", "LASTSAVE", "PUBSUB", "RANDOMKEY", "SWAPDB");
+            List.of("FLUSHALL", "FLUSHDB", "LASTSAVE", "MIGRATE", "PUBSUB", "RANDOMKEY", "SWAPDB");
 
     /**
      * What a request may reach.
