@@ -10,7 +10,8 @@ const report = (error) => console.log(`error ${error.message}`);
 
 const clients = {
   BullMQ() {
-    const connection = { name: "mymaster", sentinels: nodes, failoverDetector: true, sentinelCommandTimeout: 2000 };
+    const failover = { failoverDetector: true, sentinelCommandTimeout: 2000, sentinelReconnectStrategy: () => 1000 };
+    const connection = { name: "mymaster", sentinels: nodes, ...failover };
     const queue = new Queue("jobs", { connection }).on("error", report);
     const options = { connection, concurrency: 4, lockDuration: 5000, stalledInterval: 2000, maxStalledCount: 100 };
     new Worker("jobs", async (job) => console.log(`done ${job.data}`), options).on("error", report);
