@@ -18,7 +18,7 @@ import redis.clients.jedis.StreamEntryID;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.params.SetParams;
 
-/** The two documented ways to move the data to a cluster with more partitions and another partitioner. */
+/** The two documented ways to move the data to a cluster with more partitions, with either partitioner. */
 @Tag("long")
 class RepartitioningIT {
     private static final int TIMEOUT_MILLIS = 30_000;
@@ -29,7 +29,7 @@ class RepartitioningIT {
             IntStream.range(0, 600).mapToObj(number -> "member-" + number).toArray(String[]::new);
 
     @ParameterizedTest
-    @CsvSource({"sha256, crc16", "crc16, sha256"})
+    @CsvSource({"sha256, sha256", "sha256, crc16", "crc16, sha256"})
     void byARestoreOrByAMirrorUntilTheSwitch(String before, String after) throws IOException {
         try (TestCluster old = TestCluster.launch(1, "PARTITIONS=4", "PARTITIONER=" + before);
                 TestCluster restored = TestCluster.launch(1, "PARTITIONS=32", "PARTITIONER=" + after);
