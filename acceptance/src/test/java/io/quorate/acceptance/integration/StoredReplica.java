@@ -73,7 +73,7 @@ record StoredReplica(ReplicaMeta meta, List<KeyRecord> records) {
                             assertThat(stored).as("a page of %s", key).isNotNull();
                             return stored.value().bytes();
                         })
-                        .detach();
+                        .readAll();
             }
         });
         for (Bytes key : List.copyOf(unclaimed.keySet())) {

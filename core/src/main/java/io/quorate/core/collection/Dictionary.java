@@ -1,8 +1,6 @@
 package io.quorate.core.collection;
 
 import io.quorate.api.Bytes;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -22,9 +20,6 @@ public final class Dictionary {
 
     /** An upper bound of what an item takes in a page in addition to its field and value. */
     private static final int ITEM_BYTES = 4;
-
-    /** The bits of an index in a list. */
-    private static final int INDEX_BITS = Integer.SIZE - 1;
 
     /** @param cursor continues the scan; 0 at its end */
     public record Scanned(long cursor, List<Item> items) {}
@@ -108,36 +103,24 @@ public final class Dictionary {
         }
         isHashed = true;
         TreeBuilder builder = new TreeBuilder(tree);
-        long[] order = hashOrder(elements, field);
-        List<T> colliding = new ArrayList<>();
-        for (int at = 0; at < order.length; colliding.clear()) {
-            long hash = order[at] >>> INDEX_BITS;
-            while (at < order.length && order[at] >>> INDEX_BITS == hash) {
-                colliding.add(elements.get((int) order[at++] & Integer.MAX_VALUE));
+        tree.pages().hold((long) Long.BYTES * elements.size());
+        Bytes previous = null;
+        for (T element : new SortedView<>(elements, each -> sortKey(field.apply(each)), Comparator.comparing(field))) {
+            Bytes name = field.apply(element);
+            if (name.equals(previous)) {
+                return false;
             }
-            if (colliding.size() > 1) {
-                colliding.sort(Comparator.comparing(field));
-            }
-            for (int index = 0; index < colliding.size(); index++) {
-                Bytes name = field.apply(colliding.get(index));
-                if (index > 0 && name.equals(field.apply(colliding.get(index - 1)))) {
-                    return false;
-                }
-                admit(name);
-                builder.add(key(hash, name), value.apply(colliding.get(index)));
-            }
+            admit(name);
+            builder.add(hashed(name), value.apply(element));
+            previous = name;
         }
         builder.finish();
         return true;
     }
 
-    /** Returns the hash and the index of each element in one number, ascending. */
-    private <T> long[] hashOrder(List<T> elements, Function<T, Bytes> field) {
-        tree.pages().hold((long) Long.BYTES * elements.size());
-        long[] order = new long[elements.size()];
-        Arrays.setAll(order, index -> hash(field.apply(elements.get(index))) << INDEX_BITS | index);
-        Arrays.sort(order);
-        return order;
+    /** Has the hash in its upper bits, by which a {@link SortedView} sorts first. */
+    private static long sortKey(Bytes field) {
+        return hash(field) << (Integer.SIZE - 1);
     }
 
     /** Removes a field; returns its value. */
@@ -208,19 +191,15 @@ public final class Dictionary {
     }
 
     static Bytes hashed(Bytes field) {
-        return key(hash(field), field);
+        return new BytePacker(HASH_BYTES + field.length())
+                .bigEndian(hash(field), HASH_BYTES)
+                .raw(field)
+                .toBytes();
     }
 
     private static long hash(Bytes field) {
         CRC32C hash = new CRC32C();
         hash.update(field.toArray());
         return hash.getValue();
-    }
-
-    private static Bytes key(long hash, Bytes field) {
-        return new BytePacker(HASH_BYTES + field.length())
-                .bigEndian(hash, HASH_BYTES)
-                .raw(field)
-                .toBytes();
     }
 }

@@ -7,7 +7,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
-import java.util.function.BiFunction;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -54,18 +55,16 @@ public final class DictionaryReader {
 
     private DictionaryReader() {}
 
-    /** Converts the fields from position {@code from} to {@code to}, exclusive, with their values. */
-    public static <T> List<T> range(Dictionary source, long from, long to, BiFunction<Bytes, Bytes, T> convert) {
+    /** Visits the fields from position {@code from} to {@code to}, exclusive, with their values. */
+    public static void visit(Dictionary source, long from, long to, BiConsumer<Bytes, Bytes> visitor) {
         source.tree().pages().admit(to - from);
-        List<T> results = new ArrayList<>();
         int prefix = source.isHashed() ? Dictionary.HASH_BYTES : 0;
         new TreeReader(source.tree(), from, to)
-                .forEachRemaining(item -> results.add(convert.apply(keep(source, item.key(), prefix), item.value())));
-        return results;
+                .forEachRemaining(item -> visitor.accept(keep(source, item.key(), prefix), item.value()));
     }
 
-    /** Returns one result for each distinct field, in the order of a hashed dictionary. */
-    public static <T> List<T> union(List<Dictionary> inputs, Combiner<T> combiner) {
+    /** Passes on one result for each distinct field, in the order of a hashed dictionary. */
+    public static <T> void union(List<Dictionary> inputs, Combiner<T> combiner, Consumer<T> results) {
         inputs.forEach(input -> input.tree().pages().admit(input.size()));
         List<Iterator<Item>> opened = new ArrayList<>();
         PageUnavailable.forEach(inputs, input -> opened.add(ascending(input)));
@@ -75,22 +74,19 @@ public final class DictionaryReader {
                 cursors.add(new Cursor(input, opened.get(input)));
             }
         }
-        List<T> results = new ArrayList<>();
-        Bytes key = Bytes.EMPTY;
-        Bytes field = Bytes.EMPTY;
         while (!cursors.isEmpty()) {
-            Cursor least = cursors.remove();
-            T earlier = least.item.key().equals(key) ? results.removeLast() : null;
-            if (earlier == null) {
-                key = least.item.key();
-                field = keep(inputs.get(least.input), key, Dictionary.HASH_BYTES);
-            }
-            results.add(combiner.combine(earlier, least.input, field, least.item.value()));
-            if (least.advance()) {
-                cursors.add(least);
-            }
+            Bytes key = cursors.element().item.key();
+            Bytes field = keep(inputs.get(cursors.element().input), key, Dictionary.HASH_BYTES);
+            T result = null;
+            do {
+                Cursor least = cursors.remove();
+                result = combiner.combine(result, least.input, field, least.item.value());
+                if (least.advance()) {
+                    cursors.add(least);
+                }
+            } while (!cursors.isEmpty() && cursors.element().item.key().equals(key));
+            results.accept(result);
         }
-        return results;
     }
 
     /**

@@ -105,9 +105,24 @@ final class PageBuffer {
         return slot.page;
     }
 
+    /** Like {@link #tryRead}, for a walk over many pages. Where memory is bounded, they displace no others. */
+    @Nullable Page tryReadOnce(long number) {
+        if (keepsAll() || slots().containsKey(number)) {
+            return tryRead(number);
+        }
+        Bytes content = source.readOnce(type, PageKeys.page(id, number));
+        if (content == null) {
+            return null;
+        }
+        return Overflow.of(content) == null ? Page.of(content) : tryRead(number);
+    }
+
     /** Like {@link #read}, but does not keep an unchanged page. The caller counts its memory. */
     Page take(long number) {
-        Page page = read(number);
+        Page page = tryReadOnce(number);
+        if (page == null) {
+            throw unavailable();
+        }
         Slot slot = slots().get(number);
         if (slot != null && !slot.isChanged) {
             forget(number);
@@ -252,19 +267,6 @@ final class PageBuffer {
     void addGarbage(long number) {
         garbage = garbage == null ? new ArrayList<>() : garbage;
         garbage.add(number);
-    }
-
-    /** Makes all pages those of a new collection. */
-    void detach(Runnable readAll) {
-        evictable = null;
-        readAll.run();
-        id = Bytes.EMPTY;
-        for (Slot slot : slots().values()) {
-            slot.isChanged = true;
-            slot.key = null;
-        }
-        freed = null;
-        overflows = 0;
     }
 
     /** @param newId the ID from now on; empty if no page is left, in which case the caller drops those of the former ID */

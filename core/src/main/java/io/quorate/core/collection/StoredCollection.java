@@ -197,13 +197,10 @@ public final class StoredCollection {
         return !primary.root().isLeaf() || !secondary.root().isLeaf();
     }
 
-    /** Reads all pages, so that {@link #save} stores a copy under a new ID. */
-    public void detach() {
-        pages.admit(primary.size());
-        pages.detach(() -> {
-            primary.visit(0, primary.size(), _ -> {});
-            secondary.visit(0, secondary.size(), _ -> {});
-        });
+    /** Reads every page once, so that a check can tell which ones the collection owns. */
+    public void readAll() {
+        primary.visit(0, primary.size(), _ -> {});
+        secondary.visit(0, secondary.size(), _ -> {});
     }
 
     /**

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,9 +21,6 @@ public final class Tree {
     static final int LEAF_BYTES = 512;
 
     static final int INTERIOR_BYTES = 256;
-
-    /** A page below this fraction of its size is merged with a neighbor, if they fit into one. */
-    private static final int MIN_FILL_DIVISOR = 4;
 
     /** A removal of fewer items frees their pages itself, which costs less than a garbage record. */
     private static final int MIN_DETACHED_ITEMS = 128;
@@ -194,7 +190,7 @@ public final class Tree {
         for (int index = 0; page.has(index) && start < to; index++) {
             long end = start + (page.isLeaf() ? 1 : page.count(index));
             if (end > from && !page.isLeaf()) {
-                Page child = pages.tryRead(page.child(index));
+                Page child = pages.tryReadOnce(page.child(index));
                 isComplete &= child != null && match(child, start, from, to, value, positions);
             } else if (end > from && page.hasValueAt(index, value)) {
                 positions.add(start);
@@ -206,36 +202,7 @@ public final class Tree {
 
     /** Removes the items at ascending positions, whose pages have been read. It rewrites each page once. */
     public void removeAll(List<Long> positions) {
-        shrinkTo(cutAll(root, 0, positions), positions.size());
-    }
-
-    private Page cutAll(Page page, long start, List<Long> positions) {
-        pages.admitCopy(page.bytes());
-        List<Item> kept = new ArrayList<>();
-        List<Integer> changed = new ArrayList<>();
-        for (int index = 0, next = 0; page.has(index); index++) {
-            long count = page.isLeaf() ? 1 : page.count(index);
-            int first = next;
-            while (next < positions.size() && positions.get(next) < start + count) {
-                next++;
-            }
-            if (next == first) {
-                kept.add(new Item(page.key(index), page.value(index)));
-            } else if (next - first < count) {
-                Page child = cutAll(pages.read(page.child(index)), start, positions.subList(first, next));
-                pages.write(page.child(index), child);
-                changed.add(kept.size());
-                kept.add(reference(page.key(index), page.child(index), child));
-            } else if (!page.isLeaf()) {
-                free(page.child(index), page.height() - 1);
-            }
-            start += count;
-        }
-        Page result = Page.ofHeight(page.height()).splice(0, 0, kept);
-        for (int index : changed.reversed()) {
-            result = mergeIfSmall(result, index);
-        }
-        return result;
+        shrinkTo(new TreeCutter(pages).cutAll(root, 0, positions), positions.size());
     }
 
     /** Returns the number of items whose keys are less than this one. */
@@ -345,11 +312,11 @@ public final class Tree {
         return page.splice(index, index + 1, children);
     }
 
-    private static Item reference(Bytes separator, long number, Page page) {
+    static Item reference(Bytes separator, long number, Page page) {
         return Page.reference(separator, number, page.count());
     }
 
-    private static int maxBytes(Page page) {
+    static int maxBytes(Page page) {
         return page.isLeaf() ? LEAF_BYTES : INTERIOR_BYTES;
     }
 
@@ -396,24 +363,9 @@ public final class Tree {
     public Optional<Bytes> remove(Bytes key) {
         Optional<Bytes> value = find(key);
         if (value.isPresent()) {
-            shrinkTo(cutKey(root, key), 1);
+            shrinkTo(new TreeCutter(pages).cutKey(root, key), 1);
         }
         return value;
-    }
-
-    /** Removes an item that exists, and whose pages have been read. */
-    private Page cutKey(Page page, Bytes key) {
-        pages.admitCopy(page.bytes());
-        int index = page.search(key);
-        if (!page.isLeaf()) {
-            long number = page.child(index);
-            if (page.count(index) > 1) {
-                pages.write(number, cutKey(pages.read(number), key));
-                return mergeIfSmall(page.withCount(index, page.count(index) - 1), index);
-            }
-            free(number, page.height() - 1);
-        }
-        return page.splice(index, index + 1, List.of());
     }
 
     /**
@@ -426,10 +378,11 @@ public final class Tree {
             return;
         }
         boolean detaches = to - from >= MIN_DETACHED_ITEMS && pages.acceptsGarbage();
-        if (!readForRemoval(root, from, to, detaches)) {
+        TreeCutter cutter = new TreeCutter(pages);
+        if (!cutter.readForRemoval(root, from, to, detaches)) {
             throw pages.unavailable();
         }
-        shrinkTo(cut(root, from, to, detaches), to - from);
+        shrinkTo(cutter.cut(root, from, to, detaches), to - from);
     }
 
     /** Replaces the root after a removal, and drops the levels that have only one child. */
@@ -447,81 +400,5 @@ public final class Tree {
             pages.free(root.child(0));
             root = only;
         }
-    }
-
-    private boolean readForRemoval(Page page, long from, long to, boolean detaches) {
-        boolean isComplete = true;
-        long start = 0;
-        for (int index = 0; !page.isLeaf() && page.has(index) && start < to; index++) {
-            long end = start + page.count(index);
-            if (end > from && ((page.height() > 1 && !detaches) || start < from || end > to)) {
-                Page child = pages.tryRead(page.child(index));
-                isComplete &= child != null && readForRemoval(child, from - start, to - start, detaches);
-            }
-            start = end;
-        }
-        return isComplete;
-    }
-
-    private Page cut(Page page, long from, long to, boolean detaches) {
-        pages.admitCopy(page.bytes());
-        if (page.isLeaf()) {
-            return page.splice((int) Math.max(0, from), (int) Math.min(to, page.entries()), List.of());
-        }
-        int first = page.childAt(Math.max(0, from));
-        long start = page.countBefore(first);
-        long count = page.count(first);
-        if (from >= start && to <= start + count && to - from < count) {
-            pages.write(page.child(first), cut(pages.read(page.child(first)), from - start, to - start, detaches));
-            return mergeIfSmall(page.withCount(first, count - (to - from)), first);
-        }
-        int index = first;
-        List<Item> remaining = new ArrayList<>(2);
-        for (; page.has(index) && start < to; index++) {
-            long number = page.child(index);
-            long end = start + page.count(index);
-            if (start < from || end > to) {
-                Page child = cut(pages.read(number), from - start, to - start, detaches);
-                pages.write(number, child);
-                remaining.add(reference(page.key(index), number, child));
-            } else if (detaches && page.height() > 1) {
-                pages.addGarbage(number);
-            } else {
-                free(number, page.height() - 1);
-            }
-            start = end;
-        }
-        Page result = page.splice(first, index, remaining);
-        for (int changed = first + remaining.size() - 1; changed >= first; changed--) {
-            result = mergeIfSmall(result, changed);
-        }
-        return result;
-    }
-
-    private void free(long number, int height) {
-        if (height > 0) {
-            Page page = pages.read(number);
-            IntStream.range(0, page.entries()).forEach(index -> free(page.child(index), height - 1));
-        }
-        pages.free(number);
-    }
-
-    /** Merging is optional, so it is skipped if the neighbor is not available. */
-    private Page mergeIfSmall(Page parent, int index) {
-        Page child = pages.tryRead(parent.child(index), false);
-        if (child == null || child.bytes() >= maxBytes(child) / MIN_FILL_DIVISOR) {
-            return parent;
-        }
-        for (int left = Math.max(0, index - 1); left <= index && left + 1 < parent.entries(); left++) {
-            Page one = pages.tryRead(parent.child(left), false);
-            Page other = pages.tryRead(parent.child(left + 1), false);
-            if (one != null && other != null && one.bytes() + other.bytes() <= maxBytes(one)) {
-                Page merged = one.concat(other.isLeaf() ? other : other.withFirstKey(parent.key(left + 1)));
-                pages.write(parent.child(left), merged);
-                pages.free(parent.child(left + 1));
-                return parent.splice(left, left + 2, List.of(reference(parent.key(left), parent.child(left), merged)));
-            }
-        }
-        return parent;
     }
 }

@@ -59,13 +59,22 @@ public final class PageOverlay implements PageSource, PageSink {
 
     @Override
     public @Nullable Bytes read(CollectionType type, Bytes pageKey) {
+        return read(type, pageKey, bounds().uncachedBytes());
+    }
+
+    @Override
+    public @Nullable Bytes readOnce(CollectionType type, Bytes pageKey) {
+        return read(type, pageKey, 0);
+    }
+
+    private @Nullable Bytes read(CollectionType type, Bytes pageKey, long uncachedBytes) {
         isUsed = true;
         Written changed = written.get(pageKey);
         Bytes content = changed == null ? cached.get(pageKey) : changed.content();
         if (content == null && budget.charge(0) && budget.admit(Usage.PAGES, ++readPages)) {
             content = partition.collectionPage(pageKey).orElse(Bytes.EMPTY);
             hasMissed |= content.isEmpty();
-            if (content.length() < bounds().uncachedBytes()) {
+            if (content.length() < uncachedBytes) {
                 cache(pageKey, content);
             }
             budget.countRead(content.length(), type);

@@ -66,7 +66,7 @@ final class PageFixture implements PageSource {
                     reached.add(key);
                     return pages.get(key);
                 })
-                .detach();
+                .readAll();
         assertThat(reached.equals(pages.keySet()))
                 .as("%d of %d pages are reachable", reached.size(), pages.size())
                 .isTrue();

@@ -85,7 +85,7 @@ final class PageCheck {
             return;
         }
         StoredCollection.open(value, (_, pageKey) -> read(key, new StateKey(Space.PAGES, pageKey), reached))
-                .detach();
+                .readAll();
         garbageRecords()
                 .filter(record -> PageKeys.idOfGarbage(record.key()).equals(StoredCollection.idOf(value)))
                 .forEach(record -> new Garbage(record.key(), this::stored)

@@ -142,7 +142,7 @@ public final class SetCommands {
             popped = SetOperations.range(set.dictionary(), 0, set.length());
             set = keyspace.newCollection(CollectionType.SET);
         } else if (Rebuilding.isCheaper(set, count, keyspace.budget())) {
-            List<Item> members = SetOperations.range(set.dictionary(), 0, set.length());
+            List<Item> members = new ArrayList<>(SetOperations.range(set.dictionary(), 0, set.length()));
             popped = RandomSample.extract(members, (int) count, keyspace);
             StoredCollection rest = keyspace.newCollection(CollectionType.SET);
             rest.dictionary().orderLike(set.dictionary());

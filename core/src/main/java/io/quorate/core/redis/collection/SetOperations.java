@@ -5,13 +5,13 @@ import io.quorate.core.collection.Dictionary;
 import io.quorate.core.collection.DictionaryReader;
 import io.quorate.core.collection.Item;
 import io.quorate.core.collection.PageUnavailable;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Union, intersection and difference. The last two probe a large set instead of reading it. A set that is named twice is
@@ -31,7 +31,9 @@ final class SetOperations {
     static List<Item> union(List<Dictionary> sets) {
         List<Dictionary> distinct = sets.stream().distinct().toList();
         if (distinct.stream().anyMatch(Dictionary::isHashed)) {
-            return DictionaryReader.union(distinct, (_, _, member, _) -> new Item(member, Bytes.EMPTY));
+            List<Item> members = MemberList.ofSet();
+            DictionaryReader.<Item>union(distinct, (_, _, member, _) -> new Item(member, Bytes.EMPTY), members::add);
+            return members;
         }
         return distinct.stream()
                 .flatMap(set -> set.range(0, set.size()).stream())
@@ -49,7 +51,7 @@ final class SetOperations {
                 .sorted(Comparator.comparingLong(Dictionary::size))
                 .toList();
         Dictionary smallest = bySize.getFirst();
-        List<Item> common = new ArrayList<>();
+        List<Item> common = MemberList.ofSet();
         for (long from = 0; from < smallest.size() && common.size() < limit; ) {
             long to = from + Math.min(smallest.size() - from, Math.max(from, Math.max(MIN_CHUNK, limit)));
             List<Item> candidates = range(smallest, from, to);
@@ -72,19 +74,22 @@ final class SetOperations {
                 remaining = probe(remaining, other, false);
             }
         }
-        if (!removed.isEmpty()) {
-            remaining.removeIf(removed::contains);
-        }
-        return remaining;
+        return removed.isEmpty()
+                ? remaining
+                : remaining.stream()
+                        .filter(item -> !removed.contains(item))
+                        .collect(Collectors.toCollection(MemberList::ofSet));
     }
 
     static List<Item> range(Dictionary set, long from, long to) {
-        return DictionaryReader.range(set, from, to, (member, _) -> new Item(member, Bytes.EMPTY));
+        List<Item> members = MemberList.ofSet();
+        DictionaryReader.visit(set, from, to, (member, _) -> members.add(new Item(member, Bytes.EMPTY)));
+        return members;
     }
 
     private static List<Item> probe(List<Item> candidates, Dictionary set, boolean isMember) {
         Function<Bytes, Optional<Bytes>> lookup = DictionaryReader.lookup(set, candidates.size());
-        List<Item> kept = new ArrayList<>();
+        List<Item> kept = MemberList.ofSet();
         PageUnavailable.forEach(candidates, item -> {
             if (lookup.apply(item.key()).isPresent() == isMember) {
                 kept.add(item);

@@ -49,7 +49,10 @@ final class SortedSetOperations {
 
         /** Returns members with their weighted scores. */
         List<Entry> range(long from, long to) {
-            return DictionaryReader.range(collection.dictionary(), from, to, this::entry);
+            List<Entry> entries = MemberList.ofSortedSet();
+            DictionaryReader.visit(
+                    collection.dictionary(), from, to, (member, value) -> entries.add(entry(member, value)));
+            return entries;
         }
 
         Entry entry(Bytes member, Bytes value) {
@@ -123,7 +126,7 @@ final class SortedSetOperations {
         List<Entry> result = operation == Operation.UNION ? union() : filter();
         keyspace.budget().borrow(output == Output.MEMBERS ? result.size() * Elements.POSITION_BYTES : 0);
         return switch (output) {
-            case MEMBERS -> StoredSortedSet.reply(result.stream().sorted().toList(), withScores);
+            case MEMBERS -> StoredSortedSet.reply(Entry.ranked(result), withScores);
             case STORE -> StoredSortedSet.store(keyspace, arguments.at(1), result, arguments.name());
             case COUNT -> new Reply.Int(limit == 0 ? result.size() : Math.min(limit, result.size()));
         };
@@ -165,17 +168,22 @@ final class SortedSetOperations {
     private List<Entry> union() {
         List<Dictionary> sets =
                 inputs.stream().map(input -> input.collection().dictionary()).toList();
-        return DictionaryReader.<Entry>union(sets, (total, input, member, value) -> {
-            Entry entry = inputs.get(input).entry(count(member), value);
-            return total == null ? entry : combine(total, entry.score());
-        });
+        List<Entry> result = MemberList.ofSortedSet();
+        DictionaryReader.<Entry>union(
+                sets,
+                (total, input, member, value) -> {
+                    Entry entry = inputs.get(input).entry(count(member), value);
+                    return total == null ? entry : combine(total, entry.score());
+                },
+                result::add);
+        return result;
     }
 
     /** Looks up the members of the first input in the others. */
     private List<Entry> filter() {
         long size = inputs.getFirst().collection().length();
         long batch = limit == 0 ? size : Math.min(size, Math.max(limit, MIN_BATCH));
-        List<Entry> result = new ArrayList<>();
+        List<Entry> result = MemberList.ofSortedSet();
         for (long from = 0; from < size && (limit == 0 || result.size() < limit); from += batch) {
             List<Entry> entries = inputs.getFirst().range(from, Math.min(size, from + batch));
             for (Input other : inputs.subList(1, inputs.size())) {
@@ -187,7 +195,7 @@ final class SortedSetOperations {
     }
 
     private List<Entry> filter(List<Entry> entries, Input other) {
-        List<Entry> kept = new ArrayList<>();
+        List<Entry> kept = MemberList.ofSortedSet();
         if (keyspace.budget().admitElements(CollectionType.ZSET, entries.size())) {
             Function<Bytes, Optional<Bytes>> lookup =
                     DictionaryReader.lookup(other.collection().dictionary(), entries.size());

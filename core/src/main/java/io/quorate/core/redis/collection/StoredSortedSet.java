@@ -7,6 +7,7 @@ import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.DictionaryReader;
 import io.quorate.core.collection.Item;
 import io.quorate.core.collection.PageUnavailable;
+import io.quorate.core.collection.SortedView;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.collection.TreeBuilder;
 import io.quorate.core.collection.TreeReader;
@@ -15,7 +16,7 @@ import io.quorate.core.redis.Budget.Usage;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.Reply;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,11 +47,20 @@ public record StoredSortedSet(StoredCollection stored) {
             return score == other.score ? member.compareTo(other.member) : Double.compare(score, other.score);
         }
 
+        static List<Entry> ranked(List<Entry> entries) {
+            return new SortedView<>(entries, Entry::orderedScore, Comparator.comparing(Entry::member));
+        }
+
+        /** Returns a signed number that sorts as the score does. */
+        private long orderedScore() {
+            long bits = Double.doubleToLongBits(score + 0.0);
+            return bits < 0 ? bits ^ Long.MAX_VALUE : bits;
+        }
+
         /** Returns the key in the primary tree. */
         Bytes key() {
-            long bits = Double.doubleToLongBits(score + 0.0);
             return new BytePacker(Long.BYTES + member.length())
-                    .bigEndian(bits < 0 ? ~bits : bits ^ Long.MIN_VALUE, Long.BYTES)
+                    .bigEndian(orderedScore() ^ Long.MIN_VALUE, Long.BYTES)
                     .raw(member)
                     .toBytes();
         }
@@ -93,8 +103,7 @@ public record StoredSortedSet(StoredCollection stored) {
      * @return false if a member is repeated, in which case the set must not be saved
      */
     public boolean fill(List<Entry> entries) {
-        List<Entry> ranked = new ArrayList<>(entries);
-        ranked.sort(null);
+        List<Entry> ranked = Entry.ranked(entries);
         // A small dictionary shows its order. A large one is built faster from entries that are in its order already.
         List<Entry> inserted = entries.size() < MIN_UNRANKED ? ranked : entries;
         if (!stored.dictionary().fill(inserted, Entry::member, entry -> encode(entry.score()))) {
@@ -189,7 +198,7 @@ public record StoredSortedSet(StoredCollection stored) {
         if (!budget.admitElements(CollectionType.ZSET, size() - range.size())) {
             throw new PageUnavailable(true);
         }
-        List<Entry> kept = new ArrayList<>();
+        List<Entry> kept = MemberList.ofSortedSet();
         PageUnavailable.forEach(
                 List.of(new IndexRange(0, range.from()), new IndexRange(range.to(), size())),
                 part -> new TreeReader(stored.primary(), part.from(), part.to()).forEachRemaining(item -> {

@@ -124,7 +124,7 @@ final class PartitionFixture implements PartitionView, Budget.Allowance {
                 .map(Record::value)
                 .filter(Keyspace::isCollection)
                 .forEach(value -> StoredCollection.open(value, (_, key) -> unclaimed.remove(key))
-                        .detach());
+                        .readAll());
         pages.keySet().stream()
                 .filter(PageKeys::isGarbage)
                 .forEach(key -> new Garbage(key, page -> Optional.ofNullable(pages.get(page)))

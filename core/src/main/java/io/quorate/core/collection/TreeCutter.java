@@ -1,0 +1,144 @@
+package io.quorate.core.collection;
+
+import io.quorate.api.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Removes items from the subtrees of a {@link Tree}. A method writes, frees and merges the pages below the given one, and
+ * returns the new content of that.
+ */
+final class TreeCutter {
+
+    /** A page below this fraction of its size is merged with a neighbor, if they fit into one. */
+    private static final int MIN_FILL_DIVISOR = 4;
+
+    private final PageBuffer pages;
+
+    TreeCutter(PageBuffer pages) {
+        this.pages = pages;
+    }
+
+    Page cutAll(Page page, long start, List<Long> positions) {
+        pages.admitCopy(page.bytes());
+        List<Item> kept = new ArrayList<>();
+        List<Integer> changed = new ArrayList<>();
+        for (int index = 0, next = 0; page.has(index); index++) {
+            long count = page.isLeaf() ? 1 : page.count(index);
+            int first = next;
+            while (next < positions.size() && positions.get(next) < start + count) {
+                next++;
+            }
+            if (next == first) {
+                kept.add(new Item(page.key(index), page.value(index)));
+            } else if (next - first < count) {
+                Page child = cutAll(pages.read(page.child(index)), start, positions.subList(first, next));
+                pages.write(page.child(index), child);
+                changed.add(kept.size());
+                kept.add(Tree.reference(page.key(index), page.child(index), child));
+            } else if (!page.isLeaf()) {
+                free(page.child(index), page.height() - 1);
+            }
+            start += count;
+        }
+        Page result = Page.ofHeight(page.height()).splice(0, 0, kept);
+        for (int index : changed.reversed()) {
+            result = mergeIfSmall(result, index);
+        }
+        return result;
+    }
+
+    /** Removes an item that exists, and whose pages have been read. */
+    Page cutKey(Page page, Bytes key) {
+        pages.admitCopy(page.bytes());
+        int index = page.search(key);
+        if (!page.isLeaf()) {
+            long number = page.child(index);
+            if (page.count(index) > 1) {
+                pages.write(number, cutKey(pages.read(number), key));
+                return mergeIfSmall(page.withCount(index, page.count(index) - 1), index);
+            }
+            free(number, page.height() - 1);
+        }
+        return page.splice(index, index + 1, List.of());
+    }
+
+    /** Reads the pages that {@link #cut} needs; returns false if one is missing. */
+    boolean readForRemoval(Page page, long from, long to, boolean detaches) {
+        boolean isComplete = true;
+        long start = 0;
+        for (int index = 0; !page.isLeaf() && page.has(index) && start < to; index++) {
+            long end = start + page.count(index);
+            if (end > from && ((page.height() > 1 && !detaches) || start < from || end > to)) {
+                Page child = pages.tryRead(page.child(index));
+                isComplete &= child != null && readForRemoval(child, from - start, to - start, detaches);
+            }
+            start = end;
+        }
+        return isComplete;
+    }
+
+    Page cut(Page page, long from, long to, boolean detaches) {
+        pages.admitCopy(page.bytes());
+        if (page.isLeaf()) {
+            return page.splice((int) Math.max(0, from), (int) Math.min(to, page.entries()), List.of());
+        }
+        int first = page.childAt(Math.max(0, from));
+        long start = page.countBefore(first);
+        long count = page.count(first);
+        if (from >= start && to <= start + count && to - from < count) {
+            pages.write(page.child(first), cut(pages.read(page.child(first)), from - start, to - start, detaches));
+            return mergeIfSmall(page.withCount(first, count - (to - from)), first);
+        }
+        int index = first;
+        List<Item> remaining = new ArrayList<>(2);
+        for (; page.has(index) && start < to; index++) {
+            long number = page.child(index);
+            long end = start + page.count(index);
+            if (start < from || end > to) {
+                Page child = cut(pages.read(number), from - start, to - start, detaches);
+                pages.write(number, child);
+                remaining.add(Tree.reference(page.key(index), number, child));
+            } else if (detaches && page.height() > 1) {
+                pages.addGarbage(number);
+            } else {
+                free(number, page.height() - 1);
+            }
+            start = end;
+        }
+        Page result = page.splice(first, index, remaining);
+        for (int changed = first + remaining.size() - 1; changed >= first; changed--) {
+            result = mergeIfSmall(result, changed);
+        }
+        return result;
+    }
+
+    private void free(long number, int height) {
+        if (height > 0) {
+            Page page = pages.read(number);
+            IntStream.range(0, page.entries()).forEach(index -> free(page.child(index), height - 1));
+        }
+        pages.free(number);
+    }
+
+    /** Merging is optional, so it is skipped if the neighbor is not available. */
+    private Page mergeIfSmall(Page parent, int index) {
+        Page child = pages.tryRead(parent.child(index), false);
+        if (child == null || child.bytes() >= Tree.maxBytes(child) / MIN_FILL_DIVISOR) {
+            return parent;
+        }
+        for (int left = Math.max(0, index - 1); left <= index && left + 1 < parent.entries(); left++) {
+            Page one = pages.tryRead(parent.child(left), false);
+            Page other = pages.tryRead(parent.child(left + 1), false);
+            if (one != null && other != null && one.bytes() + other.bytes() <= Tree.maxBytes(one)) {
+                Page merged = one.concat(other.isLeaf() ? other : other.withFirstKey(parent.key(left + 1)));
+                pages.write(parent.child(left), merged);
+                pages.free(parent.child(left + 1));
+                return parent.splice(
+                        left, left + 2, List.of(Tree.reference(parent.key(left), parent.child(left), merged)));
+            }
+        }
+        return parent;
+    }
+}
