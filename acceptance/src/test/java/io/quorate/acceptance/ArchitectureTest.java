@@ -117,7 +117,10 @@ class ArchitectureTest {
                 .ignoreDependency(
                         alwaysTrue(),
                         resideInAnyPackage(
-                                "io.quorate.server.text..", "io.quorate.server.fault..", "io.quorate.server.files.."))
+                                "io.quorate.server.text..",
+                                "io.quorate.server.fault..",
+                                "io.quorate.server.files..",
+                                "io.quorate.server.threads.."))
                 .because("adapters meet in wiring: take a port of core as a constructor argument")
                 .allowEmptyShould(true)
                 .check(PRODUCT);

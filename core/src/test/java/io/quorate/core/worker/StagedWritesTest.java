@@ -120,11 +120,11 @@ class StagedWritesTest extends RedisScenario {
     }
 
     @Test
-    void entriesAreInFlightUpToHalfOfTheReplicationWindow() {
+    void entriesAreInFlightUpToTheSizeOfOneMessage() {
         long start = sendUntilLogged(NEW_LIST, 1);
         run("wait 100ms");
 
-        assertThat(lastIndex("w1") - start).isEqualTo(WorkerSettings.STANDARD.inFlightBytes() / 2 / VALUE.length());
+        assertThat(lastIndex("w1") - start).isEqualTo(WorkerSettings.STANDARD.appendBytes() / VALUE.length());
     }
 
     @Test

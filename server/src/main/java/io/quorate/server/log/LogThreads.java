@@ -1,5 +1,6 @@
 package io.quorate.server.log;
 
+import io.quorate.server.threads.ForegroundThread;
 import java.io.IOException;
 
 /** The log's writer thread and maintenance thread. Both sleep when idle. */
@@ -43,8 +44,10 @@ final class LogThreads {
 
     private void write() {
         try {
+            ForegroundThread scheduling = new ForegroundThread();
             boolean more = true;
             while (more && !failure.isReported()) {
+                scheduling.adapt();
                 boolean stopping = closing; // read first, so that the step sees every record appended before close
                 more = switch (log.writeOnce()) {
                     case WROTE -> true;

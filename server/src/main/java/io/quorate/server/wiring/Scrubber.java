@@ -5,6 +5,7 @@ import io.quorate.api.KeyedRecord;
 import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.KeyValueStore;
 import io.quorate.core.port.ReplicaMeta;
+import io.quorate.server.threads.BackgroundThreads;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -45,8 +46,7 @@ public final class Scrubber {
         this.store = store;
         this.onCorrupted = onCorrupted;
         this.clock = clock;
-        this.executor = Executors.newSingleThreadScheduledExecutor(
-                Thread.ofPlatform().daemon().name(name + "-scrub").factory());
+        this.executor = Executors.newSingleThreadScheduledExecutor(BackgroundThreads.named(name + "-scrub"));
     }
 
     public void start() {

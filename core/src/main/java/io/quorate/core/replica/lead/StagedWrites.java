@@ -173,12 +173,12 @@ final class StagedWrites implements LeaderComponent {
     }
 
     /**
-     * Leaves a part of the replication window to other requests. A watch gets one entry at a time, because the next
-     * ones could displace its position from the retained entries.
+     * A short write waits for the bytes in flight, and for those of its gateway's previous batch. A watch gets one entry
+     * at a time, because the next ones could displace its position from the retained entries.
      */
     private boolean isWindowOpen() {
-        long windowBytes = Math.max(context.settings.appendBytes(), context.settings.inFlightBytes() / 2);
-        return inFlightBytes == 0 || (inFlightBytes + lastEntryBytes <= windowBytes && !watches.isInUse());
+        return inFlightBytes == 0
+                || (inFlightBytes + lastEntryBytes <= context.settings.appendBytes() && !watches.isInUse());
     }
 
     /** Only a full worker stops a write for longer than the patience, because the write holds locks. */

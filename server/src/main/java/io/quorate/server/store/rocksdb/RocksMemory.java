@@ -1,6 +1,7 @@
 package io.quorate.server.store.rocksdb;
 
 import io.quorate.server.store.StoreOpenException;
+import io.quorate.server.threads.BackgroundThreads;
 import org.rocksdb.Env;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Priority;
@@ -33,9 +34,10 @@ public final class RocksMemory implements AutoCloseable {
     /** Loads the native library, and fails if it cannot. The memory itself is allocated on demand. */
     public static RocksMemory allocate(RocksSettings settings) throws StoreOpenException {
         RocksLibrary.load();
-        Env.getDefault()
-                .setBackgroundThreads(STORES_PER_PROCESS, Priority.HIGH)
-                .setBackgroundThreads(STORES_PER_PROCESS * (settings.backgroundJobs() - 1), Priority.LOW);
+        Env.getDefault().setBackgroundThreads(STORES_PER_PROCESS, Priority.HIGH);
+        int compactions = STORES_PER_PROCESS * (settings.backgroundJobs() - 1);
+        BackgroundThreads.startNative(
+                "compaction", () -> Env.getDefault().setBackgroundThreads(compactions, Priority.LOW));
         return new RocksMemory(settings);
     }
 

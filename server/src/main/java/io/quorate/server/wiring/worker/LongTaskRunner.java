@@ -14,6 +14,7 @@ import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.replica.state.LongTask;
 import io.quorate.core.worker.WorkerCore;
 import io.quorate.server.redis.peers.SharedScripts.Killed;
+import io.quorate.server.threads.BackgroundThreads;
 import io.quorate.server.wiring.Clock;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -43,7 +44,7 @@ final class LongTaskRunner {
     private static final int THREADS = 8;
     private static final long WAIT_SECONDS = 10;
 
-    /** Java's thread priorities have no effect on Linux, and an event loop that wakes up does not preempt a task. */
+    /** An event loop that wakes up in the batch class does not preempt a task, whatever their priorities. */
     private static final long YIELD_INTERVAL_NANOS = 1_000_000;
 
     private static final int CALLS_PER_CLOCK_READ = 16;
@@ -67,8 +68,7 @@ final class LongTaskRunner {
         this.store = store;
         this.core = core;
         this.maxWork = maxWork;
-        this.threads = Executors.newFixedThreadPool(
-                THREADS, Thread.ofPlatform().daemon().name(name + "-long-", 0).factory());
+        this.threads = Executors.newFixedThreadPool(THREADS, BackgroundThreads.named(name + "-long"));
     }
 
     void attach(WorkerRedisEnvironment environment) {

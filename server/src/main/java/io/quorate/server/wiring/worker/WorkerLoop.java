@@ -15,6 +15,7 @@ import io.quorate.core.wire.ByteWriter;
 import io.quorate.core.wire.LogRecordCodecV1;
 import io.quorate.core.worker.Withdrawals;
 import io.quorate.core.worker.WorkerCore;
+import io.quorate.server.threads.ForegroundThread;
 import io.quorate.server.wiring.Clock;
 import io.quorate.server.wiring.RequestIds;
 import io.vertx.core.Context;
@@ -52,6 +53,7 @@ final class WorkerLoop implements StoreExecutor.Core {
     private final Map<Long, Consumer<WorkerService.PullReport>> pulls = new HashMap<>();
     private final AtomicLong durable = new AtomicLong();
     private final ByteWriter writer = new ByteWriter();
+    private final ForegroundThread scheduling = new ForegroundThread();
     private @Nullable MessageBatcher batcher;
     private @Nullable StoreExecutor store;
     private @Nullable WorkerBackups backups;
@@ -245,6 +247,7 @@ final class WorkerLoop implements StoreExecutor.Core {
             publishMap();
             iterationListener.run();
             scheduleTimer();
+            scheduling.adapt();
         } catch (RuntimeException | Error e) {
             failed(e);
         }
