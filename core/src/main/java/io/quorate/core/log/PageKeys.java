@@ -63,6 +63,10 @@ public final class PageKeys {
                 .array());
     }
 
+    public static boolean isPage(Bytes key) {
+        return key.length() > 1 && key.at(key.length() - 1) == PAGE;
+    }
+
     public static boolean isGarbage(Bytes key) {
         return key.length() > GARBAGE_SUFFIX_BYTES && key.at(key.length() - 1) == GARBAGE;
     }

@@ -9,6 +9,7 @@ import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandFamily;
 import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.CommandSpec.Span;
@@ -26,6 +27,8 @@ final class KeyCommands {
 
     /** Added to the index of a watched revision that is no version of the key, but precedes its next removal. */
     private static final long ABSENT = 1L << 62;
+
+    private static final int MAX_UNSORTED_KEYS = 4_096;
 
     private KeyCommands() {}
 
@@ -66,10 +69,22 @@ final class KeyCommands {
 
     private static Reply delete(Arguments arguments, Keyspace keyspace) {
         long deleted = 0;
-        for (Bytes key : arguments.from(1)) {
+        for (Bytes key : inStoredOrder(arguments.from(1), keyspace)) {
             deleted += delete(keyspace, key) ? 1 : 0;
         }
         return new Reply.Int(deleted);
+    }
+
+    /**
+     * Sorts many keys, so that each replica reads and writes its store sequentially. Keyspace events keep the client's
+     * order, and an attempt that is going to exceed its budget does not sort in vain.
+     */
+    private static List<Bytes> inStoredOrder(List<Bytes> keys, Keyspace keyspace) {
+        return keys.size() > MAX_UNSORTED_KEYS
+                        && keyspace.budget().cap(Budget.Usage.KEYS, keys.size()) == keys.size()
+                        && !keyspace.context().events().has(KeyspaceEvents.GENERIC)
+                ? keys.stream().sorted().toList()
+                : keys;
     }
 
     /** Deletes a key and publishes the keyspace event; returns whether it existed. */

@@ -12,7 +12,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What a batch that has not been written yet changes in a replica's key counts. It subtracts the records that the batch
@@ -30,22 +29,16 @@ final class CountChange {
     private final KeyTally difference = new KeyTally(List.of());
     private final List<Bytes> dropped = new ArrayList<>();
 
-    /** @param isDense whether the changes are sorted, and concern so many records that an iterator should find them */
-    CountChange(
-            RocksDatabase database,
-            ReplicaState state,
-            KeyRanges cleared,
-            Stream<StoredChange> changes,
-            boolean isDense) {
+    CountChange(RocksDatabase database, ReplicaState state, KeyRanges cleared, Stream<StoredChange> changes) {
         this.database = database;
         this.state = state;
         this.cleared = cleared;
         if (!cleared.isEmpty()) {
             countSurvivors();
         }
-        try (SortedLookups lookups = isDense ? new SortedLookups(database) : null) {
-            changes.filter(change -> change.space().isClientData()).forEachOrdered(change -> add(change, lookups));
-        }
+        // Not multiGetAsList, which reports an unreadable record as absent.
+        KeyReadAhead stored = new KeyReadAhead(database, null, key -> database.value(RocksFamily.DATA, key));
+        changes.filter(change -> change.space().isClientData()).forEachOrdered(change -> add(change, stored));
     }
 
     private void countSurvivors() {
@@ -72,7 +65,7 @@ final class CountChange {
                 .toList());
     }
 
-    private void add(StoredChange change, @Nullable SortedLookups lookups) {
+    private void add(StoredChange change, KeyReadAhead stored) {
         Bytes key = change.key();
         if (!change.isDeletion()) {
             difference.add(change.space(), key, change.encodedRecord(), 1);
@@ -85,12 +78,7 @@ final class CountChange {
             return;
         }
         int generation = DataKeys.generation(change.space(), state.keyGeneration());
-        int partition = state.meta().partition();
-        byte[] dataKey = DataKeys.of(partition, generation, key);
-        // Not multiGetAsList, which reports an unreadable record as absent.
-        byte[] replaced = lookups == null
-                ? database.value(RocksFamily.DATA, dataKey)
-                : lookups.value(partition, generation, dataKey);
+        byte[] replaced = stored.value(state.meta().partition(), generation, key);
         if (replaced != null) {
             difference.add(change.space(), key, Bytes.wrap(replaced), -1);
         }

@@ -11,6 +11,7 @@ import io.quorate.core.port.StoredChange;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.server.store.KeyCountsV1;
 import io.quorate.server.store.ReplicaState;
+import io.quorate.server.threads.BackgroundThreads;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -45,12 +46,6 @@ final class RocksCounts implements AutoCloseable {
     /** A recount starts only while fewer walks are running or waiting. */
     private static final int MAX_WALKS_FOR_RECOUNT = 2;
 
-    /** An iterator crosses about this many bytes of small records in the time of a point read. */
-    private static final long DENSE_BYTES_PER_CHANGE = 1_500;
-
-    /** A smaller batch would not make up for the tombstones that an iterator may have to cross. */
-    private static final int MIN_DENSE_CHANGES = 1_024;
-
     /** @param voided the databases that have been cleared since the walk began */
     private record PendingWalk(CountWalk walk, boolean isRecount, BitSet voided) {}
 
@@ -78,8 +73,8 @@ final class RocksCounts implements AutoCloseable {
     private final RocksReplicas replicas;
     private final Map<Integer, Counted> byPartition = new ConcurrentHashMap<>();
     private final AtomicInteger backgroundWalks = new AtomicInteger();
-    private final ExecutorService background = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().daemon().name("store-count").factory());
+    private final ExecutorService background =
+            Executors.newSingleThreadExecutor(BackgroundThreads.named("store-count"));
 
     private volatile boolean storesCounts;
 
@@ -111,20 +106,13 @@ final class RocksCounts implements AutoCloseable {
         if (counted != null) {
             counted.state = next;
             counted.isStored = false;
-            boolean isDense = isDense(counted, changes.size());
-            reading(counted, () -> apply(counted, new CountChange(database, next, cleared, changes.stream(), isDense)));
+            reading(counted, () -> apply(counted, new CountChange(database, next, cleared, changes.stream())));
         }
         if (storesCounts && counted != null && counted.isComplete()) {
             store(batch, counted);
         } else if (storesCounts) {
             batch.delete(RocksFamily.META, MetaKeys.counts(partition));
         }
-    }
-
-    private static boolean isDense(Counted counted, int changes) {
-        return changes >= MIN_DENSE_CHANGES
-                && counted.isComplete()
-                && counted.sums.counts().stream().mapToLong(KeyCounts::bytes).sum() <= changes * DENSE_BYTES_PER_CHANGE;
     }
 
     private void apply(Counted counted, CountChange change) {
@@ -145,7 +133,7 @@ final class RocksCounts implements AutoCloseable {
                 return Optional.empty();
             }
             KeyTally sums = new KeyTally(counted.sums.counts());
-            reading(counted, () -> new CountChange(database, counted.state, cleared, changes, false).applyTo(sums));
+            reading(counted, () -> new CountChange(database, counted.state, cleared, changes).applyTo(sums));
             return counted.isLost || !sums.isValid() ? Optional.empty() : Optional.of(sums.counts());
         }
     }

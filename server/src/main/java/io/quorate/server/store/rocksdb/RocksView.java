@@ -9,6 +9,7 @@ import io.quorate.server.store.CloseGuard;
 import io.quorate.server.store.SpaceKey;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.Snapshot;
 
@@ -22,6 +23,7 @@ final class RocksView implements StoreView {
     private final ReadOptions notCaching;
     private final RocksRecords records;
     private final PageReadAhead pages;
+    private final KeyReadAhead keys;
     private boolean closed;
 
     /** Takes the snapshot. Requires a database permit and the partition lock. */
@@ -33,6 +35,7 @@ final class RocksView implements StoreView {
         this.caching = new ReadOptions().setSnapshot(snapshot);
         this.notCaching = new ReadOptions().setSnapshot(snapshot).setFillCache(false);
         this.records = new RocksRecords(database, partition, keyGeneration, snapshot);
+        this.keys = new KeyReadAhead(database, snapshot, key -> database.value(RocksFamily.DATA, key, caching));
         this.pages = new PageReadAhead(
                 key -> read(Space.PAGES, key, notCaching),
                 (prefix, limit) -> records.scan(Space.PAGES, prefix, prefix, limit));
@@ -41,14 +44,21 @@ final class RocksView implements StoreView {
     @Override
     public synchronized Optional<Record> read(Space space, Bytes key) {
         try (var _ = enter()) {
-            return space == Space.PAGES ? pages.read(key) : read(space, key, caching);
+            return switch (space) {
+                case KEYS -> decoded(space, key, keys.value(partition, keyGeneration, key));
+                case PAGES -> pages.read(key);
+                case SYSTEM -> read(space, key, caching);
+            };
         }
     }
 
     private Optional<Record> read(Space space, Bytes key, ReadOptions options) {
         byte[] dataKey = DataKeys.of(partition, DataKeys.generation(space, keyGeneration), key);
-        return Optional.ofNullable(database.value(RocksFamily.of(space), dataKey, options))
-                .map(encoded -> database.decoded(partition, new SpaceKey(space, key), encoded));
+        return decoded(space, key, database.value(RocksFamily.of(space), dataKey, options));
+    }
+
+    private Optional<Record> decoded(Space space, Bytes key, byte @Nullable [] encoded) {
+        return Optional.ofNullable(encoded).map(bytes -> database.decoded(partition, new SpaceKey(space, key), bytes));
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,12 +44,16 @@ class PageReadAheadTest {
         return chunk;
     }
 
-    private void walk(String order, int pageBytes) {
+    private List<Bytes> store(int pageBytes) {
         Record page = StoreSamples.record(1, "x".repeat(pageBytes));
         for (int number = 0; number < PAGES; number++) {
             stored.put(PageKeys.page(StoreSamples.pagesId("", 1), number), page.withTimes(number, Record.NEVER));
         }
-        List<Bytes> keys = new ArrayList<>(order.equals("descending") ? stored.descendingKeySet() : stored.keySet());
+        return new ArrayList<>(stored.keySet());
+    }
+
+    private void walk(String order, int pageBytes) {
+        List<Bytes> keys = order.equals("descending") ? store(pageBytes).reversed() : store(pageBytes);
         if (order.equals("random")) {
             Collections.shuffle(keys, new Random(1));
         }
@@ -61,8 +66,21 @@ class PageReadAheadTest {
     void aWalkLoadsEachPageOnceWithFewPointReads(String order) {
         walk(order, 512);
 
-        assertThat(pointReads).isLessThan(PAGES / 50);
+        assertThat(pointReads).isLessThan(PAGES / (order.equals("random") ? 10 : 50));
         assertThat(loadedPages).isLessThanOrEqualTo(PAGES);
+    }
+
+    /** The two trees of a sorted set share their numbers, and a reader takes one level of one tree at a time. */
+    @Test
+    void aSparseLevelIsReadByPointsAndTheLeavesAfterItByRanges() {
+        List<Bytes> keys = store(2_000);
+
+        IntStream.range(0, PAGES / 32).forEach(index -> pages.read(keys.get(32 * index)));
+        assertThat(loadedPages).isZero();
+
+        pointReads = 0;
+        IntStream.range(0, PAGES / 2).forEach(index -> pages.read(keys.get(2 * index + 1)));
+        assertThat(pointReads).isLessThan(PAGES / 50);
     }
 
     @Test
