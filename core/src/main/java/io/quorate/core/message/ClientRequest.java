@@ -1,6 +1,7 @@
 package io.quorate.core.message;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Limits;
 import io.quorate.api.Outcome;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
@@ -198,8 +199,22 @@ public sealed interface ClientRequest {
      *
      * @param avoidsTransactions from feature level 4: whether it fails with {@link Problem#CONDITION_FAILED} if a transaction
      *     across partitions has ever used the partition
+     * @param pattern from feature level 6, and not with {@code avoidsTransactions}: a Redis glob pattern that the returned
+     *     keys match; empty for all keys
      */
-    record Scan(ScanRequest request, boolean avoidsTransactions) implements ClientRequest {
+    record Scan(ScanRequest request, boolean avoidsTransactions, Bytes pattern) implements ClientRequest {
+        public static final int MAX_PATTERN_BYTES = Limits.MAX_KEY_BYTES;
+
+        public Scan {
+            if (pattern.length() > (avoidsTransactions ? 0 : MAX_PATTERN_BYTES)) {
+                throw new IllegalArgumentException("this scan cannot have a pattern of " + pattern.length() + " bytes");
+            }
+        }
+
+        public Scan(ScanRequest request, boolean avoidsTransactions) {
+            this(request, avoidsTransactions, Bytes.EMPTY);
+        }
+
         public Scan(ScanRequest request) {
             this(request, false);
         }

@@ -34,6 +34,10 @@ public final class Glob {
         this.pattern = pattern;
     }
 
+    public Bytes pattern() {
+        return pattern;
+    }
+
     /** Returns the literal prefix shared by all matching keys. */
     public Bytes prefix() {
         int length = 0;

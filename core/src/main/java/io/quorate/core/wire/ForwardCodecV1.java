@@ -1,5 +1,6 @@
 package io.quorate.core.wire;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.Consistency;
 import io.quorate.api.Outcome;
 import io.quorate.api.Partitioning;
@@ -29,7 +30,7 @@ import java.util.List;
  * request = kind:u8 requestId partition remainingMillis:zigzag mapVersion body
  * body    = WRITE: write | WRITE_WITH_OPTIONS: acks explain:flag write | READ, READ_LOCAL: key | SCAN: scan | WATCH: watch
  *         | RUN: request | FEED: feed | TRANSACT: partitions acks explain:flag write | STEP: round step
- *         | SCAN_WITHOUT_TRANSACTIONS: scan | COUNT: database awaitsLocks:flag
+ *         | SCAN_WITHOUT_TRANSACTIONS: scan | COUNT: database awaitsLocks:flag | SCAN_MATCHING: scan pattern:bytes
  * reply   = kind:u8 requestId (NOT_LEADER: term | BUSY: isRunning:flag | WATCHED_WITH_ENTRIES: outcome entries | others: outcome)
  * </pre>
  */
@@ -46,6 +47,7 @@ final class ForwardCodecV1 {
     private static final int STEP = 10;
     private static final int SCAN_WITHOUT_TRANSACTIONS = 11;
     private static final int COUNT = 12;
+    private static final int SCAN_MATCHING = 13;
 
     private static final int WRITTEN = 1;
     private static final int READ_REPLY = 2;
@@ -94,7 +96,12 @@ final class ForwardCodecV1 {
                 head(writer, FEED, request);
                 PubSubCodecV1.request(feed.partition()).write(writer, feed);
             }
-            case ClientRequest.Scan(ScanRequest scan, boolean avoidsTransactions) -> {
+            case ClientRequest.Scan scan
+            when !scan.pattern().isEmpty() -> {
+                head(writer, SCAN_MATCHING, request);
+                ScanCodecV1.matching(scan.request().partition()).write(writer, scan);
+            }
+            case ClientRequest.Scan(ScanRequest scan, boolean avoidsTransactions, Bytes _) -> {
                 head(writer, avoidsTransactions ? SCAN_WITHOUT_TRANSACTIONS : SCAN, request);
                 ScanCodecV1.request(scan.partition()).write(writer, scan);
             }
@@ -150,6 +157,7 @@ final class ForwardCodecV1 {
             case FEED -> new ClientRequest.Feed(PubSubCodecV1.request(partition).read(reader));
             case SCAN, SCAN_WITHOUT_TRANSACTIONS ->
                 new ClientRequest.Scan(ScanCodecV1.request(partition).read(reader), kind != SCAN);
+            case SCAN_MATCHING -> ScanCodecV1.matching(partition).read(reader);
             case COUNT -> ScanCodecV1.count(partition).read(reader);
             case WATCH ->
                 new ClientRequest.Watch(WatchCodecV1.request(partition).read(reader));

@@ -106,6 +106,8 @@ final class MessageSamples {
             samples.put(
                     "forward-scan-" + detail.name().toLowerCase(Locale.ROOT), forward(new ClientRequest.Scan(scan)));
         }
+        ScanRequest keys = new ScanRequest(3, Bytes.utf8("a"), Bytes.EMPTY, 10, 1_000, ScanDetail.KEYS);
+        samples.put("forward-scan-matching", forward(new ClientRequest.Scan(keys, false, Bytes.utf8("a*z"))));
         samples.put("forward-count", forward(new ClientRequest.Count(3, 200, true)));
         samples.put(
                 "forward-watch",

@@ -332,8 +332,7 @@ final class FakeKeyspace implements WorkerService {
         Runnable scan = request instanceof ClientRequest.Count count
                 ? () -> callback.accept(count(count))
                 : () -> scan(
-                        ((ClientRequest.Scan) request).request(),
-                        outcome -> callback.accept(new ClientReply.Scanned(outcome)));
+                        (ClientRequest.Scan) request, outcome -> callback.accept(new ClientReply.Scanned(outcome)));
         heldScans.ifPresentOrElse(steps -> steps.add(scan), scan);
     }
 
@@ -350,7 +349,8 @@ final class FakeKeyspace implements WorkerService {
         return new ClientReply.Counted(Optional.of(tally.counts()).filter(_ -> knowsCounts), new Revision(3, index));
     }
 
-    private void scan(ScanRequest request, Consumer<ScanOutcome> callback) {
+    private void scan(ClientRequest.Scan scan, Consumer<ScanOutcome> callback) {
+        ScanRequest request = scan.request();
         ScanOutcome planned = nextScans.pollFirst();
         if (planned != null) {
             callback.accept(planned);
@@ -358,6 +358,7 @@ final class FakeKeyspace implements WorkerService {
         }
         ScannedPage page = new KeyTable(LogPosition.START, 0, ClockOffset.NONE, 0, 1, new TableMemory())
                 .range(request.prefix(), request.from(), request.limit())
+                .matching(scan.pattern())
                 .page(
                         request,
                         (from, limit) -> records.tailMap(from, true).entrySet().stream()

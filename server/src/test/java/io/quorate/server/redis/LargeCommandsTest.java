@@ -13,6 +13,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a gateway does with commands and transactions beyond the limits of feature level 4. */
 class LargeCommandsTest {
@@ -83,5 +85,34 @@ class LargeCommandsTest {
         connection.runTimers();
 
         assertThat(connection.replies()).startsWith("+OK *100001 ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 25000", "6, 25"})
+    void leadersMatchThePatternOfKeysFromLevel6(int level, int transferred) {
+        cluster.level = level;
+        IntStream.range(0, 25_000).forEach(i -> cluster.store("{redis:1}" + i, "v"));
+        connection.send("SELECT 1", "KEYS *999");
+        connection.runTimers();
+
+        assertThat(connection.replies()).startsWith("+OK *25 ");
+        assertThat(cluster.scanned).isEqualTo(transferred);
+    }
+
+    @Test
+    void keysReadsEachKeyOnceWhileOtherClientsWrite() {
+        IntStream.range(0, 25_000).forEach(i -> cluster.store("{redis:1}" + "k".repeat(100) + i, "v"));
+        Deque<Runnable> scans = new ArrayDeque<>();
+        cluster.heldScans = Optional.of(scans);
+
+        connection.send("SELECT 1", "KEYS *");
+        while (!scans.isEmpty()) {
+            cluster.store("other", "v");
+            scans.removeFirst().run();
+            connection.runTimers();
+        }
+
+        assertThat(connection.replies()).startsWith("+OK *25000 ");
+        assertThat(cluster.scanned).isEqualTo(25_000);
     }
 }

@@ -16,6 +16,7 @@ import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.port.KeyTally;
 import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.Glob;
 import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.scan.OmittedValues;
 import io.quorate.core.wire.RecordCodecV1;
@@ -41,6 +42,7 @@ final class ScanCalls {
     private static final List<Bytes> PREFIXES =
             List.of(Bytes.EMPTY, Bytes.utf8("key-"), Bytes.utf8("brief-"), Bytes.utf8("compared-1"));
     private static final int MAX_KEYS = 6;
+    private static final Bytes PATTERN = Bytes.utf8("*[13579]");
 
     /**
      * An in-flight scan. See {@link PendingCall} for the other components.
@@ -49,6 +51,7 @@ final class ScanCalls {
      */
     record Scan(
             ScanRequest request,
+            Bytes pattern,
             SimulatedWorker worker,
             long processEpoch,
             long sentNanos,
@@ -84,23 +87,30 @@ final class ScanCalls {
                 1 + random.nextInt(MAX_KEYS),
                 ScanRequest.MAX_BYTES,
                 random.nextInt(4) == 0 ? ScanDetail.KEYS : ScanDetail.VALUES);
+        boolean isUpgraded = worker.core().orElseThrow().level() >= FeatureLevel.V0_5;
+        boolean matches = isUpgraded
+                && request.limit() == MAX_KEYS / 2
+                && !request.prefix().isEmpty();
+        Bytes pattern = matches ? PATTERN : Bytes.EMPTY;
         inFlight.put(
                 requestId,
                 new Scan(
                         request,
+                        pattern,
                         worker,
                         worker.processEpoch(),
                         cluster.time.nanos(),
                         acknowledged.getOrDefault(partition, 0L),
                         invariants.establishedTerm(partition),
                         faultFree));
-        boolean counts =
-                request.limit() <= MAX_KEYS / 3 && worker.core().orElseThrow().level() >= FeatureLevel.V0_5;
+        boolean counts = isUpgraded && request.limit() <= MAX_KEYS / 3;
         // A count that waits for a long write can time out without any fault.
         boolean awaitsLocks = request.limit() == 1 && !(faultFree && cluster.hasQueues());
         worker.request(
                 requestId,
-                counts ? new ClientRequest.Count(partition, 0, awaitsLocks) : new ClientRequest.Scan(request),
+                counts
+                        ? new ClientRequest.Count(partition, 0, awaitsLocks)
+                        : new ClientRequest.Scan(request, false, pattern),
                 timeoutNanos);
     }
 
@@ -144,7 +154,9 @@ final class ScanCalls {
     private void check(Scan scan, ScanOutcome.Page page) {
         cluster.coverage().record(Coverage.RareEvent.PAGE_SCANNED);
         ReadOutcome.Served served = page.served();
-        List<KeyedRecord> expected = expected(scan.request(), served.applied().index());
+        List<KeyedRecord> expected = expected(scan.request(), served.applied().index()).stream()
+                .filter(each -> scan.pattern().isEmpty() || new Glob(scan.pattern()).matches(each.key()))
+                .toList();
         List<KeyedRecord> first = expected.stream()
                 .limit(scan.request().limit())
                 .takeWhile(each -> !startsPage(each.key(), scan.request()))

@@ -2,7 +2,6 @@ package io.quorate.core.replica.lead;
 
 import io.quorate.api.Problem;
 import io.quorate.api.ReadRequest;
-import io.quorate.api.ScanRequest;
 import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.activity.TransactionCounts;
@@ -135,8 +134,7 @@ public final class Leader {
             case ClientRequest.Step step -> transactions.handleStep(origin, step, deadlineNanos);
             case ClientRequest.Read(ReadRequest read) -> readers.reads().read(origin, read.key(), deadlineNanos);
             case ClientRequest.Redis(RedisBatch batch) -> writers.redis().submit(origin, batch, deadlineNanos);
-            case ClientRequest.Scan(ScanRequest scan, boolean avoidsTransactions) ->
-                readers.scans().scan(origin, scan, avoidsTransactions, deadlineNanos);
+            case ClientRequest.Scan scan -> readers.scans().scan(origin, scan, deadlineNanos);
             case ClientRequest.Count count -> readers.counts().count(origin, count, deadlineNanos);
             case ClientRequest.Watch(WatchRequest watch) -> readers.watches().watch(origin, watch, deadlineNanos);
             case ClientRequest.Feed(FeedRequest feed) -> readers.feeds().handle(origin, feed, deadlineNanos);

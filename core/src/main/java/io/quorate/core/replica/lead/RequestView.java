@@ -370,6 +370,7 @@ final class RequestView implements PartitionView {
             replica.storeReads()
                     .scan(
                             request,
+                            Bytes.EMPTY,
                             page -> {
                                 pages = pages.isEmpty() ? new LinkedHashMap<>() : pages;
                                 pages.put(request, new ScannedKeys(request, page, applied));

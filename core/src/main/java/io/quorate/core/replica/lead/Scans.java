@@ -1,5 +1,6 @@
 package io.quorate.core.replica.lead;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.Consistency;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Problem;
@@ -9,6 +10,7 @@ import io.quorate.api.ScanRequest;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.message.ClientReply;
+import io.quorate.core.message.ClientRequest;
 import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.lock.Claim;
@@ -35,6 +37,7 @@ final class Scans {
             Origin origin,
             ScanRequest request,
             boolean avoidsTransactions,
+            Bytes pattern,
             long arrivedNanos,
             long arrivedMillis,
             long deadlineNanos) {}
@@ -57,7 +60,7 @@ final class Scans {
         this.openEntry = leader.openEntry();
     }
 
-    void scan(Origin origin, ScanRequest request, boolean avoidsTransactions, long deadlineNanos) {
+    void scan(Origin origin, ClientRequest.Scan asked, long deadlineNanos) {
         if (inFlight >= MAX_IN_FLIGHT) {
             respond(
                     origin,
@@ -68,7 +71,13 @@ final class Scans {
         inFlight++;
         lease.renew();
         var scan = new PendingScan(
-                origin, request, avoidsTransactions, context.nanos(), openEntry.logTimeMillis(), deadlineNanos);
+                origin,
+                asked.request(),
+                asked.avoidsTransactions(),
+                asked.pattern(),
+                context.nanos(),
+                openEntry.logTimeMillis(),
+                deadlineNanos);
         awaitLocks(scan);
     }
 
@@ -93,7 +102,8 @@ final class Scans {
             return;
         }
         LogPosition applied = replica.table().applied();
-        replica.storeReads().scan(scan.request(), page -> found(scan, page, applied), () -> notLeader(scan));
+        replica.storeReads()
+                .scan(scan.request(), scan.pattern(), page -> found(scan, page, applied), () -> notLeader(scan));
     }
 
     private void found(PendingScan scan, ScannedPage page, LogPosition applied) {

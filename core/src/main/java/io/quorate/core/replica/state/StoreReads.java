@@ -8,6 +8,7 @@ import io.quorate.core.message.KeyCounts;
 import io.quorate.core.replica.rules.Rule;
 import io.quorate.core.replica.table.KeyTable;
 import io.quorate.core.replica.table.Lookup;
+import io.quorate.core.replica.table.MemoryRange;
 import io.quorate.core.replica.table.ScannedPage;
 import io.quorate.core.replica.table.UnflushedKeys;
 import java.util.LinkedHashMap;
@@ -77,19 +78,18 @@ public final class StoreReads {
         }
     }
 
-    /** Scans keys as they are at {@link KeyTable#applied}; see {@link #load}. */
-    public void scan(ScanRequest request, Consumer<ScannedPage> onScanned, Runnable onDropped) {
+    /** Scans keys as they are at {@link KeyTable#applied}; see {@link #load} and {@link MemoryRange#matching}. */
+    public void scan(ScanRequest request, Bytes pattern, Consumer<ScannedPage> onScanned, Runnable onDropped) {
         if (replica.table().activeKeys() > MAX_ACTIVE_KEYS) {
             replica.flush();
         }
         long load = context.nextLoad();
         scans.put(load, new Scan(onScanned, onDropped));
         replica.store().loadIssued(load);
-        context.emit(new Effect.Scan(
-                replica.partition,
-                load,
-                request,
-                replica.table().range(request.prefix(), request.from(), request.limit())));
+        // Keys that do not match do not fill the page, so it may need all of the active table.
+        int limit = pattern.isEmpty() ? request.limit() : MAX_ACTIVE_KEYS;
+        MemoryRange range = replica.table().range(request.prefix(), request.from(), limit);
+        context.emit(new Effect.Scan(replica.partition, load, request, range.matching(pattern)));
     }
 
     public void scanned(long load, ScannedPage page) {

@@ -42,6 +42,7 @@ public final class MemoryRange {
     private final List<MemTable> memTables;
 
     private final boolean hidesStore;
+    private final Bytes pattern;
 
     /**
      * @param active a copy of the active table's keys in the range
@@ -49,10 +50,24 @@ public final class MemoryRange {
      * @param hidesStore whether the store still holds a dropped replica's state
      */
     MemoryRange(long logTimeMillis, MemTable active, List<FrozenTable> frozen, boolean hidesStore) {
+        this(
+                logTimeMillis,
+                Stream.concat(frozen.stream().map(FrozenTable::share), Stream.of(active))
+                        .toList(),
+                hidesStore,
+                Bytes.EMPTY);
+    }
+
+    private MemoryRange(long logTimeMillis, List<MemTable> memTables, boolean hidesStore, Bytes pattern) {
         this.logTimeMillis = logTimeMillis;
-        this.memTables = Stream.concat(frozen.stream().map(FrozenTable::share), Stream.of(active))
-                .toList();
+        this.memTables = memTables;
         this.hidesStore = hidesStore;
+        this.pattern = pattern;
+    }
+
+    /** Returns a view whose pages have only the keys that match a Redis glob pattern, unless that is empty. */
+    public MemoryRange matching(Bytes glob) {
+        return new MemoryRange(logTimeMillis, memTables, hidesStore, glob);
     }
 
     /** Returns the view of a replica whose changes are all flushed. */
@@ -67,7 +82,7 @@ public final class MemoryRange {
 
     /** Reads a page, by merging the memtables and the store. The range must cover the request. */
     public ScannedPage page(ScanRequest request, Scannable store) {
-        PageBuilder page = new PageBuilder(request, logTimeMillis);
+        PageBuilder page = new PageBuilder(request, pattern, logTimeMillis);
         List<Source> sources = new ArrayList<>();
         KeyRanges hidden = KeyRanges.NONE;
         for (MemTable memTable : memTables.reversed()) {

@@ -8,12 +8,14 @@ import io.quorate.api.ScanRequest;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.Glob;
 import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.redis.transfer.StagingKeys;
 import io.quorate.core.scan.OmittedValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Builds one page of a scan. */
 final class PageBuilder {
@@ -26,9 +28,13 @@ final class PageBuilder {
     /** The maximum number of bytes examined per page, whether or not they are returned. */
     static final int MAX_BYTES_EXAMINED = 4 << 20;
 
+    /** The maximum {@linkplain Glob#maxSteps steps} of matching per page. */
+    private static final long MAX_STEPS = 50_000_000;
+
     private static final int RECORD_BYTES = 64;
 
     private final ScanRequest request;
+    private final @Nullable Glob glob;
     private final long logTimeMillis;
     private final List<KeyedRecord> records = new ArrayList<>();
     private int count;
@@ -36,9 +42,12 @@ final class PageBuilder {
     private int tombstones;
     private long bytes;
     private long bytesExamined;
+    private long steps;
     private long expiresMillis = Record.NEVER;
 
-    PageBuilder(ScanRequest request, long logTimeMillis) {
+    /** @param pattern empty for all keys */
+    PageBuilder(ScanRequest request, Bytes pattern, long logTimeMillis) {
+        this.glob = pattern.isEmpty() ? null : new Glob(pattern);
         this.request = request;
         this.logTimeMillis = logTimeMillis;
     }
@@ -58,6 +67,7 @@ final class PageBuilder {
         return count >= request.limit()
                 || bytes >= request.maxBytes()
                 || examined >= MAX_EXAMINED
+                || steps >= MAX_STEPS
                 || isFullOfTombstones()
                 || bytesExamined >= MAX_BYTES_EXAMINED;
     }
@@ -77,6 +87,7 @@ final class PageBuilder {
         bytesExamined += state instanceof Lookup.Found(Record found) ? bytes(key, found) : key.length();
         if (state instanceof Lookup.Found(Record record)
                 && !record.expiredAt(logTimeMillis)
+                && matches(key)
                 && !StagingKeys.isUpload(key, record)
                 && !ReservedKeys.matches(key)) {
             count++;
@@ -87,6 +98,11 @@ final class PageBuilder {
                 add(key, omitsValue ? OmittedValues.of(record) : StoredCollection.summarize(record));
             }
         }
+    }
+
+    private boolean matches(Bytes key) {
+        steps += glob == null ? 0 : glob.maxSteps(key);
+        return glob == null || glob.matches(key);
     }
 
     private void add(Bytes key, Record record) {

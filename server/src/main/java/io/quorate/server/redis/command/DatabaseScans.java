@@ -42,7 +42,7 @@ final class DatabaseScans implements AtomicPage.Host {
     /** The steps of matching, a few milliseconds, after which the event loop does other work. */
     private static final long SLICE_STEPS = 1_000_000;
 
-    private static final ScanOutcome NO_KEYS = new ScanOutcome.Page(
+    private static final ScanOutcome.Page NO_KEYS = new ScanOutcome.Page(
             List.of(), 0, Optional.empty(), new ReadOutcome.Served("", "", Consistency.LINEARIZABLE, Revision.NONE));
 
     private final Cluster cluster;
@@ -53,6 +53,9 @@ final class DatabaseScans implements AtomicPage.Host {
 
     /** Whether the current attempt of an {@link AtomicPage} runs without pausing transactions. */
     private boolean avoidsTransactions;
+
+    /** What the leader matches the keys of the current {@link #page} with; empty if it returns all. */
+    private Bytes pattern = Bytes.EMPTY;
 
     /** @param slots limits database 0 to the keys of these slots */
     DatabaseScans(Cluster cluster, int database, Permissions permissions, Optional<BitSet> slots) {
@@ -135,12 +138,31 @@ final class DatabaseScans implements AtomicPage.Host {
         onEnd.run();
     }
 
-    /** Reads a page of the largest size that shows no transaction in part. */
-    void page(Bytes prefix, Bytes from, Consumer<MergedScan> callback) {
+    /** Reads the keys of a page of the largest size that shows no transaction in part. Some may not match. */
+    void page(Glob glob, Bytes from, Consumer<ScanOutcome> callback) {
+        Bytes prefix = glob.prefix();
+        OptionalInt only = partitionOf(prefix);
+        if (only.isPresent()) {
+            // The prefix of a database has no special characters. In database 0, the markers must stay visible.
+            pattern = database > 0 && cluster.leadersCountAndMatch() && isPossible(glob.pattern())
+                    ? Databases.stored(database, glob.pattern())
+                    : Bytes.EMPTY;
+            int limit = ScanRequest.MAX_LIMIT;
+            scan(
+                    new ScanRequest(only.getAsInt(), prefix, from, limit, ScanRequest.MAX_BYTES, ScanDetail.KEYS),
+                    callback);
+            return;
+        }
         Supplier<MergedScan> scans =
                 () -> new MergedScan(partitioning(), prefix, from, ScanRequest.MAX_LIMIT, ScanDetail.KEYS);
-        new AtomicPage(this, partitioning(), prefix, scans, callback)
+        new AtomicPage(this, partitioning(), prefix, scans, scan -> callback.accept(outcome(scan)))
                 .start(TimeUnit.MILLISECONDS.toNanos(cluster.settings().commandTimeoutMillis()));
+    }
+
+    private static ScanOutcome outcome(MergedScan scan) {
+        return scan.failure().isPresent()
+                ? scan.failure().get()
+                : new ScanOutcome.Page(scan.records(), scan.records().size(), scan.next(), NO_KEYS.served());
     }
 
     @Override
@@ -251,7 +273,7 @@ final class DatabaseScans implements AtomicPage.Host {
 
     private void scanStored(ScanRequest request, Consumer<ScanOutcome> callback) {
         cluster.send(
-                new ClientRequest.Scan(request, avoidsTransactions),
+                new ClientRequest.Scan(request, avoidsTransactions, pattern),
                 reply -> callback.accept(((ClientReply.Scanned) reply).outcome()));
     }
 

@@ -101,7 +101,7 @@ public final class KeyCount {
     /** Returns empty below feature level 6, and if the port shows only some slots of a partition. */
     private static Optional<List<ClientRequest.Count>> requests(
             Cluster cluster, List<Integer> databases, boolean awaitsLocks) {
-        if (!cluster.maintainsCounts() || cluster.partitioning().isEmpty()) {
+        if (!cluster.leadersCountAndMatch() || cluster.partitioning().isEmpty()) {
             return Optional.empty();
         }
         Partitioning partitioning = cluster.partitioning().get();

@@ -15,7 +15,6 @@ import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.command.ListingCalls;
 import io.quorate.core.scan.CountScan;
-import io.quorate.core.scan.MergedScan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -113,33 +112,37 @@ final class ListingCommands {
                 callback.accept(new Reply.Array(List.of()));
                 return;
             }
-            scans.page(glob.prefix(), from, this::add);
+            scans.page(glob, from, this::add);
         }
 
-        private void add(MergedScan scan) {
-            Optional<ScanOutcome.NotServed> failure = scan.failure();
-            if (failure.isPresent()) {
-                callback.accept(Errors.of(failure.get()));
-                return;
+        private void add(ScanOutcome outcome) {
+            switch (outcome) {
+                case ScanOutcome.NotServed failure -> callback.accept(Errors.of(failure));
+                case ScanOutcome.Page page -> addMatches(page);
             }
+        }
+
+        private void addMatches(ScanOutcome.Page page) {
             scans.forEachMatch(
-                    scan.records(),
+                    page.records(),
                     glob,
                     each -> {
                         found.add(new Reply.Bulk(each.key()));
                         bytes += each.key().length() + Reply.ELEMENT_BYTES;
                     },
-                    () -> next(scan));
+                    () -> next(page));
         }
 
-        private void next(MergedScan scan) {
+        private void next(ScanOutcome.Page page) {
             client.listingBytes(bytes > UNCOUNTED_KEYS_BYTES ? bytes : 0);
             if (client.listingBytes() > 0 && !client.memory().mayKeep()) {
                 callback.accept(Errors.failure("OOM there are too many such keys: use SCAN, or raise CLIENT_MEMORY"));
             } else if (found.size() >= limit) {
                 callback.accept(new Reply.Array(found.subList(0, (int) limit)));
+            } else if (scans.isAbandoned()) {
+                callback.accept(Errors.failure("ERR the client has gone"));
             } else {
-                scan.next().ifPresentOrElse(this::page, () -> callback.accept(new Reply.Array(found)));
+                page.next().ifPresentOrElse(this::page, () -> callback.accept(new Reply.Array(found)));
             }
         }
     }

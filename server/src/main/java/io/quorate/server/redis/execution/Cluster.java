@@ -97,8 +97,8 @@ public final class Cluster {
         return service.level() >= FeatureLevel.V0_4;
     }
 
-    /** Whether every leader knows {@link ClientRequest.Count}. */
-    public boolean maintainsCounts() {
+    /** Whether every leader knows {@link ClientRequest.Count}, and scans with a pattern. */
+    public boolean leadersCountAndMatch() {
         return service.level() >= FeatureLevel.V0_5;
     }
 
