@@ -251,6 +251,10 @@ class CollectionRecoveryIT {
                     .as("keys that differ")
                     .filteredOn(key -> !Objects.equals(actual.get(key), expected.get(key)))
                     .isEmpty();
+            for (int database : List.of(0, 1)) {
+                assertThat(CollectionLoad.send(compared.redisPort(worker), database, List.of("DBSIZE")))
+                        .isEqualTo(CollectionLoad.send(redisPort, database, List.of("DBSIZE")));
+            }
         });
     }
 

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -33,6 +34,7 @@ import redis.clients.jedis.Jedis;
 class LargeRecoveryIT {
     private static final int DIVISOR = Integer.getInteger("quorate.divisor", 10);
     private static final int KEYS = 1_000_000 / DIVISOR;
+    private static final int KEPT_ELEMENTS = 1_000;
     private static final int READ_BYTES = 1 << 20;
     private static final Duration TIMEOUT = Duration.ofMinutes(40).dividedBy(DIVISOR);
 
@@ -55,7 +57,7 @@ class LargeRecoveryIT {
     }
 
     @Test
-    void aSmallWorkerReplicatesRecoversAndRestoresThem() throws IOException {
+    void aSmallWorkerReplicatesRecoversAndRestoresThem() throws Exception {
         String leader = leader();
         Process small = startSmallWorker();
         await().atMost(TIMEOUT).until(() -> cluster.status("w3").equals("up"));
@@ -79,6 +81,10 @@ class LargeRecoveryIT {
         try (ClusterUnderTest restored = ClusterUnderTest.withHeap("large-restored", SMALL_HEAP, "--partitions=1")) {
             programs.run(quorate(restored, "restore " + backup));
             assertHasAll(restored.redisPort("w1"));
+            restored.stop("w1");
+            assertThat(StoredReplica.readAll(restored.dataDirectory("w1")).values())
+                    .isNotEmpty()
+                    .allSatisfy(StoredReplica::assertPagesMatchKeys);
         }
     }
 
@@ -129,13 +135,19 @@ class LargeRecoveryIT {
             redis.rpush(bytes("list"), content);
             redis.setbit("bits", (1L << 32) - 1, true);
             redis.eval("for i = 1, ARGV[1] do redis.call('SET', 'key' .. i, i) end", 0, Integer.toString(KEYS));
+            // Last, so that a backup can end while the detached pages are still being deleted.
+            redis.rpush(
+                    "trimmed",
+                    IntStream.range(0, KEYS).mapToObj("%050d"::formatted).toArray(String[]::new));
+            redis.ltrim("trimmed", -KEPT_ELEMENTS, -1);
         }
     }
 
     private void assertHasAll(int port) {
         try (Jedis redis = connect(port)) {
             assertThat(redis.get("key" + KEYS)).isEqualTo(Integer.toString(KEYS));
-            assertThat(redis.dbSize()).isEqualTo(KEYS + 3);
+            assertThat(redis.dbSize()).isEqualTo(KEYS + 4);
+            assertThat(redis.llen("trimmed")).isEqualTo(KEPT_ELEMENTS);
             assertThat(redis.llen("list")).isOne();
             assertThat(redis.getbit("bits", (1L << 32) - 1)).isTrue();
             for (int from = 0; from < content.length; from += READ_BYTES) {
