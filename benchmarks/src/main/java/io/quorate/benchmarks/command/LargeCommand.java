@@ -65,8 +65,8 @@ public final class LargeCommand extends ClusterCommand {
     @Option(
             names = "--warm-ups",
             paramLabel = "N",
-            defaultValue = "1",
-            description = "How often the commands run on other data after Quorate has started. Default: 1.")
+            defaultValue = "3",
+            description = "How often the commands run on other data after Quorate has started. Default: 3.")
     private int warmUps;
 
     @Option(

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -26,7 +27,7 @@ public final class LargeBenchmark {
     private static final int WARM_UP_DATABASE = 2;
 
     /** Enough for most commands to become long requests. */
-    private static final int WARM_UP_SIZE = 50_000;
+    private static final int WARM_UP_SIZE = 100_000;
 
     private static final Duration SHORT_COMMANDS_WARM_UP = Duration.ofSeconds(3);
     private static final Duration MIN_WINDOW = Duration.ofMillis(100);
@@ -155,13 +156,18 @@ public final class LargeBenchmark {
             }
         }
 
+        /** The short commands run meanwhile, because the JVM compiles only the paths that it has seen. */
         void warmUp() {
             events.accept("Warming up…");
             try (Jedis redis = connect()) {
                 for (int round = 0; round < plan.warmUps(); round++) {
                     shortCommands.warmUp(SHORT_COMMANDS_WARM_UP);
-                    plan.operations()
-                            .forEach(operation -> runUntimed(redis, operation, load(redis, operation, Subject.CACHED)));
+                    for (LargeOperation operation : plan.operations()) {
+                        String name = load(redis, operation, Subject.CACHED);
+                        LargeOperation.Call call = operation.prepare(redis, name, size);
+                        call.check(run(operation, call, MIN_WINDOW).timed().reply());
+                        cleanUp(redis, operation, name);
+                    }
                 }
             }
         }
@@ -206,23 +212,30 @@ public final class LargeBenchmark {
             long pid = processes.getFirst().pid();
             ProcessStats.resetPeak(pid);
             long bytesBefore = ProcessStats.peakBytes(pid);
-            Timed timed;
-            LoadResult.Latency others = null;
+            Duration window = operation.removes() && subject != Subject.VALKEY ? plan.removalWindow() : MIN_WINDOW;
+            Run run = run(operation, call, window);
+            long peakBytes = ProcessStats.peakBytes(pid);
+            call.check(run.timed().reply());
+            return new Sample(
+                    operation,
+                    subject,
+                    run.timed().millis(),
+                    run.others(),
+                    peakBytes,
+                    Math.max(0, peakBytes - bytesBefore));
+        }
+
+        private Run run(LargeOperation operation, LargeOperation.Call call, Duration window) {
             if (operation == LargeOperation.DEL) {
                 // It may lock the partition, for longer than the load generator waits.
-                timed = Timed.of(call);
-            } else {
-                Duration window = operation.removes() && subject != Subject.VALKEY ? plan.removalWindow() : MIN_WINDOW;
-                ShortCommands.Observed<Timed> observed = shortCommands.during(() -> Timed.of(call), window);
-                timed = observed.result();
-                others = observed.latency();
+                return new Run(Timed.of(call), null);
             }
-            long peakBytes = ProcessStats.peakBytes(pid);
-            call.check(timed.reply());
-            return new Sample(
-                    operation, subject, timed.millis(), others, peakBytes, Math.max(0, peakBytes - bytesBefore));
+            ShortCommands.Observed<Timed> observed = shortCommands.during(() -> Timed.of(call), window);
+            return new Run(observed.result(), observed.latency());
         }
     }
+
+    private record Run(Timed timed, LoadResult.@Nullable Latency others) {}
 
     private record Timed(Object reply, double millis) {
         static Timed of(LargeOperation.Call call) {
