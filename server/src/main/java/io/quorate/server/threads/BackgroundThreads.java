@@ -7,7 +7,7 @@ import java.util.concurrent.ThreadFactory;
 public final class BackgroundThreads {
 
     /** A third of the usual share of a busy core. With less, a garbage collection could wait long for such a thread. */
-    static final int NICENESS = 5;
+    private static final int NICENESS = 5;
 
     private BackgroundThreads() {}
 
