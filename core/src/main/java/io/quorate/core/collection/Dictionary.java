@@ -107,7 +107,7 @@ public final class Dictionary {
         Bytes previous = null;
         for (T element : new SortedView<>(elements, each -> sortKey(field.apply(each)), Comparator.comparing(field))) {
             Bytes name = field.apply(element);
-            if (name.equals(previous)) {
+            if (previous != null && name.equals(previous)) {
                 return false;
             }
             admit(name);

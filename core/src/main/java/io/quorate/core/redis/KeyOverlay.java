@@ -10,7 +10,7 @@ import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.redis.Budget.Usage;
 import io.quorate.core.redis.PartitionView.Page;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -104,7 +104,7 @@ final class KeyOverlay {
         if (byKey != null) {
             byKey.put(used.storedKey, used);
         } else if (all.size() > MAX_UNINDEXED_KEYS) {
-            byKey = new HashMap<>();
+            byKey = new LinkedHashMap<>();
             for (UsedKey each : all) {
                 byKey.put(each.storedKey, each);
             }

@@ -100,15 +100,7 @@ final class MessageSamples {
                         "ann",
                         new ForwardedRequest(
                                 77, 3, 2_500, 12, new ClientRequest.Read(ReadRequest.linearizable(Bytes.utf8("k"))))));
-        for (ScanDetail detail : ScanDetail.values()) {
-            ScanRequest scan =
-                    new ScanRequest(3, Bytes.utf8("k"), Bytes.utf8("key").successor(), 1_000, 65_536, detail);
-            samples.put(
-                    "forward-scan-" + detail.name().toLowerCase(Locale.ROOT), forward(new ClientRequest.Scan(scan)));
-        }
-        ScanRequest keys = new ScanRequest(3, Bytes.utf8("a"), Bytes.EMPTY, 10, 1_000, ScanDetail.KEYS);
-        samples.put("forward-scan-matching", forward(new ClientRequest.Scan(keys, false, Bytes.utf8("a*z"))));
-        samples.put("forward-count", forward(new ClientRequest.Count(3, 200, true)));
+        addScans(samples);
         samples.put(
                 "forward-watch",
                 forward(new ClientRequest.Watch(
@@ -124,6 +116,18 @@ final class MessageSamples {
                             1, new ClientReply.Written(new Outcome.NotApplied(problem, "")))));
         }
         return samples;
+    }
+
+    private static void addScans(Map<String, Message> samples) {
+        for (ScanDetail detail : ScanDetail.values()) {
+            ScanRequest scan =
+                    new ScanRequest(3, Bytes.utf8("k"), Bytes.utf8("key").successor(), 1_000, 65_536, detail);
+            samples.put(
+                    "forward-scan-" + detail.name().toLowerCase(Locale.ROOT), forward(new ClientRequest.Scan(scan)));
+        }
+        ScanRequest keys = new ScanRequest(3, Bytes.utf8("a"), Bytes.EMPTY, 10, 1_000, ScanDetail.KEYS);
+        samples.put("forward-scan-matching", forward(new ClientRequest.Scan(keys, false, Bytes.utf8("a*z"))));
+        samples.put("forward-count", forward(new ClientRequest.Count(3, 200, true)));
     }
 
     private static Message directives() {

@@ -10,7 +10,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -19,9 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 class KeyReadAheadTest {
 
     private static final int KEYS = 20_000;
-
-    /** Every seventh key has never existed, and there is a long run of tombstones. */
-    private static final IntPredicate IS_DELETED = number -> number >= 5_000 && number < 8_000;
 
     private final RocksMemory memory = RocksMemory.allocate(RocksSettings.DEFAULT);
     private final RocksDatabase database;
@@ -41,7 +37,7 @@ class KeyReadAheadTest {
                         RocksFamily.DATA,
                         DataKeys.of(0, 1, key(number)),
                         key(number).toArray());
-                if (IS_DELETED.test(number)) {
+                if (isDeleted(number)) {
                     batch.delete(RocksFamily.DATA, DataKeys.of(0, 1, key(number)));
                 }
             });
@@ -56,6 +52,11 @@ class KeyReadAheadTest {
         memory.close();
     }
 
+    /** There is a long run of tombstones. Besides, every seventh key has never existed. */
+    private static boolean isDeleted(int number) {
+        return number >= 5_000 && number < 8_000;
+    }
+
     private static Bytes key(int number) {
         return Bytes.utf8("k" + (100_000 + number));
     }
@@ -63,7 +64,7 @@ class KeyReadAheadTest {
     private void assertReads(List<Integer> numbers) {
         assertThat(numbers)
                 .filteredOn(number -> {
-                    boolean exists = number < KEYS && number % 7 != 0 && !IS_DELETED.test(number);
+                    boolean exists = number < KEYS && number % 7 != 0 && !isDeleted(number);
                     return !Arrays.equals(
                             keys.value(0, 1, key(number)), exists ? key(number).toArray() : null);
                 })
