@@ -29,6 +29,7 @@ final class KeyReadAhead {
     /** Opening an iterator costs about as much as this many records. */
     private static final int RECORDS_PER_SEEK = 16;
 
+    @SuppressWarnings("ArrayRecordComponent") // RocksDB returns arrays, and these are never compared.
     private record Stored(byte[] key, byte[] value) {}
 
     private final RocksDatabase database;
