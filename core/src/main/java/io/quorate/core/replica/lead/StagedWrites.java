@@ -43,6 +43,9 @@ final class StagedWrites implements LeaderComponent {
     private static final long BACKOFF_NANOS = 2 * Now.NANOS_PER_MILLI;
     private static final long RELOAD_NANOS = 40 * Now.NANOS_PER_MILLI;
 
+    /** A short write waits for the bytes in flight, and for its gateway's previous batch. */
+    private static final long MAX_WINDOW_BYTES = 512 << 10;
+
     /** While a flush runs, a write lets this many keys accumulate. The next scan or count has to go through them. */
     private static final int MAX_KEYS_BEHIND_FLUSH = 4_096;
 
@@ -173,12 +176,13 @@ final class StagedWrites implements LeaderComponent {
     }
 
     /**
-     * A short write waits for the bytes in flight, and for those of its gateway's previous batch. A watch gets one entry
-     * at a time, because the next ones could displace its position from the retained entries.
+     * Leaves a part of the replication window to other requests. A watch gets one entry at a time, because the next
+     * ones could displace its position from the retained entries.
      */
     private boolean isWindowOpen() {
-        return inFlightBytes == 0
-                || (inFlightBytes + lastEntryBytes <= context.settings.appendBytes() && !watches.isInUse());
+        long shareBytes = Math.max(context.settings.appendBytes(), context.settings.inFlightBytes() / 2);
+        long windowBytes = Math.min(MAX_WINDOW_BYTES, shareBytes);
+        return inFlightBytes == 0 || (inFlightBytes + lastEntryBytes <= windowBytes && !watches.isInUse());
     }
 
     /** Only a full worker stops a write for longer than the patience, because the write holds locks. */
