@@ -276,7 +276,8 @@ public final class QuorateClientBuilder {
                 settings.connectTimeout(), threads, ConnectionSecurity.of(tls, credentials, addresses));
         Router router = fixed
                 ? Router.ofWorkers(addresses)
-                : Router.ofMap(addresses, transport, timing, settings.maxMapBytes(), threads);
+                : Router.ofMap(
+                        addresses, transport, timing, settings.maxMapBytes(), settings.connectTimeout(), threads);
         CallRunner runner = new CallRunner(router, transport, timing, settings, threads);
         return new QuorateClient(
                 runner,

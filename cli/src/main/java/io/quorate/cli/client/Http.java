@@ -22,7 +22,7 @@ public final class Http implements AutoCloseable {
     private static final JsonMapper MAPPER = new JsonMapper();
 
     /** Includes the first TLS handshake of this JVM, which takes seconds on a busy machine. */
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    public static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
     private final ConnectionSecurity security;
     private final HttpClient client;

@@ -3,6 +3,7 @@ package io.quorate.cli.command;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.CredentialsFile;
+import io.quorate.cli.client.Http;
 import io.quorate.cli.cluster.ClusterDirectory;
 import io.quorate.cli.cluster.SecurityFiles;
 import io.quorate.cli.source.RedisAddress;
@@ -78,22 +79,30 @@ public final class ControllerOption {
     }
 
     /**
-     * Sets the CA certificate and the credentials on a client.
+     * Sets the CA certificate and the credentials on a client, and allows time for its TLS handshakes.
      *
      * @throws IllegalArgumentException if a file is unusable
      */
     public void configureSecurity(QuorateClientBuilder client) throws CommandFailedException {
         caFile().ifPresent(client::certificateAuthority);
         credentialsFile().ifPresent(login -> login.addTo(client));
+        if (isSecure()) {
+            client.connectTimeout(Http.CONNECT_TIMEOUT)
+                    .attemptTimeout(Http.CONNECT_TIMEOUT)
+                    .deadline(Http.CONNECT_TIMEOUT.multipliedBy(3));
+        }
+    }
+
+    private boolean isSecure() throws CommandFailedException {
+        return caFile().isPresent() || addresses().stream().anyMatch(url -> url.matches("(?i)https:.*"));
     }
 
     /** Connects to the Redis port of a worker as securely as to the controllers. */
     public RedisSockets redisSockets(HostPort address) throws CommandFailedException, InvalidCertificateException {
-        boolean isSecure = caFile().isPresent() || addresses().stream().anyMatch(url -> url.matches("(?i)https:.*"));
         Optional<CredentialsFile> login = credentialsFile();
         return new RedisSockets(
                 new RedisAddress(
-                        isSecure,
+                        isSecure(),
                         address.host(),
                         address.port(),
                         Optional.empty(),

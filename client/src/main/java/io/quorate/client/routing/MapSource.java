@@ -8,6 +8,7 @@ import io.quorate.client.json.JsonReader;
 import io.quorate.client.protocol.ProblemBody;
 import io.quorate.client.timing.CallTiming;
 import io.quorate.client.timing.Deadline;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Fetches the partition map from the first node that responds. Thread-safe. */
 final class MapSource {
-    /** The timeout for each node. */
+    /** The timeout for each node, unless connecting may take longer. */
     static final long TIMEOUT_MILLIS = 1_000;
 
     /** A failure that takes this long penalizes the address. */
@@ -33,14 +34,16 @@ final class MapSource {
     private final CallTiming timing;
     private final List<Address> seeds;
     private final int maxMapBytes;
+    private final long timeoutMillis;
     private final Map<Address, Long> failedNanos = new ConcurrentHashMap<>();
 
     /** @param seeds controllers or workers, tried in this order */
-    MapSource(Transport transport, CallTiming timing, List<Address> seeds, int maxMapBytes) {
+    MapSource(Transport transport, CallTiming timing, List<Address> seeds, int maxMapBytes, Duration connectTimeout) {
         this.transport = transport;
         this.timing = timing;
         this.seeds = List.copyOf(seeds);
         this.maxMapBytes = maxMapBytes;
+        this.timeoutMillis = Math.max(TIMEOUT_MILLIS, connectTimeout.toMillis());
     }
 
     sealed interface Fetched {
@@ -73,7 +76,7 @@ final class MapSource {
                 break;
             }
             long startNanos = timing.nanoTime();
-            Fetched fetched = table(address, Math.min(TIMEOUT_MILLIS, remainingMillis));
+            Fetched fetched = table(address, Math.min(timeoutMillis, remainingMillis));
             if (!(fetched instanceof Fetched.Failed failure)) {
                 failedNanos.remove(address);
                 return fetched;
@@ -87,8 +90,8 @@ final class MapSource {
         return new Fetched.Failed(String.join("; ", failures), mayRecover);
     }
 
-    private Fetched table(Address address, long timeoutMillis) throws InterruptedException {
-        WireReply reply = transport.send(address, MAP_REQUEST, timeoutMillis, maxMapBytes);
+    private Fetched table(Address address, long millis) throws InterruptedException {
+        WireReply reply = transport.send(address, MAP_REQUEST, millis, maxMapBytes);
         if (reply instanceof WireReply.Response response) {
             return response.isSuccess() ? table(address, response) : rejected(address, response);
         }

@@ -5,6 +5,7 @@ import io.quorate.client.http.Address;
 import io.quorate.client.http.Transport;
 import io.quorate.client.timing.CallTiming;
 import io.quorate.client.timing.Deadline;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -68,8 +69,13 @@ public interface Router {
      * @param background runs refreshes of the map
      */
     static Router ofMap(
-            List<Address> seeds, Transport transport, CallTiming timing, int maxMapBytes, Executor background) {
-        return new MapRouter(new MapSource(transport, timing, seeds, maxMapBytes), timing, background);
+            List<Address> seeds,
+            Transport transport,
+            CallTiming timing,
+            int maxMapBytes,
+            Duration connectTimeout,
+            Executor background) {
+        return new MapRouter(new MapSource(transport, timing, seeds, maxMapBytes, connectTimeout), timing, background);
     }
 
     /** Returns the workers for a key. Blocks until the first map arrives or the deadline expires. */

@@ -33,7 +33,7 @@ class MapSourceTest {
     void unreachableHostsDoNotRepeatedlyUseUpTheDeadline() throws InterruptedException {
         Address gone = Address.parse("http://127.0.0.1:1").orElseThrow();
         Address worker = Address.parse("http://127.0.0.1:2").orElseThrow();
-        MapSource source = new MapSource(silence, timing, List.of(gone), 1_024);
+        MapSource source = new MapSource(silence, timing, List.of(gone), 1_024, Duration.ofSeconds(1));
 
         for (int i = 0; i < 2; i++) {
             source.fetch(
@@ -42,5 +42,16 @@ class MapSourceTest {
         }
 
         assertThat(requests).containsExactly(gone, worker);
+    }
+
+    @Test
+    void aSlowHandshakeHasAllOfTheConnectTimeout() throws InterruptedException {
+        Address slow = Address.parse("https://127.0.0.1:1").orElseThrow();
+        MapSource source = new MapSource(silence, timing, List.of(slow), 1_024, Duration.ofSeconds(3));
+        long startNanos = timing.nanoTime();
+
+        source.fetch(List.of(), Deadline.in(Duration.ofSeconds(5), startNanos));
+
+        assertThat(Duration.ofNanos(timing.nanoTime() - startNanos)).hasSeconds(3);
     }
 }
