@@ -5,6 +5,7 @@
 //   ports                          The servers, which connections use in turn, as behind a load balancer.
 //   sentinels                      The sentinels that name the primary. They take precedence over the ports.
 //   warmUpMillis, measuredMillis   The interval in which to measure the throughput, if any.
+//   perSecond                      The approximate rate at which jobs are added. By default, there is no limit.
 const { existsSync } = require("node:fs");
 const net = require("node:net");
 const { createHistogram } = require("node:perf_hooks");
@@ -19,7 +20,7 @@ const POLL_MILLIS = 50;
 const PROGRESS_MILLIS = 250;
 const PAYLOAD = "x".repeat(100);
 
-const { ports, sentinels = [], warmUpMillis, measuredMillis } = JSON.parse(process.argv[2]);
+const { ports, sentinels = [], warmUpMillis, measuredMillis, perSecond } = JSON.parse(process.argv[2]);
 const report = (event, value) => console.log(event, JSON.stringify(value));
 
 const connectors = [];
@@ -80,6 +81,7 @@ new Worker("bench", run, { connection: connection(1), concurrency: CONCURRENCY, 
 
 async function produce() {
   while (!stopping) {
+    if (perSecond) await sleep((Math.random() * 2000 * CONCURRENCY) / perSecond);
     if (backlog >= MAX_BACKLOG) {
       await sleep(POLL_MILLIS);
       continue;

@@ -4,6 +4,7 @@ import io.quorate.benchmarks.command.CostsCommand;
 import io.quorate.benchmarks.command.JobsCommand;
 import io.quorate.benchmarks.command.LargeCommand;
 import io.quorate.benchmarks.command.LoadCommand;
+import io.quorate.benchmarks.command.MixCommand;
 import io.quorate.benchmarks.command.PeersCommand;
 import io.quorate.benchmarks.command.RecoveryCommand;
 import io.quorate.benchmarks.command.ScaleCommand;
@@ -24,6 +25,7 @@ import redis.clients.jedis.exceptions.JedisException;
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             LoadCommand.class,
+            MixCommand.class,
             PeersCommand.class,
             CostsCommand.class,
             LargeCommand.class,

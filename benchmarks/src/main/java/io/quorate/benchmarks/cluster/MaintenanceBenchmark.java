@@ -8,6 +8,9 @@ import io.quorate.benchmarks.load.Timing;
 import io.quorate.benchmarks.report.SummaryRow;
 import io.quorate.benchmarks.stores.QuorateStore;
 import io.quorate.benchmarks.stores.Workspace;
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.cluster.ClusterControl;
+import io.quorate.cli.cluster.ClusterDirectory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,6 +92,20 @@ public final class MaintenanceBenchmark {
             double seconds = (System.nanoTime() - startNanos) / 1e9;
             source.through(cluster).verify("Quorate");
             return new SummaryRow("Restore of %,d keys".formatted(workspace.keys()), seconds, "%.0f s");
+        }
+    }
+
+    /** Restarts each worker of {@code up --processes} in turn, as soon as the cluster is healthy. */
+    public static void restartWorkers(QuorateStore cluster) {
+        ClusterControl control = new ClusterControl(new ClusterDirectory(cluster.data()));
+        try (ClusterProbe probe = new ClusterProbe(cluster.controller())) {
+            for (int worker = 1; worker <= cluster.workers(); worker++) {
+                control.stop("w" + worker);
+                control.start("w" + worker);
+                probe.await("healthy", TIMEOUT, now -> now.isHealthy(cluster.workers()));
+            }
+        } catch (CommandFailedException e) {
+            throw new IllegalStateException(e.getMessage(), e);
         }
     }
 

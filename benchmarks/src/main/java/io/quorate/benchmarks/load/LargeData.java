@@ -124,7 +124,7 @@ public enum LargeData {
         }
     }
 
-    private static void pipelined(Jedis redis, int count, ObjIntConsumer<Pipeline> command) {
+    public static void pipelined(Jedis redis, int count, ObjIntConsumer<Pipeline> command) {
         for (int from = 0; from < count; from += COMMANDS_IN_FLIGHT) {
             Pipeline pipeline = redis.pipelined();
             IntStream.range(from, Math.min(count, from + COMMANDS_IN_FLIGHT)).forEach(n -> command.accept(pipeline, n));

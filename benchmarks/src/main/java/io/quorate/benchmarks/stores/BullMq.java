@@ -40,6 +40,13 @@ public final class BullMq implements AutoCloseable {
                 List.of(NODE.path().toString(), install(workspace).toString(), JSON.writeValueAsString(settings)));
     }
 
+    /** Starts to add jobs at a modest rate. The producer and the consumer connect to different workers. */
+    public static BullMq paced(Workspace workspace, List<Integer> ports, int perSecond) {
+        BullMq jobs = new BullMq(workspace, Map.of("ports", ports, "perSecond", perSecond));
+        jobs.awaitAcknowledged(1);
+        return jobs;
+    }
+
     /** Measures the rate of completed jobs. The producer and the consumer connect to different workers. */
     static LoadResult measure(Workspace workspace, Store store, Timing timing, MeasurementListener listener) {
         Map<String, Object> settings = Map.of(

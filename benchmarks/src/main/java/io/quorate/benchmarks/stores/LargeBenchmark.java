@@ -6,7 +6,6 @@ import io.quorate.benchmarks.load.LoadResult;
 import io.quorate.benchmarks.load.ShortCommands;
 import io.quorate.benchmarks.report.LargeReport.Sample;
 import io.quorate.benchmarks.report.LargeReport.Subject;
-import io.quorate.benchmarks.wire.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -64,7 +63,7 @@ public final class LargeBenchmark {
 
     /** Returns a message for each command that has failed. */
     public List<String> run() {
-        try (Store valkey = RedisStore.start(workspace, RedisStore.REPLICAS, Wait.NOTHING)) {
+        try (Store valkey = RedisStore.asynchronous(workspace)) {
             events.accept(valkey.version());
             Database database = new Database(valkey, DATABASE, plan.size());
             for (int round = 0; round < plan.rounds(); round++) {

@@ -56,7 +56,7 @@ public final class ProcessStats {
     }
 
     /** Returns a counter of {@code /proc/PID/io}, or 0 if the process has exited. */
-    static long io(long pid, String counter) {
+    public static long io(long pid, String counter) {
         return sum(text(pid, "io"), counter);
     }
 

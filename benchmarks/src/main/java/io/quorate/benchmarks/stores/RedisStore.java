@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Redis or Valkey: a primary and its replicas, with {@code appendfsync always}. */
-final class RedisStore {
+public final class RedisStore {
     private static final List<Program> PROGRAMS = List.of(
             new Program("Redis", "redis-server", "redis-server"),
             new Program("Valkey", "valkey-server", "valkey-server"));
@@ -45,6 +45,11 @@ final class RedisStore {
                 .filter(RedisStore::hasWaitAof)
                 .findFirst()
                 .orElse(PROGRAMS.getFirst());
+    }
+
+    /** Starts a primary and two replicas that it does not wait for. */
+    public static Store asynchronous(Workspace workspace) {
+        return start(workspace, REPLICAS, Wait.NOTHING);
     }
 
     /** Starts the servers and waits until they are ready. */

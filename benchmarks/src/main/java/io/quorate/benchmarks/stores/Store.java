@@ -20,7 +20,11 @@ public interface Store extends AutoCloseable {
 
     /** Connects to the first Redis server and selects database 1. */
     default Jedis connect() {
-        InetSocketAddress address = address(1);
+        return connect(1);
+    }
+
+    default Jedis connect(int server) {
+        InetSocketAddress address = address(server);
         return new Jedis(
                 new HostAndPort(address.getAddress().getHostAddress(), address.getPort()),
                 DefaultJedisClientConfig.builder()

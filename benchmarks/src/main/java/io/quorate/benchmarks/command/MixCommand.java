@@ -1,0 +1,108 @@
+package io.quorate.benchmarks.command;
+
+import io.quorate.benchmarks.mix.Event;
+import io.quorate.benchmarks.mix.Minute;
+import io.quorate.benchmarks.mix.Mix;
+import io.quorate.benchmarks.mix.MixBenchmark;
+import io.quorate.benchmarks.mix.MixReport;
+import io.quorate.benchmarks.stores.Machine;
+import io.quorate.benchmarks.stores.QuorateStore;
+import io.quorate.benchmarks.stores.RedisStore;
+import io.quorate.benchmarks.stores.Store;
+import io.quorate.benchmarks.stores.Workspace;
+import io.quorate.cli.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code quorate bench mix}: latency and costs under an ordinary load. */
+@Command(
+        name = "mix",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Sends 2,000 commands a second of an application's mix to Valkey, and then to 'quorate up'.",
+            "Reports the latency and the costs of each minute. It needs Valkey or Redis."
+        })
+public final class MixCommand extends ClusterCommand {
+    private static final int WORKERS = 4;
+    private static final int MAX_SCALE = 100;
+    private static final int VALUE_BYTES = 100;
+
+    enum Subject {
+        valkey,
+        quorate
+    }
+
+    @Option(
+            names = "--mix",
+            paramLabel = "NAME",
+            defaultValue = "sessions",
+            description = "The load: ${COMPLETION-CANDIDATES}. Default: sessions.")
+    private Mix mix = Mix.SESSIONS;
+
+    @Option(names = "--minutes", paramLabel = "N", defaultValue = "30", description = "For each store. Default: 30.")
+    private int minutes;
+
+    @Option(names = "--scale", paramLabel = "N", defaultValue = "1", description = "A factor for the size of the data.")
+    private int scale;
+
+    @Option(
+            names = "--event",
+            paramLabel = "NAME",
+            defaultValue = "none",
+            description = "What else happens: ${COMPLETION-CANDIDATES}. Default: none.")
+    private Event event = Event.NONE;
+
+    @Option(names = "--processes", description = "Run each node in its own process. '--event restart' implies this.")
+    private boolean processes;
+
+    @Option(names = "--only", paramLabel = "valkey|quorate", description = "Measure only this store.")
+    private @Nullable Subject only;
+
+    @Option(names = "--plot", paramLabel = "FILE", description = "Write an SVG image of each minute's p99.")
+    private @Nullable Path plot;
+
+    private final List<Minute> results = new ArrayList<>();
+
+    @Override
+    public Integer call() {
+        if (minutes <= MixReport.WARM_UP_MINUTES || scale < 1 || scale > MAX_SCALE) {
+            throw usageError("--minutes must be more than %d, and --scale between 1 and %d."
+                    .formatted(MixReport.WARM_UP_MINUTES, MAX_SCALE));
+        }
+        if (only != Subject.quorate) {
+            measure("Valkey", RedisStore::asynchronous);
+        }
+        if (only != Subject.valkey) {
+            String[] flags = processes || event == Event.RESTART ? new String[] {"--processes"} : new String[0];
+            measure("Quorate", workspace -> new QuorateStore(workspace, WORKERS, flags));
+        }
+        MixReport report = new MixReport(results);
+        output.event("report", "\n" + report.table());
+        if (plot != null) {
+            try {
+                Files.writeString(plot, report.plot());
+            } catch (IOException e) {
+                throw new IllegalStateException("Cannot write the plot: " + e, e);
+            }
+        }
+        return results.stream().allMatch(minute -> minute.errors() == 0) ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private void measure(String name, Function<Workspace, Store> start) {
+        try (Workspace workspace = workspace(1, VALUE_BYTES);
+                Store store = start.apply(workspace)) {
+            progress(store.version() + "; " + Machine.text(workspace.directory()));
+            new MixBenchmark(workspace, new MixBenchmark.Plan(mix, scale, minutes, event), store).run(name, minute -> {
+                results.add(minute);
+                output.print(minute.text(), minute);
+            });
+        }
+    }
+}

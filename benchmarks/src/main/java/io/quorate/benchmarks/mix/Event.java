@@ -1,0 +1,69 @@
+package io.quorate.benchmarks.mix;
+
+import io.quorate.benchmarks.cluster.MaintenanceBenchmark;
+import io.quorate.benchmarks.load.LargeData;
+import io.quorate.benchmarks.load.LargeOperation;
+import io.quorate.benchmarks.stores.QuorateStore;
+import io.quorate.benchmarks.stores.Store;
+import java.time.Duration;
+import java.util.Locale;
+import redis.clients.jedis.Jedis;
+
+/** What happens beside the load. An operator's task concerns only Quorate, and begins after the warm-up. */
+public enum Event {
+    NONE,
+
+    /** In each minute, one of three large commands. */
+    LARGE,
+
+    BACKUP,
+
+    /** Of the last worker. */
+    DRAIN,
+
+    /** Of each worker in turn, as soon as the cluster is healthy. */
+    RESTART;
+
+    private static final int SIZE = 300_000;
+    private static final String SCORES = "scores";
+    private static final String LIST = "list";
+    private static final Duration TIMEOUT = Duration.ofMinutes(20);
+
+    void load(Jedis redis) {
+        if (this == LARGE) {
+            LargeData.BOARD.load(redis, SCORES, SIZE);
+            LargeData.WIDE_LIST.load(redis, LIST, SIZE);
+        }
+    }
+
+    /** Does what is due in a minute, which is counted from 1. */
+    void run(Store store, int minute) {
+        if (this == LARGE) {
+            runLargeCommand(store, minute);
+        } else if (minute == MixReport.WARM_UP_MINUTES + 1 && store instanceof QuorateStore cluster) {
+            switch (this) {
+                case BACKUP -> cluster.run(TIMEOUT, "backup", "start", cluster.data() + "-backup");
+                case DRAIN -> cluster.run(TIMEOUT, "drain", "w" + cluster.workers());
+                case RESTART -> MaintenanceBenchmark.restartWorkers(cluster);
+                case NONE, LARGE -> {}
+            }
+        }
+    }
+
+    private static void runLargeCommand(Store store, int minute) {
+        try (Jedis redis = store.connect()) {
+            LargeOperation.Call call = switch (minute % 3) {
+                case 1 -> LargeOperation.ZUNIONSTORE_BOARD.prepare(redis, SCORES, SIZE);
+                case 2 -> LargeOperation.ZREMRANGEBYRANK.prepare(redis, LargeOperation.RESULT, SIZE);
+                default -> LargeOperation.LREM_WIDE.prepare(redis, LIST, SIZE);
+            };
+            call.check(call.send());
+        }
+    }
+
+    /** The name on the command line. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,38 @@
+package io.quorate.benchmarks.mix;
+
+import java.util.Locale;
+
+/**
+ * The measurements of one minute. Resources are the totals of all servers.
+ *
+ * @param number counted from 1
+ * @param firstError empty if there were no errors
+ */
+public record Minute(
+        String store,
+        int number,
+        double p50Millis,
+        double p99Millis,
+        double maxMillis,
+        double cores,
+        double writtenMegabytesPerSecond,
+        long memoryMebibytes,
+        long diskMebibytes,
+        int errors,
+        String firstError) {
+    public String text() {
+        return String.format(
+                        Locale.ROOT,
+                        "%-7s %3d   p50 %5.1f   p99 %7.1f   max %7.1f ms   %.2f cores   %5.1f MB/s   %,d MiB, %,d on disk",
+                        store,
+                        number,
+                        p50Millis,
+                        p99Millis,
+                        maxMillis,
+                        cores,
+                        writtenMegabytesPerSecond,
+                        memoryMebibytes,
+                        diskMebibytes)
+                + (errors == 0 ? "" : "   %,d errors, the first: %s".formatted(errors, firstError));
+    }
+}

@@ -1,0 +1,137 @@
+package io.quorate.benchmarks.mix;
+
+import io.quorate.benchmarks.cluster.DiskUsage;
+import io.quorate.benchmarks.load.LostWriteException;
+import io.quorate.benchmarks.stores.BullMq;
+import io.quorate.benchmarks.stores.ProcessStats;
+import io.quorate.benchmarks.stores.QuorateStore;
+import io.quorate.benchmarks.stores.ResourceUsage;
+import io.quorate.benchmarks.stores.Store;
+import io.quorate.benchmarks.stores.Workspace;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
+import org.HdrHistogram.Histogram;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+
+/** Loads a store with the data of a mix, and then measures it under that mix. */
+public final class MixBenchmark {
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+    private static final int POLLS_PER_MINUTE = 4;
+    private static final double NANOS_PER_MILLI = 1e6;
+
+    /** @param scale a factor for the size of the data */
+    public record Plan(Mix mix, int scale, int minutes, Event event) {}
+
+    private final Workspace workspace;
+    private final Plan plan;
+    private final Store store;
+    private final int servers;
+    private final Counter cpuMicros = new Counter(ProcessStats::cpuMicros);
+    private final Counter writtenBytes = new Counter(pid -> ProcessStats.io(pid, "write_bytes"));
+
+    /** @param workspace used by no other store */
+    public MixBenchmark(Workspace workspace, Plan plan, Store store) {
+        this.workspace = workspace;
+        this.plan = plan;
+        this.store = store;
+        this.servers = store instanceof QuorateStore cluster ? cluster.workers() : 1;
+    }
+
+    public void run(String name, Consumer<Minute> results) {
+        try (Jedis redis = store.connect()) {
+            plan.mix().load(redis, plan.scale());
+            plan.event().load(redis);
+        }
+        if (plan.mix().jobsPerSecond == 0) {
+            measure(name, results);
+            return;
+        }
+        List<Integer> ports = IntStream.rangeClosed(1, servers)
+                .mapToObj(server -> store.address(server).getPort())
+                .toList();
+        try (BullMq jobs = BullMq.paced(workspace, ports, plan.mix().jobsPerSecond)) {
+            measure(name, results);
+            long lost = jobs.finish().lost();
+            if (lost > 0) {
+                throw new LostWriteException("%,d acknowledged jobs never ran.".formatted(lost));
+            }
+        }
+    }
+
+    private void measure(String name, Consumer<Minute> results) {
+        CompletableFuture<Void> events = CompletableFuture.completedFuture(null);
+        try (PacedClients clients =
+                new PacedClients(store, servers, random -> plan.mix().next(random, plan.scale()))) {
+            cpuMicros.take();
+            writtenBytes.take();
+            for (int minute = 1; minute <= plan.minutes(); minute++) {
+                int number = minute;
+                events = events.thenRunAsync(
+                        () -> plan.event().run(store, number),
+                        Thread.ofPlatform().daemon()::start);
+                for (int poll = 1; poll <= POLLS_PER_MINUTE; poll++) {
+                    pollInfo();
+                    clients.awaitElapsed(
+                            MINUTE.toNanos() * ((minute - 1L) * POLLS_PER_MINUTE + poll) / POLLS_PER_MINUTE);
+                }
+                results.accept(minute(name, minute, clients));
+            }
+            events.join();
+        } catch (CompletionException failed) {
+            throw new IllegalStateException(
+                    "The %s event failed: %s".formatted(plan.event(), failed.getCause()), failed);
+        }
+    }
+
+    private void pollInfo() {
+        try (Jedis redis = store.connect()) {
+            redis.info();
+        } catch (JedisConnectionException down) {
+            if (plan.event() != Event.RESTART) {
+                throw down;
+            }
+        }
+    }
+
+    private Minute minute(String name, int number, PacedClients clients) {
+        Histogram nanos = clients.takeNanos();
+        List<String> errors = clients.takeErrors();
+        return new Minute(
+                name,
+                number,
+                nanos.getValueAtPercentile(50) / NANOS_PER_MILLI,
+                nanos.getValueAtPercentile(99) / NANOS_PER_MILLI,
+                nanos.getMaxValue() / NANOS_PER_MILLI,
+                cpuMicros.take() / 1e6 / MINUTE.toSeconds(),
+                writtenBytes.take() / 1e6 / MINUTE.toSeconds(),
+                new ResourceUsage(store.processes()).memoryBytes() >> 20,
+                DiskUsage.bytes(workspace.directory()) >> 20,
+                errors.size(),
+                errors.isEmpty() ? "" : errors.getFirst());
+    }
+
+    /** A counter of each process, which Linux adds to that of its parent when it has ended. */
+    private final class Counter {
+        private final LongUnaryOperator ofProcess;
+        private long total;
+
+        Counter(LongUnaryOperator ofProcess) {
+            this.ofProcess = ofProcess;
+        }
+
+        /** Returns the growth since the previous call. */
+        long take() {
+            long before = total;
+            total = store.processes().stream()
+                    .mapToLong(process -> ofProcess.applyAsLong(process.pid()))
+                    .sum();
+            return total - before;
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** {@code bench mix}: an application's mix of commands at a fixed rate, measured minute by minute. */
+@NullMarked
+package io.quorate.benchmarks.mix;
+
+import org.jspecify.annotations.NullMarked;
