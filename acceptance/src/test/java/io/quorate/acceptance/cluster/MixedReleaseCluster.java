@@ -171,6 +171,13 @@ public final class MixedReleaseCluster implements AutoCloseable {
         running.put(id, start(id, dist));
     }
 
+    /** Shuts a node down gracefully, and returns its data directory. */
+    public Path shutDown(String id) {
+        stop(id);
+        running.remove(id);
+        return directory.resolve(id);
+    }
+
     public void kill(String id) {
         Process process = running.remove(id);
         if (process != null) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorate.acceptance.cluster.ClusterUnderTest;
 import io.quorate.acceptance.cluster.PortBlock;
+import io.quorate.acceptance.cluster.StoredReplica;
 import io.quorate.core.log.Space;
 import io.quorate.server.store.StoreOpenException;
 import java.io.IOException;

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorate.acceptance.cluster.ClusterUnderTest;
 import io.quorate.acceptance.cluster.PortBlock;
+import io.quorate.acceptance.cluster.StoredReplica;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Watch;
 import io.quorate.client.WatchEvent;

@@ -5,11 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorate.acceptance.cluster.MixedReleaseCluster;
 import io.quorate.acceptance.cluster.Quorate;
+import io.quorate.acceptance.cluster.StoredReplica;
 import io.quorate.api.Bytes;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.ReadResult.Found;
 import io.quorate.client.WriteResult.Applied;
 import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.log.Space;
+import io.quorate.server.store.StoreOpenException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -97,6 +100,7 @@ class MixedReleasesIT {
             assertThat(List.of(byClient, byCurl)).allMatch(count -> count.get() > 0);
             assertThat(sum(client)).isEqualTo(byClient.get() + byCurl.get());
             checkEarlierData(cluster);
+            checkPages(cluster);
         }
     }
 
@@ -119,6 +123,17 @@ class MixedReleasesIT {
             assertThat(redis.keys("*")).containsExactlyInAnyOrder("list", "expiring");
             assertThat(redis.dbSize()).isEqualTo(2);
         }
+    }
+
+    /** Any two workers have a replica of every partition between them. */
+    private static void checkPages(MixedReleaseCluster cluster) throws StoreOpenException {
+        List<StoredReplica> replicas = new ArrayList<>();
+        for (String worker : List.of("w1", "w2")) {
+            replicas.addAll(StoredReplica.readAll(cluster.shutDown(worker)).values());
+        }
+        assertThat(replicas)
+                .anyMatch(replica -> !replica.in(Space.PAGES).isEmpty())
+                .allSatisfy(StoredReplica::assertPagesMatchKeys);
     }
 
     private void upgrade(MixedReleaseCluster cluster, Path earlier, Path present) {

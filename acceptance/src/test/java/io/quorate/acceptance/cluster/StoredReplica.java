@@ -1,4 +1,4 @@
-package io.quorate.acceptance.integration;
+package io.quorate.acceptance.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,11 +27,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** A replica as it is in the store of a stopped worker. */
-record StoredReplica(ReplicaMeta meta, List<KeyRecord> records) {
+public record StoredReplica(ReplicaMeta meta, List<KeyRecord> records) {
     private static final int CHUNK_BYTES = 1 << 20;
 
     /** Returns the replicas by partition, including the dropped ones. */
-    static Map<Integer, StoredReplica> readAll(Path dataDirectory) throws StoreOpenException {
+    public static Map<Integer, StoredReplica> readAll(Path dataDirectory) throws StoreOpenException {
         Map<Integer, StoredReplica> replicas = new TreeMap<>();
         try (RocksMemory memory = RocksMemory.allocate(RocksSettings.DEFAULT);
                 RocksStore store = RocksStore.open(dataDirectory.resolve(".quorate/rocksdb"), memory)) {
@@ -49,14 +49,14 @@ record StoredReplica(ReplicaMeta meta, List<KeyRecord> records) {
         return replicas;
     }
 
-    Map<Bytes, Record> in(Space space) {
+    public Map<Bytes, Record> in(Space space) {
         Map<Bytes, Record> found = new HashMap<>();
         records.stream().filter(each -> each.space() == space).forEach(each -> found.put(each.key(), each.record()));
         return found;
     }
 
     /** Counts the intents and decisions. */
-    long openTransactions() {
+    public long openTransactions() {
         return in(Space.SYSTEM).entrySet().stream()
                 .filter(each -> SystemKeys.isTransactionId(each.getKey()))
                 .filter(each -> !each.getValue().value().bytes().isEmpty())
@@ -64,7 +64,7 @@ record StoredReplica(ReplicaMeta meta, List<KeyRecord> records) {
     }
 
     /** Asserts that exactly one key or garbage record refers to each page, and that none is missing. */
-    void assertPagesMatchKeys() {
+    public void assertPagesMatchKeys() {
         Map<Bytes, Record> unclaimed = in(Space.PAGES);
         in(Space.KEYS).forEach((key, record) -> {
             if (!StoredCollection.idOf(record.value()).isEmpty()) {
