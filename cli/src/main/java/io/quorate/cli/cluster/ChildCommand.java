@@ -3,7 +3,6 @@ package io.quorate.cli.cluster;
 import io.quorate.server.config.MemoryBudget;
 import io.quorate.server.config.Role;
 import io.quorate.server.config.Setting;
-import io.quorate.server.config.Settings;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,8 +96,8 @@ public final class ChildCommand {
     }
 
     private static long workerHeapBytes(Map<Setting, String> flags, int workers) {
-        String memory = flags.getOrDefault(Setting.MEMORY, Setting.MEMORY.defaultValue());
-        return MemoryBudget.heapOfProcess(workers, Settings.bytes(memory));
+        Optional<String> memory = Optional.ofNullable(flags.get(Setting.MEMORY));
+        return MemoryBudget.heapOfProcess(workers, MemoryBudget.requestedOfProcess(workers, memory));
     }
 
     /** The JVM exits at startup if the initial old generation is too small for the objects in the AOT cache. */

@@ -25,8 +25,9 @@ public record Expiries(List<Due> due, long nextMillis) {
      *
      * @param limit the maximum number of expired records, at least 1
      */
-    public static Expiries among(Stream<Due> records, long logTimeMillis, int limit) {
-        List<Due> expiring = records.filter(each -> each.expiresMillis() != Record.NEVER)
+    public static Expiries among(Stream<Due> records, long fromMillis, long logTimeMillis, int limit) {
+        List<Due> expiring = records.filter(
+                        each -> each.expiresMillis() >= fromMillis && each.expiresMillis() != Record.NEVER)
                 .sorted()
                 .toList();
         List<Due> due = expiring.stream()
@@ -54,7 +55,6 @@ public record Expiries(List<Due> due, long nextMillis) {
         }
 
         public static Due of(Space space, Bytes key, Record record) {
-
             return new Due(
                     space,
                     key,

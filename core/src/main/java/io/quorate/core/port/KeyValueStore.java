@@ -53,6 +53,14 @@ public interface KeyValueStore extends AutoCloseable {
     /** The record under the key in the current generation, expired or not. */
     Optional<Record> read(int partition, Space space, Bytes key);
 
+    /** Like {@link #read}, but returns empty if that would need the disk. */
+    default Optional<Stored> readCached(int partition, Space space, Bytes key) {
+        return Optional.of(new Stored(read(partition, space, key)));
+    }
+
+    /** The result of a read that was possible at once. */
+    record Stored(Optional<Record> record) {}
+
     /** Returns up to {@code limit} records of {@link Space#PAGES} from {@code from} on; see {@link #recordsFrom}. */
     List<KeyedRecord> pagesFrom(int partition, Bytes from, int limit);
 
@@ -81,9 +89,10 @@ public interface KeyValueStore extends AutoCloseable {
      * Returns the current generation's records, in all spaces, that have expired at {@code logTimeMillis}, in expiry
      * order and without scanning the others. The result may be incomplete.
      *
+     * @param fromMillis records that expire earlier are ignored
      * @param limit the maximum number of records, at least 1
      */
-    Expiries expired(int partition, long logTimeMillis, int limit);
+    Expiries expired(int partition, long fromMillis, long logTimeMillis, int limit);
 
     /**
      * Returns a 64-bit digest of all spaces, keys and records of the current generation on disk. Equal content has the

@@ -94,7 +94,7 @@ final class MemoryLimiter {
         return isReduced ? MemoryHeadroom.REDUCED : MemoryHeadroom.SUFFICIENT;
     }
 
-    /** Drops read caches, oldest first, until about {@code wantedBytes} are free or none is left. */
+    /** Drops flushed memtables, oldest first, and then cached records, until about {@code wantedBytes} are free or none is left. */
     void evict(long wantedBytes) {
         long freed = 0;
         boolean more = true;
@@ -106,6 +106,7 @@ final class MemoryLimiter {
             freed += round;
             more = round > 0;
         }
+        memory.tables.caches.evict(wantedBytes - freed);
     }
 
     /** Trims each log to an equal share, except for entries that peers still need. */

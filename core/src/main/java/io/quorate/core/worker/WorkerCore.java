@@ -424,10 +424,8 @@ public final class WorkerCore {
             for (; !context.calls.isEmpty() && rounds < MAX_LOCAL_ROUNDS; rounds++) {
                 context.calls.drain(gateway::submit, gateway::submit);
             }
-            context.takeTouched()
-                    .forEach(partition -> replicas.find(partition)
-                            .flatMap(ReplicaRoles::leader)
-                            .ifPresent(Leader::flush));
+            context.takeTouched(partition ->
+                    replicas.find(partition).flatMap(ReplicaRoles::leader).ifPresent(Leader::flush));
         } while (!context.calls.isEmpty() && rounds < MAX_LOCAL_ROUNDS);
         if (!context.calls.isEmpty()) {
             context.wakeBy(context.nanos());

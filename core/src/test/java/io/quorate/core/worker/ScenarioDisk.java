@@ -167,11 +167,12 @@ final class ScenarioDisk {
     }
 
     /** Returns the expired records, in expiry order. */
-    Expiries expired(int partition, long logTimeMillis, int limit) {
+    Expiries expired(int partition, long fromMillis, long logTimeMillis, int limit) {
         return Expiries.among(
                 content(partition).entrySet().stream()
                         .map(each -> Expiries.Due.of(
                                 each.getKey().space(), each.getKey().key(), each.getValue())),
+                fromMillis,
                 logTimeMillis,
                 limit);
     }

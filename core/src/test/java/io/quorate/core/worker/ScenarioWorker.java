@@ -11,6 +11,7 @@ import io.quorate.core.message.Message;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.Expiries;
+import io.quorate.core.port.KeyValueStore.Stored;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.replica.ReplicaInspector;
 import io.quorate.core.replica.rules.Invariants;
@@ -58,6 +59,7 @@ final class ScenarioWorker {
     private long incarnation;
     private long clockAheadMillis;
     private int searches;
+    private int flushes;
     private long lookups;
     private int longRequests;
     private String pulled = "pending";
@@ -87,6 +89,10 @@ final class ScenarioWorker {
     }
 
     /** How often its store was searched for expired records. */
+    int flushes() {
+        return flushes;
+    }
+
     int searches() {
         return searches;
     }
@@ -338,6 +344,7 @@ final class ScenarioWorker {
         int partition = work.partition();
         switch (work) {
             case Effect.Flush flush -> {
+                flushes++;
                 disk.write(flush.meta(), flush.table().cleared(), flush.table().sorted());
                 act(running -> running.flushed(partition, flush.table(), now()));
             }
@@ -367,7 +374,7 @@ final class ScenarioWorker {
             }
             case Effect.AbandonSnapshot _ -> staged.clear();
             case Effect.FindExpired find -> {
-                Expiries found = disk.expired(partition, find.logTimeMillis(), find.limit());
+                Expiries found = disk.expired(partition, find.fromMillis(), find.logTimeMillis(), find.limit());
                 searches++;
                 act(running -> running.expired(partition, find.logTimeMillis(), found, now()));
             }

@@ -70,6 +70,38 @@ final class SweeperTest {
     }
 
     @Test
+    void flushedAndUnflushedKeysExpireWithoutAFlush() {
+        run("put a=1 at w1 ttl 1s", "put b=1 at w1 ttl 2s", "settle", "checkpoint w1", "settle");
+        int flushes = cluster.worker("w1").flushes();
+        run("put c=1 at w1 ttl 3s", "settle");
+
+        run("wait 1s", "settle", "wait 1s", "settle", "wait 1s", "settle");
+
+        assertThat(cluster.worker("w1").flushes()).isEqualTo(flushes);
+        run("checkpoint w1", "expect w1 stored 0");
+    }
+
+    @Test
+    void aKeyThatIsRenewedOnlyInMemoryStays() {
+        run("put a=1 at w1 ttl 1s", "settle", "checkpoint w1", "settle", "put a=2 at w1 ttl 30s", "settle");
+
+        run("wait 29s", "settle", "checkpoint w1", "expect w1 stored 1");
+
+        run("wait 2s", "settle", "checkpoint w1", "expect w1 stored 0");
+    }
+
+    @Test
+    void keysThatAreTooManyToRememberExpireToo() {
+        putExpiring(5_000, "10s");
+
+        for (int i = 0; i < 8; i++) {
+            run("wait 2s", "settle", "wait 1ms", "settle");
+        }
+
+        run("checkpoint w1", "expect w1 stored 0");
+    }
+
+    @Test
     void aFullResultTriggersTheNextSearchAtOnce() {
         putExpiring(ExpirySweeper.MAX_FOUND + 10, "500ms");
         cluster.pass(500 * Now.NANOS_PER_MILLI);

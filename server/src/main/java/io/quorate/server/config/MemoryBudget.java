@@ -26,7 +26,12 @@ public record MemoryBudget(long tableBytes, long workBytes, long storeBytes, lon
 
     private static final long MAX_WORK_BYTES = 256L << 20;
     private static final long MIN_STORE_BYTES = 8L << 20;
-    private static final long MAX_STORE_BYTES = 96L << 20;
+
+    /** The default of MEMORY is this fraction of the machine, within these limits. */
+    private static final int MACHINE_DIVISOR = 32;
+
+    public static final long MIN_DEFAULT_BYTES = 128L << 20;
+    private static final long MAX_DEFAULT_BYTES = 1L << 30;
 
     /** RocksDB gets a quarter of the memory outside the heap, and at most a quarter of the heap size. */
     private static final int STORE_DIVISOR = 4;
@@ -44,9 +49,29 @@ public record MemoryBudget(long tableBytes, long workBytes, long storeBytes, lon
 
     /** Returns the budget of each worker in this process. */
     public static MemoryBudget inThisProcess(int workers, Settings settings) throws InvalidSettingsException {
-        MemoryBudget own =
-                of(Runtime.getRuntime().maxMemory(), machineBytes(), workers, settings.bytes(Setting.MEMORY));
-        return settings.isGiven(Setting.MEMORY) ? own : own.sharedBy(workers, settings.bytes(Setting.MEMORY));
+        long heapBytes = Runtime.getRuntime().maxMemory();
+        if (settings.isGiven(Setting.MEMORY)) {
+            return of(heapBytes, machineBytes(), workers, settings.bytes(Setting.MEMORY));
+        }
+        long defaultBytes = defaultBytes(machineBytes(), share(heapBytes, workers));
+        return of(heapBytes, machineBytes(), workers, defaultBytes).sharedBy(workers, defaultBytes);
+    }
+
+    /** The default grows only into the part of a worker's share of the heap that its requests cannot use. */
+    static long defaultBytes(long machineBytes, long shareBytes) {
+        long wantedBytes = Math.min(machineBytes / MACHINE_DIVISOR, shareBytes - MAX_WORK_BYTES);
+        return Math.clamp(wantedBytes, MIN_DEFAULT_BYTES, MAX_DEFAULT_BYTES);
+    }
+
+    private static long share(long heapBytes, int workers) {
+        return (heapBytes / 2 - PROCESS_OVERHEAD_BYTES) / workers;
+    }
+
+    /** Returns the memory that the heap of a worker is sized for, if each has its own process on this machine. */
+    public static long requestedOfProcess(int workers, Optional<String> setting) {
+        return setting.map(Settings::bytes)
+                .orElseGet(
+                        () -> defaultBytes(machineBytes() / Math.min(workers, MAX_WRITE_BUFFER_PARTS), Long.MAX_VALUE));
     }
 
     /** Returns the budget of each loop of a worker that has the process to itself. They divide an explicit MEMORY. */
@@ -66,7 +91,7 @@ public record MemoryBudget(long tableBytes, long workBytes, long storeBytes, lon
         return new MemoryBudget(
                 Math.min(tableBytes, defaultBytes / Math.min(parts, MAX_WRITE_BUFFER_PARTS)),
                 workBytes,
-                Math.min(storeBytes, MAX_STORE_BYTES / parts),
+                storeBytes,
                 Math.min(cacheBytes, defaultBytes / parts),
                 retainedBytes / parts);
     }
@@ -83,7 +108,7 @@ public record MemoryBudget(long tableBytes, long workBytes, long storeBytes, lon
 
     static MemoryBudget of(long heapBytes, long machineBytes, int workers, long requestedBytes)
             throws InvalidSettingsException {
-        long share = (heapBytes / 2 - PROCESS_OVERHEAD_BYTES) / workers;
+        long share = share(heapBytes, workers);
         if (share < MIN_WORKER_BYTES) {
             throw new InvalidSettingsException("A heap of " + mebibytes(heapBytes) + " is too small for " + workers
                     + (workers == 1 ? " worker" : " workers") + ". Give the JVM at least "
@@ -95,7 +120,7 @@ public record MemoryBudget(long tableBytes, long workBytes, long storeBytes, lon
         return new MemoryBudget(
                 tables,
                 Math.min(MAX_WORK_BYTES, share - tables),
-                Math.clamp(offHeap / STORE_DIVISOR / workers, MIN_STORE_BYTES, MAX_STORE_BYTES),
+                Math.max(MIN_STORE_BYTES, offHeap / STORE_DIVISOR / workers),
                 tables,
                 WorkerSettings.STANDARD.retainedBytes());
     }

@@ -283,8 +283,9 @@ public enum Setting {
             CLUSTER),
     MEMORY(
             new Size(16L << 20, 1L << 40),
-            "128MiB",
-            "Memory per worker for recently written keys and read caches. Reduced if the heap is too small.",
+            "",
+            "Memory per worker for recently written keys and read caches. Default: 1/32 of the machine's memory,"
+                    + " between 128MiB and 1GiB. Reduced if the heap is too small.",
             WORKER,
             CLUSTER),
     CLIENT_MEMORY(

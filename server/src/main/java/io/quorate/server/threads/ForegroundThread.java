@@ -5,7 +5,7 @@ import java.lang.management.ThreadMXBean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Chooses the scheduling class of a thread through which every write passes. At a moderate load, it preempts background
+ * Chooses the scheduling class of a thread that requests wait for. At a moderate load, it preempts background
  * work when it wakes up. While any such thread of the process is saturated, all let the running threads finish, which
  * makes their batches larger. Confined to its thread.
  */

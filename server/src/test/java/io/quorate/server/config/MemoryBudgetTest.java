@@ -26,8 +26,14 @@ class MemoryBudgetTest {
         MemoryBudget share = MemoryBudget.of(2_048 * MEBI, 8_192 * MEBI, 4, MEMORY);
 
         assertThat(share.tableBytes()).isEqualTo(MEMORY);
-        assertThat(share.storeBytes()).isEqualTo(96 * MEBI);
+        assertThat(share.storeBytes()).isEqualTo(128 * MEBI);
         assertThat(share.heapWarning(4, MEMORY)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"512, 80, 128", "4096, 800, 128", "24576, 4900, 768", "24576, 400, 144", "524288, 99000, 1024"})
+    void theDefaultGrowsWithTheMachineButLeavesRequestsTheirMemory(long machine, long share, long memory) {
+        assertThat(MemoryBudget.defaultBytes(machine * MEBI, share * MEBI)).isEqualTo(memory * MEBI);
     }
 
     @Test
@@ -64,7 +70,7 @@ class MemoryBudgetTest {
 
         assertThat(own.sharedBy(1, MEMORY)).isEqualTo(own);
         assertThat(own.sharedBy(4, MEMORY))
-                .isEqualTo(new MemoryBudget(64 * MEBI, own.workBytes(), 24 * MEBI, 32 * MEBI, MEBI / 4))
+                .isEqualTo(new MemoryBudget(64 * MEBI, own.workBytes(), own.storeBytes(), 32 * MEBI, MEBI / 4))
                 .isEqualTo(own.sharedBy(20, MEMORY));
     }
 }

@@ -40,9 +40,9 @@ abstract class ExpiryContract extends SpaceContract {
 
     @Test
     void recordsWithoutATtlNeverExpire() {
-        assertThat(store.expired(5, Long.MAX_VALUE, ALL)).isEqualTo(NONE);
+        assertThat(store.expired(5, 0, Long.MAX_VALUE, ALL)).isEqualTo(NONE);
         store.write(meta(5, 0, 1, 1), List.of(put("a", record(1, "one")), remember("i", record(1, "two"))));
-        assertThat(store.expired(5, Long.MAX_VALUE, ALL)).isEqualTo(NONE);
+        assertThat(store.expired(5, 0, Long.MAX_VALUE, ALL)).isEqualTo(NONE);
     }
 
     @Test
@@ -59,7 +59,7 @@ abstract class ExpiryContract extends SpaceContract {
                         remember("c", until(301))));
         store.write(meta(6, 0, 1), List.of(put("other", until(1))));
 
-        assertThat(store.expired(5, 300, ALL))
+        assertThat(store.expired(5, 0, 300, ALL))
                 .isEqualTo(new Expiries(
                         List.of(
                                 remembered("b", 50),
@@ -74,8 +74,8 @@ abstract class ExpiryContract extends SpaceContract {
     void aRecordExpiresExactlyAtItsExpiryTime() {
         store.write(meta(5, 0, 1), List.of(put("a", until(100))));
 
-        assertThat(store.expired(5, 99, ALL)).isEqualTo(new Expiries(List.of(), 100));
-        assertThat(store.expired(5, 100, ALL)).isEqualTo(new Expiries(List.of(ofClient("a", 100)), Record.NEVER));
+        assertThat(store.expired(5, 0, 99, ALL)).isEqualTo(new Expiries(List.of(), 100));
+        assertThat(store.expired(5, 0, 100, ALL)).isEqualTo(new Expiries(List.of(ofClient("a", 100)), Record.NEVER));
     }
 
     @Test
@@ -84,10 +84,20 @@ abstract class ExpiryContract extends SpaceContract {
                 meta(5, 0, 1),
                 List.of(put("a", until(10)), put("b", until(20)), put("c", until(30)), put("d", until(40))));
 
-        assertThat(store.expired(5, 30, 1)).isEqualTo(new Expiries(List.of(ofClient("a", 10)), 20));
-        assertThat(store.expired(5, 30, 2)).isEqualTo(new Expiries(List.of(ofClient("a", 10), ofClient("b", 20)), 30));
-        assertThat(store.expired(5, 30, 3))
+        assertThat(store.expired(5, 0, 30, 1)).isEqualTo(new Expiries(List.of(ofClient("a", 10)), 20));
+        assertThat(store.expired(5, 0, 30, 2))
+                .isEqualTo(new Expiries(List.of(ofClient("a", 10), ofClient("b", 20)), 30));
+        assertThat(store.expired(5, 0, 30, 3))
                 .isEqualTo(new Expiries(List.of(ofClient("a", 10), ofClient("b", 20), ofClient("c", 30)), 40));
+    }
+
+    @Test
+    void aSearchMaySkipEarlierRecordsWithoutHidingThemFromTheNext() {
+        store.write(meta(5, 0, 1), List.of(put("a", until(10)), put("b", until(20)), put("c", until(30))));
+
+        assertThat(store.expired(5, 20, 25, ALL)).isEqualTo(new Expiries(List.of(ofClient("b", 20)), 30));
+        assertThat(store.expired(5, 31, 40, ALL)).isEqualTo(NONE);
+        assertThat(store.expired(5, 0, 15, ALL)).isEqualTo(new Expiries(List.of(ofClient("a", 10)), 20));
     }
 
     @Test
@@ -100,7 +110,7 @@ abstract class ExpiryContract extends SpaceContract {
                         put("c", until(-1)),
                         put("d", until(Long.MIN_VALUE))));
 
-        assertThat(store.expired(5, Long.MAX_VALUE - 2, ALL))
+        assertThat(store.expired(5, Long.MIN_VALUE, Long.MAX_VALUE - 2, ALL))
                 .isEqualTo(new Expiries(
                         List.of(ofClient("d", Long.MIN_VALUE), ofClient("c", -1), ofClient("b", 0)),
                         Long.MAX_VALUE - 1));
@@ -130,10 +140,10 @@ abstract class ExpiryContract extends SpaceContract {
 
         Expiries expected =
                 new Expiries(List.of(ofClient("earlier", 50), ofClient("same", 100), remembered("kept", 100)), 200);
-        assertThat(store.expired(5, 150, ALL)).isEqualTo(expected);
-        assertThat(store.expired(5, 150, ALL)).isEqualTo(expected);
-        assertThat(store.expired(5, 200, ALL).due()).hasSize(4).endsWith(ofClient("later", 200));
-        assertThat(store.expired(5, 0, ALL).nextMillis()).isLessThanOrEqualTo(50);
+        assertThat(store.expired(5, 0, 150, ALL)).isEqualTo(expected);
+        assertThat(store.expired(5, 0, 150, ALL)).isEqualTo(expected);
+        assertThat(store.expired(5, 0, 200, ALL).due()).hasSize(4).endsWith(ofClient("later", 200));
+        assertThat(store.expired(5, 0, 0, ALL).nextMillis()).isLessThanOrEqualTo(50);
     }
 
     @Test
@@ -142,12 +152,12 @@ abstract class ExpiryContract extends SpaceContract {
         store.write(meta(5, 0, 1), List.of(put("a", until(100))));
         store.write(meta(5, 0, 2), List.of(put("a", until(300))));
         store.write(meta(5, 0, 3), List.of(put("a", until(100))));
-        assertThat(store.expired(5, 299, ALL).due()).isEqualTo(found.due());
+        assertThat(store.expired(5, 0, 299, ALL).due()).isEqualTo(found.due());
 
         store.write(meta(5, 0, 4), List.of(delete("a")));
-        assertThat(store.expired(5, 300, ALL)).isEqualTo(NONE);
+        assertThat(store.expired(5, 0, 300, ALL)).isEqualTo(NONE);
         store.write(meta(5, 0, 5), List.of(put("a", until(100))));
-        assertThat(store.expired(5, 300, ALL)).isEqualTo(found);
+        assertThat(store.expired(5, 0, 300, ALL)).isEqualTo(found);
     }
 
     @Test
@@ -155,7 +165,7 @@ abstract class ExpiryContract extends SpaceContract {
         store.write(meta(5, 1, 1), List.of(put("a", until(100))));
         store.write(meta(5, 0, 2), List.of(put("b", until(50))));
 
-        assertThat(store.expired(5, 100, ALL)).isEqualTo(new Expiries(List.of(ofClient("a", 100)), Record.NEVER));
+        assertThat(store.expired(5, 0, 100, ALL)).isEqualTo(new Expiries(List.of(ofClient("a", 100)), Record.NEVER));
     }
 
     @Test
@@ -168,9 +178,11 @@ abstract class ExpiryContract extends SpaceContract {
         install(store, meta(2, 1, 9), Map.of(key("2b"), until(200)));
         store.write(deleted(3, 0, 9), List.of());
         for (int turn = 0; turn < 2; turn++) {
-            assertThat(store.expired(1, 300, ALL)).isEqualTo(new Expiries(List.of(ofClient("1b", 200)), Record.NEVER));
-            assertThat(store.expired(2, 300, ALL)).isEqualTo(new Expiries(List.of(ofClient("2b", 200)), Record.NEVER));
-            assertThat(store.expired(3, 300, ALL)).isEqualTo(NONE);
+            assertThat(store.expired(1, 0, 300, ALL))
+                    .isEqualTo(new Expiries(List.of(ofClient("1b", 200)), Record.NEVER));
+            assertThat(store.expired(2, 0, 300, ALL))
+                    .isEqualTo(new Expiries(List.of(ofClient("2b", 200)), Record.NEVER));
+            assertThat(store.expired(3, 0, 300, ALL)).isEqualTo(NONE);
             store.sync();
             crash();
         }
@@ -180,9 +192,9 @@ abstract class ExpiryContract extends SpaceContract {
     void stagedRecordsAreNotReturned() {
         store.stageSnapshot(5)
                 .add(StoreSamples.chunks(Map.of(key("a"), until(100))).getFirst());
-        assertThat(store.expired(5, 300, ALL)).isEqualTo(NONE);
+        assertThat(store.expired(5, 0, 300, ALL)).isEqualTo(NONE);
         store.write(meta(5, 0, 1), List.of());
-        assertThat(store.expired(5, 300, ALL)).isEqualTo(NONE);
+        assertThat(store.expired(5, 0, 300, ALL)).isEqualTo(NONE);
     }
 
     @Test
@@ -198,11 +210,11 @@ abstract class ExpiryContract extends SpaceContract {
         store.sync();
         Expiries expected =
                 new Expiries(List.of(remembered("j", 90), ofClient("b", 100), ofClient("a", 110)), Record.NEVER);
-        assertThat(store.expired(5, 110, ALL)).isEqualTo(expected);
+        assertThat(store.expired(5, 0, 110, ALL)).isEqualTo(expected);
         crash();
-        assertThat(store.expired(5, 110, ALL)).isEqualTo(expected);
+        assertThat(store.expired(5, 0, 110, ALL)).isEqualTo(expected);
         store.sync();
         crash();
-        assertThat(store.expired(5, 110, ALL)).isEqualTo(expected);
+        assertThat(store.expired(5, 0, 110, ALL)).isEqualTo(expected);
     }
 }

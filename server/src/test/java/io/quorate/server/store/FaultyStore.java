@@ -88,9 +88,9 @@ final class FaultyStore implements KeyValueStore {
     }
 
     @Override
-    public Expiries expired(int partition, long logTimeMillis, int limit) {
+    public Expiries expired(int partition, long fromMillis, long logTimeMillis, int limit) {
         check(Call.READ);
-        return store.expired(partition, logTimeMillis, limit);
+        return store.expired(partition, fromMillis, logTimeMillis, limit);
     }
 
     @Override

@@ -312,7 +312,7 @@ public abstract class KeyValueStoreContract extends ViewContract {
                 store::sync,
                 () -> store.read(5, Space.KEYS, key("a")),
                 () -> store.recordsFrom(5, Bytes.EMPTY, 1),
-                () -> store.expired(5, 0, 1),
+                () -> store.expired(5, 0, 0, 1),
                 () -> store.digest(5),
                 () -> store.openSnapshot(5),
                 () -> store.stageSnapshot(5),

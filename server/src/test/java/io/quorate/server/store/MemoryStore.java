@@ -116,7 +116,7 @@ final class MemoryStore implements KeyValueStore {
     }
 
     @Override
-    public synchronized Expiries expired(int partition, long logTimeMillis, int limit) {
+    public synchronized Expiries expired(int partition, long fromMillis, long logTimeMillis, int limit) {
         return StoreSamples.expiries(records(partition), logTimeMillis, limit);
     }
 

@@ -133,10 +133,10 @@ abstract class PageContract extends SnapshotContract {
                 keys.stream()
                         .map(key -> new StoredChange(Space.PAGES, key, Optional.of(due)))
                         .toList());
-        assertThat(store.expired(5, 100, 10).due()).map(Due::key).isEqualTo(keys);
+        assertThat(store.expired(5, 0, 100, 10).due()).map(Due::key).isEqualTo(keys);
 
         store.write(meta(5, 0, 2), new KeyRanges(List.of(THIRD, PageKeys.end(THIRD))), List.of(deletePage(FIRST)));
-        assertThat(store.expired(5, 100, 10).due()).containsExactly(new Due(Space.PAGES, keys.get(1), 100));
+        assertThat(store.expired(5, 0, 100, 10).due()).containsExactly(new Due(Space.PAGES, keys.get(1), 100));
     }
 
     @Test
@@ -148,6 +148,6 @@ abstract class PageContract extends SnapshotContract {
         Value root = list.save(() -> FIRST, (_, _, _) -> {});
         store.write(meta(5, 0, 1), List.of(put("k", Record.of(root, new Revision(1, 1), 0, 100))));
 
-        assertThat(store.expired(5, 100, 10).due()).containsExactly(new Due(Space.KEYS, key("k"), 100, FIRST, 100));
+        assertThat(store.expired(5, 0, 100, 10).due()).containsExactly(new Due(Space.KEYS, key("k"), 100, FIRST, 100));
     }
 }

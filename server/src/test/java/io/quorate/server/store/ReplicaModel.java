@@ -175,18 +175,21 @@ final class ReplicaModel {
 
     private void checkContent(KeyValueStore store, NavigableMap<SpaceKey, Record> content) {
         assertThat(StoreSamples.everything(store, partition)).isEqualTo(content);
-        content.forEach((at, record) ->
-                assertThat(store.read(partition, at.space(), at.key())).contains(record));
+        content.forEach((at, record) -> {
+            store.readCached(partition, at.space(), at.key())
+                    .ifPresent(cached -> assertThat(cached.record()).contains(record));
+            assertThat(store.read(partition, at.space(), at.key())).contains(record);
+        });
         assertThat(StoreSamples.ofClients(StoreSamples.content(store, partition)))
                 .isEqualTo(content.headMap(new SpaceKey(Space.SYSTEM, Bytes.EMPTY)));
         assertThat(store.digest(partition)).isEqualTo(StoreSamples.digest(content));
         for (int millis = 0; millis <= MAX_EXPIRY_MILLIS; millis += MAX_EXPIRY_MILLIS / 4) {
             Expiries expected = StoreSamples.expiries(content, millis, EXPIRED_AT_ONCE);
-            Expiries found = store.expired(partition, millis, EXPIRED_AT_ONCE);
+            Expiries found = store.expired(partition, 0, millis, EXPIRED_AT_ONCE);
             assertThat(found.due()).isEqualTo(expected.due());
             assertThat(found.nextMillis()).isLessThanOrEqualTo(expected.nextMillis());
         }
-        assertThat(store.expired(partition, MAX_EXPIRY_MILLIS, content.size() + 1))
+        assertThat(store.expired(partition, 0, MAX_EXPIRY_MILLIS, content.size() + 1))
                 .isEqualTo(StoreSamples.expiries(content, MAX_EXPIRY_MILLIS, content.size() + 1));
     }
 }

@@ -179,6 +179,7 @@ public final class StoreSamples {
         return Expiries.among(
                 records.entrySet().stream()
                         .map(each -> Due.of(each.getKey().space(), each.getKey().key(), each.getValue())),
+                0,
                 logTimeMillis,
                 limit);
     }

@@ -50,7 +50,7 @@ class StoreTransferTest {
         assertThat(StoreSamples.everything(store, 5)).isEqualTo(records);
         assertThat(store.digest(5)).isEqualTo(StoreSamples.digest(records));
         for (int limit : new int[] {1, 20, RECORDS}) {
-            assertThat(store.expired(5, 50, limit)).isEqualTo(StoreSamples.expiries(records, 50, limit));
+            assertThat(store.expired(5, 0, 50, limit)).isEqualTo(StoreSamples.expiries(records, 50, limit));
         }
     }
 

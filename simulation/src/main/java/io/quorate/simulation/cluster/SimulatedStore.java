@@ -143,7 +143,7 @@ final class SimulatedStore {
             case Effect.InstallSnapshot install -> install(install);
             case Effect.AbandonSnapshot _ -> staged.remove(partition);
             case Effect.FindExpired find -> {
-                Expiries found = disk.expired(partition, find.logTimeMillis(), find.limit());
+                Expiries found = disk.expired(partition, find.fromMillis(), find.logTimeMillis(), find.limit());
                 worker.submit(core -> core.expired(partition, find.logTimeMillis(), found, worker.now()));
             }
             case Effect.RunTask run -> start(partition, run.task());

@@ -233,11 +233,12 @@ public final class SimulatedDisk {
     }
 
     /** Returns the records that have expired at the log time, earliest first. */
-    public Expiries expired(int partition, long logTimeMillis, int limit) {
+    public Expiries expired(int partition, long fromMillis, long logTimeMillis, int limit) {
         return Expiries.among(
                 content(partition).entrySet().stream()
                         .map(each -> Expiries.Due.of(
                                 each.getKey().space(), each.getKey().key(), each.getValue())),
+                fromMillis,
                 logTimeMillis,
                 limit);
     }

@@ -14,9 +14,10 @@ final class HostEnvironment {
         return "1".equals(System.getenv("QUORATE_IMAGE"));
     }
 
-    /** Warns if the heap cannot hold an explicit MEMORY, or half of a worker's part of the default. */
+    /** Warns if the heap cannot hold an explicit MEMORY, or half of a worker's part of the smallest default. */
     static void warnIfLowMemory(Settings settings, MemoryBudget budget, int workersPerProcess, Output output) {
-        long requestedBytes = settings.bytes(Setting.MEMORY);
+        long requestedBytes =
+                settings.isGiven(Setting.MEMORY) ? settings.bytes(Setting.MEMORY) : MemoryBudget.MIN_DEFAULT_BYTES;
         if (settings.isGiven(Setting.MEMORY) || budget.tableBytes() < requestedBytes / 2 / workersPerProcess) {
             budget.heapWarning(workersPerProcess, requestedBytes).ifPresent(output::note);
         }

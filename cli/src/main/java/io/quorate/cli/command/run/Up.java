@@ -125,7 +125,8 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
 
     private void warnIfLowMemory(int workers, Settings settings) throws InvalidSettingsException {
         MemoryBudget budget = processes
-                ? MemoryBudget.ofProcess(workers, settings.bytes(Setting.MEMORY))
+                ? MemoryBudget.ofProcess(
+                        workers, MemoryBudget.requestedOfProcess(workers, settings.given(Setting.MEMORY)))
                 : MemoryBudget.inThisProcess(workers, settings);
         HostEnvironment.warnIfLowMemory(settings, budget, processes ? 1 : workers, output);
     }

@@ -19,13 +19,21 @@ import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.FieldSweep;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
+import io.quorate.core.replica.table.UnflushedExpiries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Deletes expired records through the leader's log. The store finds them, so unexpired records cost no memory or work
- * here. Searches are paced, but after a full result the next one starts as soon as the deletions are applied.
+ * here once they are flushed. Searches are paced, but after a full result the next one starts as soon as the deletions are
+ * applied.
+ *
+ * <p>A search needs no flush. {@link UnflushedExpiries} adds what the store lacks, and each record is checked again in
+ * memory, which keeps every later change until the result has arrived. A search begins at the earliest expiry that has not
+ * been handled, and so skips the records whose deletion is unflushed. Only if it leaves some does the next one flush.
  *
  * <p>Log time can jump forward between two terms, but not within one. A Redis retry record is therefore renewed instead of
  * deleted until this term has lasted for a whole TTL. Only then is it certain that its request is no longer retried.
@@ -49,11 +57,14 @@ public final class ExpirySweeper {
     private final Locks locks;
     private final FieldSweep fields;
     private final GarbageCollector garbage;
+    private final UnflushedExpiries unflushed;
 
     /** The log time before which no retry record is deleted. */
     private final long keepsRetriesUntilMillis;
 
+    /** No record that is yet to be deleted expires earlier, except for those of a search in progress. */
     private long nextMillis;
+
     private boolean searching;
     private long notBeforeNanos;
     private long notBeforeIndex;
@@ -70,6 +81,7 @@ public final class ExpirySweeper {
         this.keepsRetriesUntilMillis = openEntry.logTimeMillis() + context.settings.idempotencyMillis();
         this.fields = new FieldSweep(context, replica.partition, term::hasEnded, this::resume);
         this.garbage = new GarbageCollector(leader);
+        this.unflushed = new UnflushedExpiries(replica.table());
         this.nextMillis = Long.MIN_VALUE;
         this.notBeforeNanos = context.nanos();
     }
@@ -77,12 +89,12 @@ public final class ExpirySweeper {
     void applied(Entry entry) {
         for (Change change : entry.changes()) {
             switch (change) {
-                case Change.Put put -> expires(put.record());
-                case Change.RecordOutcome recorded -> expires(recorded.record());
-                case Change.PutSystem renew -> expires(renew.record());
+                case Change.Put put -> expires(Space.KEYS, put.key(), put.record());
+                case Change.RecordOutcome recorded -> expires(Space.SYSTEM, recorded.id(), recorded.record());
+                case Change.PutSystem renew -> expires(Space.SYSTEM, renew.id(), renew.record());
                 case Change.PutPage put -> {
                     if (PageKeys.isGarbage(put.key()) && !garbage.add(put.key())) {
-                        expires(put.record());
+                        expires(Space.PAGES, put.key(), put.record());
                     }
                 }
                 default -> {}
@@ -93,8 +105,11 @@ public final class ExpirySweeper {
         }
     }
 
-    private void expires(Record record) {
+    private void expires(Space space, Bytes key, Record record) {
         long dueMillis = FieldTimes.dueMillis(record);
+        if (dueMillis != Record.NEVER) {
+            unflushed.add(space, key, dueMillis);
+        }
         if (dueMillis < nextMillis) {
             nextMillis = dueMillis;
             wake();
@@ -113,17 +128,21 @@ public final class ExpirySweeper {
             wake();
             return;
         }
+        if (unflushed.needsFlush(logTime)) {
+            replica.flush();
+        }
+        replica.store().submit(new Effect.FindExpired(replica.partition, nextMillis, logTime, MAX_FOUND));
+        unflushed.searchQueued();
         searching = true;
         nextMillis = Record.NEVER;
-        replica.flush();
-        replica.store().submit(new Effect.FindExpired(replica.partition, logTime, MAX_FOUND));
     }
 
     private void wake() {
         if (searching) {
             return;
         }
-        long millis = Math.min(MAX_WAIT_MILLIS, Math.max(0, nextMillis - openEntry.logTimeMillis()));
+        long nowMillis = openEntry.logTimeMillis();
+        long millis = Math.min(MAX_WAIT_MILLIS, Math.max(nextMillis, nowMillis) - nowMillis);
         context.wakeBy(Math.max(notBeforeNanos, context.nanos() + millis * Now.NANOS_PER_MILLI));
     }
 
@@ -136,16 +155,30 @@ public final class ExpirySweeper {
     /** Repeats a search whose result could not be used at once, and is now outdated. */
     private void searchAgain() {
         searching = false;
-        nextMillis = 0;
+        startOver();
         context.wakeBy(context.nanos());
     }
 
+    /** Makes the next search find every expired record. */
+    private void startOver() {
+        nextMillis = Long.MIN_VALUE;
+        unflushed.loseTrack();
+    }
+
+    /** Adds the unflushed records to those of the store. */
+    private Expiries withUnflushed(long logTimeMillis, Expiries stored) {
+        Set<Expiries.Due> due = new TreeSet<>(stored.due());
+        due.addAll(unflushed.take(logTimeMillis, MAX_FOUND - due.size()));
+        return new Expiries(List.copyOf(due), Math.min(stored.nextMillis(), unflushed.nextMillis()));
+    }
+
     /** Handles the result of a search. */
-    void found(long logTimeMillis, Expiries expiries) {
+    void found(long logTimeMillis, Expiries stored) {
         if (leader.longLocks().holdsPartition()) {
             searchAgain();
             return;
         }
+        Expiries expiries = withUnflushed(logTimeMillis, stored);
         Optional<KeyspaceEvents> events = expiries.due().isEmpty()
                 ? Optional.of(KeyspaceEvents.NONE)
                 : notifications.readOrLoad(this::searchAgain);
@@ -173,14 +206,16 @@ public final class ExpirySweeper {
             }
         }
         fields.sweep(hashes, expiries.due().size() >= MAX_FOUND);
-        nextMillis = deferred > 0 ? Math.min(nextMillis, logTimeMillis) : nextMillis;
+        if (deferred > 0) {
+            startOver();
+        }
         boolean isFull = expiries.due().size() >= MAX_FOUND && deferred < MAX_FOUND;
         RequestView view = new RequestView(leader);
         retryIds.forEach(id -> view.read(Space.SYSTEM, id));
         Runnable finish = () -> {
             if (!term.hasEnded()) {
                 boolean isComplete = renew(retryIds, view);
-                searched(logTimeMillis, expiries, !isComplete || isFull);
+                searched(expiries, !isComplete || isFull);
             }
         };
         if (view.hasMisses()) {
@@ -208,9 +243,12 @@ public final class ExpirySweeper {
         return true;
     }
 
-    private void searched(long logTimeMillis, Expiries expiries, boolean more) {
+    private void searched(Expiries expiries, boolean more) {
         searching = false;
-        nextMillis = Math.min(nextMillis, more ? logTimeMillis : expiries.nextMillis());
+        nextMillis = Math.min(nextMillis, expiries.nextMillis());
+        if (more) {
+            startOver();
+        }
         notBeforeNanos = context.nanos() + (more ? 0 : PAUSE_NANOS);
         notBeforeIndex = more ? openEntry.lastAssignedIndex() : 0;
         if (nextMillis != Record.NEVER) {

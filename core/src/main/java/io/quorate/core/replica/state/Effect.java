@@ -97,7 +97,7 @@ public sealed interface Effect {
     record Digest(int partition, long comparison, long index) implements StoreWork {}
 
     /** Find at most {@code limit} records that have expired by that log time, then call {@code WorkerCore.expired}. */
-    record FindExpired(int partition, long logTimeMillis, int limit) implements StoreWork {}
+    record FindExpired(int partition, long fromMillis, long logTimeMillis, int limit) implements StoreWork {}
 
     /** Start the task on a thread of its own, and call {@code WorkerCore.taskEnded} when it ends or finds corrupted data. */
     record RunTask(int partition, LongTask task) implements StoreWork {}

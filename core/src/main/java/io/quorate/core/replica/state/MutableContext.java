@@ -12,7 +12,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link WorkerContext} as its one writer sees it, which records the inputs and takes the outputs. */
@@ -60,10 +60,16 @@ public final class MutableContext extends WorkerContext {
         return drained;
     }
 
-    public IntStream takeTouched() {
+    /** Passes the touched partitions to an action, which may touch them again. */
+    public void takeTouched(IntConsumer action) {
+        if (touched.isEmpty()) {
+            return;
+        }
         BitSet taken = touched;
         touched = new BitSet();
-        return taken.stream();
+        for (int partition = taken.nextSetBit(0); partition >= 0; partition = taken.nextSetBit(partition + 1)) {
+            action.accept(partition);
+        }
     }
 
     public long wakeAtNanos() {

@@ -47,6 +47,7 @@ public final class KeyTable {
     private ClockOffset clockOffset;
     private int idempotencyRecords;
     private boolean hasAppliedPages;
+    private long freezes;
     private @Nullable FrozenTable initialFlush;
 
     /**
@@ -61,7 +62,7 @@ public final class KeyTable {
             TableMemory memory) {
         this.seed = seed;
         this.memory = memory;
-        this.reads = new ReadCache(memory);
+        this.reads = new ReadCache(memory.caches);
         this.active = new MemTable(seed, memory.pool);
         this.applied = applied;
         this.logTimeMillis = logTimeMillis;
@@ -237,8 +238,13 @@ public final class KeyTable {
         transactionRows.clear();
         FrozenTable table = new FrozenTable(active);
         frozen.addFirst(table);
+        freezes++;
         active = new MemTable(seed, memory.pool);
         return table;
+    }
+
+    long freezes() {
+        return freezes;
     }
 
     public Optional<FrozenTable> newestUnflushed() {
@@ -258,14 +264,9 @@ public final class KeyTable {
         }
     }
 
-    /** Drops the oldest flushed table, or else the read cache; returns how many bytes that freed. */
+    /** Drops the oldest flushed table; returns how many bytes that freed. */
     public long evictOldest() {
-        if (!cached.isEmpty()) {
-            return cached.removeLast().release();
-        }
-        long freed = reads.bytes();
-        reads.clear();
-        return freed;
+        return cached.isEmpty() ? 0 : cached.removeLast().release();
     }
 
     public void evictFlushed() {
@@ -276,7 +277,7 @@ public final class KeyTable {
 
     /** Gives up the read cache, because the replica is dropped. */
     public void close() {
-        memory.close(reads);
+        reads.clear();
     }
 
     /** Resets the table after a snapshot was installed in the store. */

@@ -11,55 +11,77 @@ import org.jspecify.annotations.Nullable;
 /** The decoded records of one replica that have been read since they last changed. A hit copies nothing. */
 final class ReadCache {
     /** The heap memory of a cached key, without the bytes of the key and the record. */
-    private static final int ENTRY_BYTES = 224;
+    private static final int ENTRY_BYTES = 264;
 
     private static final int MAX_ENTRY_BYTES = 64 << 10;
 
-    private final TableMemory memory;
-    private final Map<Space, Map<Bytes, Lookup>> states = new EnumMap<>(Space.class);
+    private final CacheClock clock;
+    private final Map<Space, Map<Bytes, Cached>> states = new EnumMap<>(Space.class);
     private long bytes;
 
-    ReadCache(TableMemory memory) {
-        this.memory = memory;
+    private final class Cached extends CacheClock.Slot {
+        private final Space space;
+        private final Bytes key;
+        private final Lookup state;
+
+        Cached(Space space, Bytes key, Lookup state, int bytes) {
+            super(bytes);
+            this.space = space;
+            this.key = key;
+            this.state = state;
+        }
+
+        @Override
+        void evict() {
+            remove(space, key);
+        }
     }
 
-    @Nullable Lookup get(Space space, Bytes key) {
-        Map<Bytes, Lookup> ofSpace = states.get(space);
-        return ofSpace == null ? null : ofSpace.get(key);
+    ReadCache(CacheClock clock) {
+        this.clock = clock;
     }
 
-    /** Adds a key that is not cached, if there is room. */
+    @Nullable
+    Lookup get(Space space, Bytes key) {
+        Map<Bytes, Cached> ofSpace = states.get(space);
+        Cached cached = ofSpace == null ? null : ofSpace.get(key);
+        if (cached == null) {
+            return null;
+        }
+        cached.isReferenced = true;
+        return cached.state;
+    }
+
+    /** Adds a key that is not cached, if the clock makes room. */
     void offer(Space space, Bytes key, Lookup state) {
-        long more = bytesOf(key, state);
-        if (more <= MAX_ENTRY_BYTES && memory.admit(this, more)) {
-            states.computeIfAbsent(space, _ -> new HashMap<>()).put(key.compact(), state);
+        long more = ENTRY_BYTES + key.length() + (state instanceof Lookup.Found(Record record) ? record.bytes() : 0);
+        if (more <= MAX_ENTRY_BYTES && clock.admits(more)) {
+            Cached cached = new Cached(space, key.compact(), state, (int) more);
+            release(states.computeIfAbsent(space, _ -> new HashMap<>()).put(cached.key, cached));
+            clock.add(cached);
             bytes += more;
         }
     }
 
     void remove(Space space, Bytes key) {
-        Map<Bytes, Lookup> ofSpace = states.get(space);
-        Lookup removed = ofSpace == null || ofSpace.isEmpty() ? null : ofSpace.remove(key);
-        if (removed != null) {
-            release(bytesOf(key, removed));
-        }
+        Map<Bytes, Cached> ofSpace = states.get(space);
+        release(ofSpace == null || ofSpace.isEmpty() ? null : ofSpace.remove(key));
     }
 
+    /** The order of the removals has no effect. */
     void clear() {
+        states.values().forEach(ofSpace -> ofSpace.values().forEach(this::release));
         states.clear();
-        release(bytes);
     }
 
     long bytes() {
         return bytes;
     }
 
-    private void release(long freed) {
-        bytes -= freed;
-        memory.release(freed);
-    }
-
-    private static long bytesOf(Bytes key, Lookup state) {
-        return ENTRY_BYTES + key.length() + (state instanceof Lookup.Found(Record record) ? record.bytes() : 0);
+    private void release(@Nullable Cached cached) {
+        if (cached != null) {
+            bytes -= cached.bytes;
+            clock.remove(cached);
+        }
     }
 }

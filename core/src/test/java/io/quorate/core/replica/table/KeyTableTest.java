@@ -27,7 +27,8 @@ final class KeyTableTest {
     private static final Lookup ABSENT = Lookup.Absent.ABSENT;
     private static final Lookup UNKNOWN = Lookup.NotInMemory.NOT_IN_MEMORY;
 
-    private final KeyTable table = new KeyTable(LogPosition.START, 0, ClockOffset.NONE, 0, 1, new TableMemory());
+    private final TableMemory memory = new TableMemory();
+    private final KeyTable table = new KeyTable(LogPosition.START, 0, ClockOffset.NONE, 0, 1, memory);
 
     private void apply(Change... changes) {
         table.apply(changing(table.applied().index() + 1, changes));
@@ -108,7 +109,7 @@ final class KeyTableTest {
         assertThat(lookup("a")).isEqualTo(ABSENT);
         assertThat(table.lookup(Space.SYSTEM, key("a"))).isEqualTo(UNKNOWN);
         table.evictFlushed();
-        table.evictOldest();
+        memory.caches.evict(table.bytes());
         assertThat(lookup("a")).isEqualTo(UNKNOWN);
     }
 
@@ -129,7 +130,7 @@ final class KeyTableTest {
         assertThat(lookup("a")).isEqualTo(found("1"));
         table.flushed(frozen);
         assertThat(table.evictOldest()).isPositive();
-        assertThat(table.evictOldest()).as("the read cache").isPositive();
+        memory.caches.evict(table.bytes());
         assertThat(lookup("a")).isEqualTo(UNKNOWN);
         assertThat(table.bytes()).isZero();
     }

@@ -103,12 +103,39 @@ class TableMemoryTest {
     }
 
     @Test
-    void aFullCacheStaysWithinItsLimitAndLaterAdmitsNewKeys() {
+    void aFullCacheKeepsItsFrequentKeysWhileOthersPassThrough() {
+        memory.limit(40_000, 0);
+        for (int number = 0; number < 5_000; number++) {
+            read(follower, key(100 + number), Map.of());
+            Bytes frequent = key(number % 10);
+            if (number >= 1_000) {
+                assertThat(leader.lookup(Space.KEYS, frequent)).isEqualTo(Lookup.Absent.ABSENT);
+            }
+            read(leader, frequent, Map.of());
+            assertThat(leader.bytes() + follower.bytes()).isLessThanOrEqualTo(10_000);
+        }
+    }
+
+    @Test
+    void aFullCacheGivesWayToNewFrequentKeys() {
         memory.limit(40_000, 0);
         IntStream.range(0, 100).forEach(number -> read(leader, key(number), Map.of()));
-        assertThat(leader.bytes()).isBetween(9_000L, 10_000L);
         IntStream.range(0, 1_000).forEach(_ -> read(follower, key(99), Map.of()));
+
         assertThat(follower.lookup(Space.KEYS, key(99))).isEqualTo(Lookup.Absent.ABSENT);
+        assertThat(leader.bytes()).isBetween(9_000L, 10_000L);
+    }
+
+    @Test
+    void anEvictionFreesNoMoreThanItMust() {
+        IntStream.range(0, 100).forEach(number -> read(leader, key(number), Map.of()));
+        long before = leader.bytes();
+
+        memory.caches.evict(1_000);
+
+        assertThat(before - leader.bytes()).isBetween(1_000L, 1_300L);
+        leader.close();
+        memory.caches.evict(1_000);
         assertThat(leader.bytes()).isZero();
     }
 

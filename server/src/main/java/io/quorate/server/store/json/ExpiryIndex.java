@@ -34,13 +34,15 @@ final class ExpiryIndex {
         }
     }
 
-    Expiries expired(long logTimeMillis, int limit) {
+    Expiries expired(long fromMillis, long logTimeMillis, int limit) {
         List<Due> found = new ArrayList<>();
         for (Due due : byTime) {
             if (due.expiresMillis() > logTimeMillis || found.size() == limit) {
                 return new Expiries(found, due.expiresMillis());
             }
-            found.add(due);
+            if (due.expiresMillis() >= fromMillis) {
+                found.add(due);
+            }
         }
         return new Expiries(found, Record.NEVER);
     }

@@ -220,9 +220,9 @@ final class JsonReplica {
         return records;
     }
 
-    Expiries expired(long logTimeMillis, int limit) {
+    Expiries expired(long fromMillis, long logTimeMillis, int limit) {
         try (var _ = acquire(lock.readLock())) {
-            return expiries.expired(logTimeMillis, limit);
+            return expiries.expired(fromMillis, logTimeMillis, limit);
         }
     }
 

@@ -131,9 +131,9 @@ public final class JsonStore implements KeyValueStore {
     }
 
     @Override
-    public Expiries expired(int partition, long logTimeMillis, int limit) {
+    public Expiries expired(int partition, long fromMillis, long logTimeMillis, int limit) {
         try (var _ = guard.enter()) {
-            return replica(partition).expired(logTimeMillis, limit);
+            return replica(partition).expired(fromMillis, logTimeMillis, limit);
         }
     }
 

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -191,11 +192,26 @@ final class DatabaseStore implements KeyValueStore {
 
     @Override
     public Optional<Record> read(int partition, Space space, Bytes key) {
-        RocksFamily family = RocksFamily.of(space);
-        byte[] encoded = readCurrent(
+        return decoded(partition, space, key, value(partition, space, key, database::value));
+    }
+
+    @Override
+    public Optional<Stored> readCached(int partition, Space space, Bytes key) {
+        byte[] encoded = value(partition, space, key, database::cachedValue);
+        return encoded != null && encoded.length == 0
+                ? Optional.empty()
+                : Optional.of(new Stored(decoded(partition, space, key, encoded)));
+    }
+
+    private byte @Nullable [] value(
+            int partition, Space space, Bytes key, BiFunction<RocksFamily, byte[], byte @Nullable []> reading) {
+        return readCurrent(
                 partition,
-                keyGeneration ->
-                        database.value(family, DataKeys.of(partition, DataKeys.generation(space, keyGeneration), key)));
+                keyGeneration -> reading.apply(
+                        RocksFamily.of(space), DataKeys.of(partition, DataKeys.generation(space, keyGeneration), key)));
+    }
+
+    private Optional<Record> decoded(int partition, Space space, Bytes key, byte @Nullable [] encoded) {
         return Optional.ofNullable(encoded).map(bytes -> database.decoded(partition, new SpaceKey(space, key), bytes));
     }
 
@@ -227,13 +243,13 @@ final class DatabaseStore implements KeyValueStore {
     }
 
     @Override
-    public Expiries expired(int partition, long logTimeMillis, int limit) {
+    public Expiries expired(int partition, long fromMillis, long logTimeMillis, int limit) {
         try (var _ = database.enter()) {
             synchronized (replicas.lock(partition)) {
                 ReplicaState now = replicas.state(partition);
                 return now == null || !now.meta().present()
                         ? new Expiries(List.of(), Record.NEVER)
-                        : expiries.find(now, logTimeMillis, limit);
+                        : expiries.find(now, fromMillis, logTimeMillis, limit);
             }
         }
     }

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.Holder;
 import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.Options;
 import org.rocksdb.Range;
@@ -162,6 +163,17 @@ final class RocksDatabase implements AutoCloseable {
         } catch (RocksDBException e) {
             throw readFailure(key, e);
         }
+    }
+
+    /**
+     * Reads only from the memtables and the block cache, whose checksums have been verified. Returns an empty array if that
+     * does not suffice. A {@code get} that is limited to them would report each miss with an exception.
+     */
+    byte @Nullable [] cachedValue(RocksFamily family, byte[] key) {
+        Holder<byte[]> value = new Holder<>();
+        return db.keyMayExist(handle(family), options.read(), key, value)
+                ? Objects.requireNonNullElseGet(value.getValue(), () -> new byte[0])
+                : null;
     }
 
     /** Decodes a record, or reports it as corrupted. */

@@ -61,8 +61,8 @@ final class RocksExpiries {
     }
 
     /** Implements {@link io.quorate.core.port.KeyValueStore#expired}. */
-    Expiries find(ReplicaState state, long logTimeMillis, int limit) {
-        return find(state, logTimeMillis, limit, MAX_REMOVED);
+    Expiries find(ReplicaState state, long fromMillis, long logTimeMillis, int limit) {
+        return find(state, fromMillis, logTimeMillis, limit, MAX_REMOVED);
     }
 
     /** Removes stale entries faster than batches create them. Runs after each batch, because only leaders search. */
@@ -74,7 +74,7 @@ final class RocksExpiries {
                         ? Head.at(state, earliestExpiry)
                         : new Head(state, head.millis(), head.key()));
         try {
-            find(state, state.meta().logTimeMillis(), MAX_LIVE, 2 * changes + MIN_PURGED);
+            find(state, Long.MIN_VALUE, state.meta().logTimeMillis(), MAX_LIVE, 2 * changes + MIN_PURGED);
         } catch (CorruptionException found) {
             LOG.debug("Skipping the expiry index cleanup of corrupted partition {}", found.partition());
         }
@@ -113,14 +113,15 @@ final class RocksExpiries {
         return head != null && head.state().equals(state) ? head : Head.at(state, Long.MIN_VALUE);
     }
 
-    private Expiries find(ReplicaState state, long logTimeMillis, int limit, int maxRemoved) {
+    private Expiries find(ReplicaState state, long fromMillis, long logTimeMillis, int limit, int maxRemoved) {
         Head head = head(state);
+        boolean skipsHead = fromMillis > head.millis();
         if (head.millis() > logTimeMillis) {
             return new Expiries(List.of(), head.millis());
         }
         int partition = state.meta().partition();
         int keyGeneration = state.keyGeneration();
-        byte[] begin = head.key().toArray();
+        byte[] begin = (skipsHead ? Head.at(state, fromMillis) : head).key().toArray();
         byte[] end = DataKeys.end(partition, keyGeneration);
         List<Due> due = new ArrayList<>();
         List<byte[]> stale = new ArrayList<>();
@@ -141,9 +142,10 @@ final class RocksExpiries {
             }
         }
         remove(stale);
-        heads.put(
-                partition,
-                first == null || (due.isEmpty() && nextMillis == Record.NEVER) ? Head.at(state, Record.NEVER) : first);
+        if (!skipsHead) {
+            boolean isEmpty = due.isEmpty() && nextMillis == Record.NEVER;
+            heads.put(partition, first == null || isEmpty ? Head.at(state, Record.NEVER) : first);
+        }
         return new Expiries(due, nextMillis);
     }
 

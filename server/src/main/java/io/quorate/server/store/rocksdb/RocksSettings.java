@@ -14,7 +14,7 @@ public record RocksSettings(long cacheBytes, long writeBufferBytes, int backgrou
      */
     private static final int BACKGROUND_JOBS = 3;
 
-    /** The settings at the maximum memory budget of a store. */
+    /** The settings of a worker on a machine with 1 GiB. */
     public static final RocksSettings DEFAULT = within(96L << 20);
 
     /** Returns settings for a memory budget, of which memtables may use two thirds. */

@@ -267,6 +267,11 @@ public final class RocksStore implements KeyValueStore {
     }
 
     @Override
+    public Optional<Stored> readCached(int partition, Space space, Bytes key) {
+        return readFrom(partition, store -> store.readCached(partition, space, key));
+    }
+
+    @Override
     public List<KeyedRecord> pagesFrom(int partition, Bytes from, int limit) {
         return readFrom(partition, store -> store.pagesFrom(partition, from, limit));
     }
@@ -282,8 +287,8 @@ public final class RocksStore implements KeyValueStore {
     }
 
     @Override
-    public Expiries expired(int partition, long logTimeMillis, int limit) {
-        return readFrom(partition, store -> store.expired(partition, logTimeMillis, limit));
+    public Expiries expired(int partition, long fromMillis, long logTimeMillis, int limit) {
+        return readFrom(partition, store -> store.expired(partition, fromMillis, logTimeMillis, limit));
     }
 
     @Override

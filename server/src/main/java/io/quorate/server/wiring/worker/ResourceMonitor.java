@@ -24,7 +24,11 @@ final class ResourceMonitor {
     private static final long CHECK_MILLIS = 1_000;
     private static final long POLL_MILLIS = 20;
     private static final long MEMORY_SHARE_BEFORE_FLUSH = 4;
-    private static final long MEMORY_SHARE_BETWEEN_CHECKS = 16;
+
+    /** A larger memtable would take longer to flush, and to replay after a crash. */
+    private static final long MAX_BYTES_BEFORE_FLUSH = 32L << 20;
+
+    private static final long CHECKS_PER_FLUSH = 4;
     private static final int MAX_CHECKS_PER_COUNT = 10;
 
     /** Queues remove collections all the time, so that causes a checkpoint only if there was none for this long. */
@@ -86,8 +90,7 @@ final class ResourceMonitor {
     /** Called after every event loop iteration, because memory can fill up long before the next periodic check. */
     void checkGrowth() {
         long grown = loop.core().writtenBytes() - writtenBytes;
-        if (grown > options.memory().tableBytes() / MEMORY_SHARE_BETWEEN_CHECKS
-                || loop.core().memoryIsReduced()) {
+        if (grown > flushBytes() / CHECKS_PER_FLUSH || loop.core().memoryIsReduced()) {
             count();
             checkSizes();
         }
@@ -164,12 +167,16 @@ final class ResourceMonitor {
     /** Deletions free space only in the store, so any unflushed data is flushed while space is being reclaimed. */
     private boolean shouldFlush(long newBytes) {
         boolean reclaims = reclaimChecksLeft > 0;
-        long threshold = reclaims ? 0 : options.memory().tableBytes() / MEMORY_SHARE_BEFORE_FLUSH;
+        long threshold = reclaims ? 0 : flushBytes();
         boolean freesSpace =
                 totals.awaitsDrop() || (reclaims && disk.log().segments().size() > MIN_SEGMENTS);
         return newBytes > threshold
                 || totals.awaitsClearing()
                 || (freesSpace && System.nanoTime() - checkpointNanos > DROP_FLUSH_NANOS);
+    }
+
+    private long flushBytes() {
+        return Math.min(MAX_BYTES_BEFORE_FLUSH, options.memory().tableBytes() / MEMORY_SHARE_BEFORE_FLUSH);
     }
 
     /** The statistics from the last check. Thread-safe. */

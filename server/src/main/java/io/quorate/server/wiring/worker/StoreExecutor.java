@@ -8,6 +8,7 @@ import io.quorate.core.port.SnapshotSink;
 import io.quorate.core.port.SnapshotSource;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.worker.WorkerCore;
+import io.quorate.server.threads.ForegroundThread;
 import io.quorate.server.wiring.Clock;
 import io.quorate.server.wiring.Scrubber;
 import io.quorate.server.wiring.StoreStats;
@@ -33,6 +34,7 @@ final class StoreExecutor {
     private static final int READERS = 2;
     private static final int CHUNK_BYTES = 512 << 10;
     private static final long CLOSE_SECONDS = 10;
+    private static final ThreadLocal<ForegroundThread> SCHEDULING = ThreadLocal.withInitial(ForegroundThread::new);
 
     /** Posts inputs to the core on its event loop. */
     interface Core {
@@ -88,6 +90,7 @@ final class StoreExecutor {
 
     void load(Effect.Load load) {
         run(readers, () -> {
+            SCHEDULING.get().adapt();
             try {
                 var record = store.read(load.partition(), load.space(), load.key());
                 core.post(running -> running.loaded(load.partition(), load.readId(), record, clock.now()));
@@ -197,7 +200,7 @@ final class StoreExecutor {
             }
             case Effect.AbandonSnapshot _ -> abandon(partition);
             case Effect.FindExpired find -> {
-                Expiries expiries = store.expired(partition, find.logTimeMillis(), find.limit());
+                Expiries expiries = store.expired(partition, find.fromMillis(), find.logTimeMillis(), find.limit());
                 core.post(running -> running.expired(partition, find.logTimeMillis(), expiries, clock.now()));
             }
             case Effect.Digest digest -> {

@@ -9,6 +9,7 @@ import io.quorate.core.log.Space;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.KeyValueStore;
+import io.quorate.core.port.KeyValueStore.Stored;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.RedisBatch;
@@ -33,15 +34,6 @@ import java.util.function.Supplier;
  */
 final class WorkerRedisEnvironment implements RedisEnvironment {
 
-    /** A read that takes longer has waited for the disk. */
-    private static final long SLOW_READ_NANOS = 200_000;
-
-    /** After a slow read the reader threads take over for this multiple of its duration. */
-    private static final int BACKOFF_FACTOR = 10;
-
-    /** That much of a backoff is waived after a calm period, because a preempted read looks slow too. */
-    private static final long GRACE_NANOS = 100_000_000;
-
     /** What the leaders of a worker have counted. Thread-safe. */
     static final class Counters {
         final LongAdder budgetsExceeded = new LongAdder();
@@ -60,7 +52,6 @@ final class WorkerRedisEnvironment implements RedisEnvironment {
     private final boolean allowsFlush;
     private final int chunkStringsAboveBytes;
     private final ServerCalls serverCalls;
-    private long notBeforeNanos = System.nanoTime();
 
     WorkerRedisEnvironment(
             KeyValueStore store,
@@ -176,19 +167,10 @@ final class WorkerRedisEnvironment implements RedisEnvironment {
      */
     @Override
     public Optional<Stored> readNow(int partition, Space space, Bytes key) {
-        long startNanos = System.nanoTime();
-        if (startNanos - notBeforeNanos < 0) {
-            return Optional.empty();
-        }
         try {
-            return Optional.of(new Stored(store.read(partition, space, key)));
+            return store.readCached(partition, space, key);
         } catch (CorruptionException reportedByAsyncRead) {
             return Optional.empty();
-        } finally {
-            long tookNanos = System.nanoTime() - startNanos;
-            if (tookNanos > SLOW_READ_NANOS) {
-                notBeforeNanos = Math.max(notBeforeNanos, startNanos - GRACE_NANOS) + BACKOFF_FACTOR * tookNanos;
-            }
         }
     }
 }

@@ -245,13 +245,13 @@ class JsonStoreTest {
         store = JsonStore.open(root);
         assertThat(store.replicas()).isEqualTo(Map.of(5, meta(5, 0, 1)));
         assertThat(content(store, 5)).isEqualTo(Map.of(key("a"), expiring, key("b"), record(1, "two")));
-        assertThat(store.expired(5, 100, 10))
+        assertThat(store.expired(5, 0, 100, 10))
                 .isEqualTo(new Expiries(List.of(new Due(Space.KEYS, key("a"), 100)), Record.NEVER));
         store.write(meta(5, 0, 2, 1), List.of(remember("i", expiring)));
         store.sync();
         reopen();
         assertThat(store.read(5, Space.SYSTEM, key("i"))).contains(expiring);
-        assertThat(store.expired(5, 100, 10).due()).hasSize(2);
+        assertThat(store.expired(5, 0, 100, 10).due()).hasSize(2);
     }
 
     @Test
@@ -261,7 +261,7 @@ class JsonStoreTest {
         Files.writeString(root.resolve("a"), "damaged");
         reopen();
 
-        assertThat(store.expired(5, 100, 10))
+        assertThat(store.expired(5, 0, 100, 10))
                 .isEqualTo(new Expiries(List.of(new Due(Space.KEYS, key("b"), 100)), Record.NEVER));
     }
 

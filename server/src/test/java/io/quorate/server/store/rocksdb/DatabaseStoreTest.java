@@ -14,9 +14,11 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.CorruptionException;
+import io.quorate.core.port.KeyValueStore.Stored;
 import io.quorate.core.port.SnapshotSink;
 import io.quorate.core.port.SnapshotSource;
 import io.quorate.server.store.DurableFiles;
@@ -36,6 +38,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -83,6 +86,26 @@ class DatabaseStoreTest {
 
         Rocks.await(() -> store.property("rocksdb.total-sst-files-size") < 100_000);
         assertThat(content(store, 5)).isEqualTo(Map.of(key("new"), record(5, "stays")));
+    }
+
+    @Test
+    void aCachedReadDeclinesWhatIsOnlyOnDiskAndNeverReturnsAnOlderRecord() {
+        Record blob = record(1, "x".repeat(100_000));
+        store.featureLevel(FeatureLevel.V0_4);
+        Rocks.await(store::writesBlobs);
+        store.write(meta(5, 0, 1), List.of(put("a", record(1, "old")), put("b", record(1, "old")), put("c", blob)));
+        store.sync();
+        store.read(5, Space.KEYS, key("a"));
+        store.write(meta(5, 0, 2), List.of(put("a", record(2, "new")), StoreSamples.delete("b")));
+        assertThat(store.readCached(5, Space.KEYS, key("a"))).contains(new Stored(Optional.of(record(2, "new"))));
+        store.sync();
+
+        assertThat(Stream.of("a", "b", "c"))
+                .allMatch(name -> store.readCached(5, Space.KEYS, key(name)).isEmpty());
+
+        store.read(5, Space.KEYS, key("a"));
+        assertThat(store.readCached(5, Space.KEYS, key("a"))).contains(new Stored(Optional.of(record(2, "new"))));
+        assertThat(store.readCached(5, Space.KEYS, key("b"))).contains(new Stored(Optional.empty()));
     }
 
     @Test

@@ -81,7 +81,7 @@ class OldRocksDirectoryTest {
                 assertThat(store.replicas()).isEqualTo(Map.of(5, meta(3, 1_000, 0)));
                 assertThat(content(store, 5)).isEqualTo(content);
                 assertThat(store.digest(5)).isEqualTo(StoreSamples.digest(StoreSamples.ofClients(content)));
-                assertThat(store.expired(5, Long.MAX_VALUE, 10)).isEqualTo(new Expiries(List.of(), Record.NEVER));
+                assertThat(store.expired(5, 0, Long.MAX_VALUE, 10)).isEqualTo(new Expiries(List.of(), Record.NEVER));
                 store.write(
                         meta(3, 1_001, 1),
                         List.of(put("a", expiring(2, "new", 100)), remember("i", expiring(2, "done", 50))));
@@ -91,7 +91,7 @@ class OldRocksDirectoryTest {
                 assertThat(store.replicas()).isEqualTo(Map.of(5, meta(3, 1_001, 1)));
                 assertThat(store.read(5, Space.KEYS, key("b"))).contains(record(1, "b"));
                 assertThat(store.read(5, Space.SYSTEM, key("i"))).contains(expiring(2, "done", 50));
-                assertThat(store.expired(5, 100, 10))
+                assertThat(store.expired(5, 0, 100, 10))
                         .isEqualTo(new Expiries(
                                 List.of(new Due(Space.SYSTEM, key("i"), 50), new Due(Space.KEYS, key("a"), 100)),
                                 Record.NEVER));

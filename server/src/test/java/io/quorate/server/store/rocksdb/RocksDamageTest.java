@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
@@ -121,6 +122,17 @@ class RocksDamageTest {
     void aFlippedBitDamagesNoOtherReplicas() throws Exception {
         flipABit();
         assertThat(corrupted()).hasSizeBetween(1, 2);
+    }
+
+    @Test
+    void aCachedReadDoesNotTakeAnUnreadableKeyForAbsent() throws Exception {
+        flipABit();
+        for (int partition : corrupted()) {
+            for (Bytes key : written.getOrDefault(partition, new TreeMap<>()).keySet()) {
+                assertThat(store.readCached(partition, Space.KEYS, key))
+                        .isNotEqualTo(Optional.of(new KeyValueStore.Stored(Optional.empty())));
+            }
+        }
     }
 
     @Test

@@ -80,15 +80,15 @@ class RocksExpiryTest {
     void aStaleEntryIsRemovedWhenItFallsDue() throws Exception {
         store.write(meta(1), List.of(put("a", expiring(1, "v", 100)), put("b", expiring(1, "v", 100))));
         store.write(meta(2), List.of(put("a", expiring(2, "v", 200)), delete("b")));
-        assertThat(store.expired(5, 99, 10)).isEqualTo(new Expiries(List.of(), 100));
+        assertThat(store.expired(5, 0, 99, 10)).isEqualTo(new Expiries(List.of(), 100));
         store.sync();
         assertThat(entries()).isEqualTo(3);
 
-        assertThat(store.expired(5, 100, 10)).isEqualTo(new Expiries(List.of(), 200));
+        assertThat(store.expired(5, 0, 100, 10)).isEqualTo(new Expiries(List.of(), 200));
         store.sync();
         assertThat(entries()).isEqualTo(1);
         store.write(meta(3), List.of(delete("a")));
-        assertThat(store.expired(5, 200, 10)).isEqualTo(NONE);
+        assertThat(store.expired(5, 0, 200, 10)).isEqualTo(NONE);
         store.sync();
         assertThat(entries()).isZero();
     }
@@ -96,12 +96,12 @@ class RocksExpiryTest {
     @Test
     void aRecordIsFoundThatExpiresBeforeEverythingThatWasSearched() {
         store.write(meta(1), List.of(put("late", expiring(1, "v", 900))));
-        assertThat(store.expired(5, 500, 10)).isEqualTo(new Expiries(List.of(), 900));
+        assertThat(store.expired(5, 0, 500, 10)).isEqualTo(new Expiries(List.of(), 900));
         store.write(meta(2), List.of(put("early", expiring(2, "v", 100))));
 
         Expiries early = new Expiries(List.of(new Due(Space.KEYS, key("early"), 100)), 900);
-        assertThat(store.expired(5, 500, 10)).isEqualTo(early);
-        assertThat(store.expired(5, 500, 10)).as("until it is deleted").isEqualTo(early);
+        assertThat(store.expired(5, 0, 500, 10)).isEqualTo(early);
+        assertThat(store.expired(5, 0, 500, 10)).as("until it is deleted").isEqualTo(early);
     }
 
     @Test
@@ -125,7 +125,7 @@ class RocksExpiryTest {
         store.write(meta(5, 1_000), List.of());
         store.sync();
         assertThat(entries()).isEqualTo(1);
-        assertThat(store.expired(5, 1_000, 10).due()).hasSize(1);
+        assertThat(store.expired(5, 0, 1_000, 10).due()).hasSize(1);
     }
 
     @Test
@@ -141,8 +141,9 @@ class RocksExpiryTest {
         store.write(meta(2), deletes);
         store.write(meta(3), List.of(put("last", expiring(3, "v", 1_000_000))));
 
-        assertThat(store.expired(5, 1_000_000, 10)).isEqualTo(new Expiries(List.of(), 100 + RocksExpiries.MAX_REMOVED));
-        assertThat(store.expired(5, 1_000_000, 10))
+        assertThat(store.expired(5, 0, 1_000_000, 10))
+                .isEqualTo(new Expiries(List.of(), 100 + RocksExpiries.MAX_REMOVED));
+        assertThat(store.expired(5, 0, 1_000_000, 10))
                 .isEqualTo(new Expiries(List.of(new Due(Space.KEYS, key("last"), 1_000_000)), Record.NEVER));
     }
 
@@ -160,7 +161,7 @@ class RocksExpiryTest {
         database.close();
         store = DatabaseStore.open(directory.resolve("store"), memory);
 
-        assertThatExceptionOfType(CorruptionException.class).isThrownBy(() -> store.expired(5, 100, 10));
+        assertThatExceptionOfType(CorruptionException.class).isThrownBy(() -> store.expired(5, 0, 100, 10));
     }
 
     @Test
@@ -169,14 +170,14 @@ class RocksExpiryTest {
         try (ExecutorService pool = Executors.newFixedThreadPool(1)) {
             Future<?> looking = pool.submit(() -> {
                 while (!done.get()) {
-                    store.expired(5, 100, 10);
+                    store.expired(5, 0, 100, 10);
                 }
             });
             try {
                 for (int i = 1; i < 4_000 && !looking.isDone(); i += 2) {
                     store.write(meta(i), List.of(put("a", record(i, "v"))));
                     store.write(meta(i + 1L), List.of(put("a", expiring(i, "v", 100))));
-                    assertThat(store.expired(5, 100, 10).due()).hasSize(1);
+                    assertThat(store.expired(5, 0, 100, 10).due()).hasSize(1);
                 }
             } finally {
                 done.set(true);

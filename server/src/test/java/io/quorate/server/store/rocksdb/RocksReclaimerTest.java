@@ -153,7 +153,7 @@ class RocksReclaimerTest {
 
         reclaimTo(EMPTY_BYTES, FREE_BYTES);
 
-        assertThat(store.expired(0, farFuture, 100).due()).hasSize(5);
+        assertThat(store.expired(0, 0, farFuture, 100).due()).hasSize(5);
     }
 
     @Test

@@ -122,7 +122,7 @@ class RocksTombstonesTest {
 
         long crossed = tombstonesCrossedBy(() -> {
             for (int round = 0; round < 50; round++) {
-                List<Due> due = store.expired(0, expiresMillis, 100).due();
+                List<Due> due = store.expired(0, 0, expiresMillis, 100).due();
                 assertThat(due).hasSize(100);
                 write(due.stream().map(each -> delete(each.key().toString())).toList());
             }
@@ -130,7 +130,7 @@ class RocksTombstonesTest {
 
         assertThat(crossed).isLessThan(5_000);
         write(List.of(put("a", expiring(1, "v", expiresMillis))));
-        assertThat(store.expired(0, expiresMillis, 100).due()).map(Due::key).containsExactly(key("a"));
+        assertThat(store.expired(0, 0, expiresMillis, 100).due()).map(Due::key).containsExactly(key("a"));
     }
 
     @Test

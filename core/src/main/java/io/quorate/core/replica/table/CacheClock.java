@@ -1,0 +1,91 @@
+package io.quorate.core.replica.table;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Limits the {@link ReadCache}s of a worker with the CLOCK algorithm. Their entries form a ring, and a hand evicts those
+ * that have not been read since it last passed them.
+ *
+ * <p>Full caches admit only some of the keys that miss. A frequent key soon has its turn, while reads of more data than
+ * fits create little long-lived garbage.
+ */
+public final class CacheClock {
+    private static final long INITIAL_LIMIT_BYTES = 1 << 20;
+    private static final int OFFERS_PER_ADMISSION = 8;
+
+    /** How far the hand moves for one admission. */
+    private static final int MAX_STEPS = 256;
+
+    /** An entry of a cache. */
+    abstract static class Slot {
+        final int bytes;
+        boolean isReferenced;
+        private Slot previous = this;
+        private Slot next = this;
+
+        Slot(int bytes) {
+            this.bytes = bytes;
+        }
+
+        /** Removes the entry from its cache, which must call {@link CacheClock#remove}. */
+        abstract void evict();
+    }
+
+    private @Nullable Slot hand;
+    private long limitBytes = INITIAL_LIMIT_BYTES;
+    private long usedBytes;
+    private int offers;
+
+    void limit(long bytes) {
+        limitBytes = bytes;
+    }
+
+    /** Returns whether there is room for an entry, and may evict others for it. */
+    boolean admits(long bytes) {
+        if (usedBytes + bytes > limitBytes && ++offers % OFFERS_PER_ADMISSION == 0) {
+            shrink(limitBytes - bytes, MAX_STEPS);
+        }
+        return usedBytes + bytes <= limitBytes;
+    }
+
+    /** Frees at least this much, or everything. */
+    public void evict(long bytes) {
+        shrink(usedBytes - bytes, Integer.MAX_VALUE);
+    }
+
+    private void shrink(long targetBytes, int maxSteps) {
+        for (int step = 0; step < maxSteps && usedBytes > targetBytes && hand != null; step++) {
+            if (hand.isReferenced) {
+                hand.isReferenced = false;
+                hand = hand.next;
+            } else {
+                hand.evict();
+            }
+        }
+    }
+
+    /** Inserts an entry where the hand arrives last. */
+    void add(Slot slot) {
+        usedBytes += slot.bytes;
+        if (hand == null) {
+            hand = slot;
+        } else {
+            slot.next = hand;
+            slot.previous = hand.previous;
+            slot.previous.next = slot;
+            hand.previous = slot;
+        }
+    }
+
+    void remove(Slot slot) {
+        usedBytes -= slot.bytes;
+        if (slot.equals(hand)) {
+            hand = slot.next.equals(slot) ? null : slot.next;
+        }
+        slot.previous.next = slot.next;
+        slot.next.previous = slot.previous;
+        // A dead entry in the old generation must not keep younger ones alive.
+        slot.previous = slot;
+        slot.next = slot;
+    }
+}
