@@ -17,7 +17,7 @@ import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import redis.clients.jedis.Jedis;
-import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisException;
 
 /** Loads a store with the data of a mix, and then measures it under that mix. */
 public final class MixBenchmark {
@@ -92,9 +92,9 @@ public final class MixBenchmark {
     private void pollInfo() {
         try (Jedis redis = store.connect()) {
             redis.info();
-        } catch (JedisConnectionException down) {
+        } catch (JedisException unavailable) {
             if (plan.event() != Event.RESTART) {
-                throw down;
+                throw unavailable;
             }
         }
     }
