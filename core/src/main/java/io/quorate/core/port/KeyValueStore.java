@@ -6,6 +6,7 @@ import io.quorate.api.Record;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.message.KeyCounts;
+import io.quorate.core.redis.RedisEnvironment.Stored;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,9 +58,6 @@ public interface KeyValueStore extends AutoCloseable {
     default Optional<Stored> readCached(int partition, Space space, Bytes key) {
         return Optional.of(new Stored(read(partition, space, key)));
     }
-
-    /** The result of a read that was possible at once. */
-    record Stored(Optional<Record> record) {}
 
     /** Returns up to {@code limit} records of {@link Space#PAGES} from {@code from} on; see {@link #recordsFrom}. */
     List<KeyedRecord> pagesFrom(int partition, Bytes from, int limit);

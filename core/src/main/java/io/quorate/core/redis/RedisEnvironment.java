@@ -2,9 +2,9 @@ package io.quorate.core.redis;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
+import io.quorate.api.Record;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.log.Space;
-import io.quorate.core.port.KeyValueStore.Stored;
 import java.util.Optional;
 
 /** What a leader needs from its worker to run Redis commands. Every method returns at once, on the event loop. */
@@ -12,6 +12,9 @@ public interface RedisEnvironment {
 
     /** Allows everything, and has no scripts, no subscribers and no fast path to the store. */
     RedisEnvironment NONE = new RedisEnvironment() {};
+
+    /** The result of {@link #readNow}. */
+    record Stored(Optional<Record> record) {}
 
     /** Returns a compiled script; empty if it is not cached and has no source, or does not compile. */
     default Optional<ScriptEngine.Program> program(RedisBatch.Script script) {

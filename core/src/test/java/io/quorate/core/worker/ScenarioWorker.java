@@ -11,7 +11,6 @@ import io.quorate.core.message.Message;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.Expiries;
-import io.quorate.core.port.KeyValueStore.Stored;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.replica.ReplicaInspector;
 import io.quorate.core.replica.rules.Invariants;

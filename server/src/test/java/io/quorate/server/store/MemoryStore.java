@@ -117,7 +117,13 @@ final class MemoryStore implements KeyValueStore {
 
     @Override
     public synchronized Expiries expired(int partition, long fromMillis, long logTimeMillis, int limit) {
-        return StoreSamples.expiries(records(partition), logTimeMillis, limit);
+        return Expiries.among(
+                records(partition).entrySet().stream()
+                        .map(each -> Expiries.Due.of(
+                                each.getKey().space(), each.getKey().key(), each.getValue())),
+                fromMillis,
+                logTimeMillis,
+                limit);
     }
 
     @Override

@@ -9,10 +9,10 @@ import io.quorate.api.Value;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.log.FieldTimes;
 import io.quorate.core.log.Space;
-import io.quorate.core.port.KeyValueStore;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.PartitionView;
+import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.replica.evaluation.PendingLoads;
 import io.quorate.core.replica.evaluation.PendingLoads.StoreKey;
 import io.quorate.core.replica.evaluation.RemoteKeys;
@@ -283,9 +283,10 @@ final class RequestView implements PartitionView {
         if (known != null && (known.isWhole() || isBlind(at.key()))) {
             return known.record().map(record -> needed(at.space(), at.key(), record));
         }
-        Optional<KeyValueStore.Stored> now = ++inlineReads > MAX_INLINE_READS || loads.isInFlight(at.space(), at.key())
-                ? Optional.empty()
-                : context.redis().readNow(replica.partition, at.space(), at.key());
+        Optional<RedisEnvironment.Stored> now =
+                ++inlineReads > MAX_INLINE_READS || loads.isInFlight(at.space(), at.key())
+                        ? Optional.empty()
+                        : context.redis().readNow(replica.partition, at.space(), at.key());
         if (now.isEmpty()) {
             miss(at);
             return Optional.empty();

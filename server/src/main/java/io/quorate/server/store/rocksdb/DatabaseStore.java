@@ -17,6 +17,7 @@ import io.quorate.core.port.SnapshotSink;
 import io.quorate.core.port.SnapshotSource;
 import io.quorate.core.port.StoreView;
 import io.quorate.core.port.StoredChange;
+import io.quorate.core.redis.RedisEnvironment.Stored;
 import io.quorate.server.store.ChunkedSnapshotSource;
 import io.quorate.server.store.ContentDigest;
 import io.quorate.server.store.GenerationRule;

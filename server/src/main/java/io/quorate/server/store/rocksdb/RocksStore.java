@@ -15,6 +15,7 @@ import io.quorate.core.port.SnapshotSink;
 import io.quorate.core.port.SnapshotSource;
 import io.quorate.core.port.StoreView;
 import io.quorate.core.port.StoredChange;
+import io.quorate.core.redis.RedisEnvironment.Stored;
 import io.quorate.server.files.Directories;
 import io.quorate.server.store.CorruptStoreException;
 import io.quorate.server.store.DurableFiles;

@@ -9,7 +9,6 @@ import io.quorate.core.log.Space;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.KeyValueStore;
-import io.quorate.core.port.KeyValueStore.Stored;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.RedisBatch;

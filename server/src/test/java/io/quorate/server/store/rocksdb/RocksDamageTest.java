@@ -15,6 +15,7 @@ import io.quorate.core.log.Space;
 import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.KeyValueStore;
 import io.quorate.core.port.StoredChange;
+import io.quorate.core.redis.RedisEnvironment.Stored;
 import io.quorate.server.store.DurableFiles;
 import io.quorate.server.store.StoreSamples;
 import java.io.IOException;
@@ -130,7 +131,7 @@ class RocksDamageTest {
         for (int partition : corrupted()) {
             for (Bytes key : written.getOrDefault(partition, new TreeMap<>()).keySet()) {
                 assertThat(store.readCached(partition, Space.KEYS, key))
-                        .isNotEqualTo(Optional.of(new KeyValueStore.Stored(Optional.empty())));
+                        .isNotEqualTo(Optional.of(new Stored(Optional.empty())));
             }
         }
     }
