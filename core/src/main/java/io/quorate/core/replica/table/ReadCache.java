@@ -41,8 +41,7 @@ final class ReadCache {
         this.clock = clock;
     }
 
-    @Nullable
-    Lookup get(Space space, Bytes key) {
+    @Nullable Lookup get(Space space, Bytes key) {
         Map<Bytes, Cached> ofSpace = states.get(space);
         Cached cached = ofSpace == null ? null : ofSpace.get(key);
         if (cached == null) {
