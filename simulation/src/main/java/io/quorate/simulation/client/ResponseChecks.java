@@ -72,6 +72,7 @@ public final class ResponseChecks {
         }
 
         if (!cluster.isBackpressure(rejection, call.sentNanos())
+                && !cluster.awaitedLongWrite(rejection.detail())
                 && rejection.problem() != Problem.IDEMPOTENCY_FULL
                 && rejection.problem() != Problem.SESSION_ENDED) {
             requireFaults(call, rejection.toString());

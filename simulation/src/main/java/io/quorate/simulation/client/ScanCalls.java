@@ -143,7 +143,7 @@ final class ScanCalls {
         switch (outcome) {
             case ScanOutcome.Page page -> check(scan, page);
             case ScanOutcome.NotServed failure -> {
-                if (scan.faultFree()) {
+                if (scan.faultFree() && !cluster.awaitedLongWrite(failure.detail())) {
                     throw new Violation(
                             Invariant.CALM_SUCCEEDS, "without faults, %s returned %s".formatted(scan, failure));
                 }

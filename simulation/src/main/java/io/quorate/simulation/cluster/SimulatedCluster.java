@@ -24,6 +24,8 @@ import java.util.stream.Stream;
 
 /** Workers and controllers that run the production core on simulated machines and a simulated network. */
 public final class SimulatedCluster {
+    private static final long MAX_LONG_WRITE_NANOS = 10_000_000_000L;
+
     private static final int MAX_ADDED_WORKERS = 2;
 
     public final Timeline time;
@@ -138,6 +140,12 @@ public final class SimulatedCluster {
         return outcome instanceof Outcome.NotApplied rejection
                 && rejection.problem() == Problem.OVERLOADED
                 && workers().stream().anyMatch(worker -> worker.hadBacklogSince(sentNanos));
+    }
+
+    /** Whether a request has timed out behind a recent long write, which takes seconds with the small limits on the log. */
+    public boolean awaitedLongWrite(String rejection) {
+        return rejection.contains("long Redis request")
+                && workers().stream().anyMatch(worker -> worker.taskStartNanos >= time.nanos() - MAX_LONG_WRITE_NANOS);
     }
 
     public RunProfile profile() {

@@ -60,6 +60,10 @@ public final class SimulatedWorker {
     private long processEpoch;
     private long iterations;
     private long backlogNanos = Long.MIN_VALUE;
+
+    /** When this worker last started a long request. */
+    long taskStartNanos = Long.MIN_VALUE;
+
     private @Nullable WorkerCore core;
     private @Nullable SimulatedConnections connections;
     private @Nullable Map<Integer, RecoveredReplica> recoveredWhileDown;
