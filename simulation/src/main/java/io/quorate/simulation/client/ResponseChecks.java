@@ -47,7 +47,9 @@ public final class ResponseChecks {
             when unknown.forgotten() -> cluster.coverage().record(Coverage.RareEvent.OUTCOME_DISCARDED);
             case Outcome.Unknown _ -> {
                 cluster.coverage().record(Coverage.RareEvent.OUTCOME_UNKNOWN);
-                requireFaults(call, outcome.toString());
+                if (call.write().filter(cluster::mayLackRoomFor).isEmpty()) {
+                    requireFaults(call, outcome.toString());
+                }
             }
         }
     }

@@ -4,6 +4,7 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
+import io.quorate.api.WriteRequest;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.controller.state.ControllerRules;
@@ -11,6 +12,7 @@ import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.controller.state.RetainedConfiguration;
 import io.quorate.core.log.LogRecord;
 import io.quorate.core.replica.rules.Rules;
+import io.quorate.core.replica.rules.WorkerSettings;
 import io.quorate.simulation.machine.SimulatedClock;
 import io.quorate.simulation.machine.SimulatedNetwork;
 import io.quorate.simulation.machine.SnapshotChunks;
@@ -146,6 +148,12 @@ public final class SimulatedCluster {
     public boolean awaitedLongWrite(String rejection) {
         return rejection.contains("long Redis request")
                 && workers().stream().anyMatch(worker -> worker.taskStartNanos >= time.nanos() - MAX_LONG_WRITE_NANOS);
+    }
+
+    /** After a leader transfer, a partition without room for a write's idempotency key cannot resolve its outcome. */
+    public boolean mayLackRoomFor(WriteRequest request) {
+        return request.name().isPresent()
+                && profile.maxIdempotencyRecords() < WorkerSettings.STANDARD.maxIdempotencyRecords();
     }
 
     public RunProfile profile() {

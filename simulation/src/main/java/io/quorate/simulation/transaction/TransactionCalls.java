@@ -23,7 +23,6 @@ import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.command.LeaderCommands;
-import io.quorate.core.replica.rules.WorkerSettings;
 import io.quorate.core.scan.AtomicPage;
 import io.quorate.core.scan.MergedScan;
 import io.quorate.core.transaction.TransactionId;
@@ -268,10 +267,7 @@ public final class TransactionCalls {
                 rejected.add(sent.call());
             }
             case Outcome.NotApplied _, Outcome.Unknown _ -> {
-                // After a leader transfer, a partition without room for the idempotency key cannot resolve the outcome.
-                boolean mayLackRoom = request.name().isPresent()
-                        && cluster.profile().maxIdempotencyRecords() < WorkerSettings.STANDARD.maxIdempotencyRecords();
-                requireFaults(sent.faultFree() && !mayLackRoom, outcome);
+                requireFaults(sent.faultFree() && !cluster.mayLackRoomFor(request), outcome);
                 if (request.name().isPresent() && sent.attempt() < MAX_ATTEMPTS) {
                     soon(worker -> send(worker, new Sent(sent.call(), sent.start(), sent.attempt() + 1, false)));
                 }
