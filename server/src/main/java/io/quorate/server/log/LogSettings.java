@@ -11,7 +11,7 @@ import io.quorate.server.log.disk.SegmentFile;
  * @param blockBytes the block buffer size: a multiple of 4 KiB up to 4 MiB; a longer record gets its own block
  * @param maxRecordBytes the maximum record size, at most {@link SharedLog#MAX_RECORD_BYTES}
  * @param maxPendingBytes the backpressure threshold; see {@link SharedLog#hasCapacity()}
- * @param spareSegments how many recycled files are retained for reuse; the rest are deleted
+ * @param spareSegments how many recycled files are retained for reuse at least; see {@link SharedLog#retainSpares}
  * @param directWrites whether to use direct I/O
  */
 public record LogSettings(

@@ -27,6 +27,7 @@ final class SegmentAllocator {
     private final LogCounters counters;
     private final ArrayDeque<Long> spares;
     private final AtomicReference<@Nullable OpenSegment> ready = new AtomicReference<>();
+    private volatile int maxSpares;
     private long nextSegmentId;
     private long nextFilling; // never reused: a crash may resurrect a deleted file of the same name
 
@@ -38,6 +39,7 @@ final class SegmentAllocator {
         this.nextSegmentId = nextSegmentId;
         nextFilling = nextSegmentId;
         this.spares = new ArrayDeque<>(spares);
+        maxSpares = settings.spareSegments();
     }
 
     /** Removes and returns the preallocated segment, or returns null if none is ready. */
@@ -58,7 +60,7 @@ final class SegmentAllocator {
     /** Retains the file of a released segment for reuse, or deletes it if there are enough spares. */
     void recycle(long segmentId) throws IOException {
         String name = SegmentNames.segment(segmentId);
-        if (spares.size() < settings.spareSegments()) {
+        if (spares.size() < maxSpares) {
             files.rename(name, SegmentNames.spare(segmentId));
             syncDirectory();
             spares.add(segmentId);
@@ -67,6 +69,23 @@ final class SegmentAllocator {
             files.delete(name);
             syncDirectory();
         }
+    }
+
+    /** Changes how many files are retained for reuse, and returns whether that is fewer than before. Thread-safe. */
+    boolean limitSpares(int count) {
+        boolean isLower = count < maxSpares;
+        maxSpares = count;
+        return isLower;
+    }
+
+    boolean hasExcessSpare() {
+        return spares.size() > maxSpares;
+    }
+
+    void deleteSpare() throws IOException {
+        files.delete(SegmentNames.spare(spares.getLast()));
+        spares.removeLast();
+        syncDirectory();
     }
 
     private @Nullable OpenSegment reuse() throws IOException {

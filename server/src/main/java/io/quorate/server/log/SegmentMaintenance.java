@@ -28,16 +28,18 @@ final class SegmentMaintenance {
     /** Performs one task. Recycling comes first because it may free the space for the next segment. */
     Result step() {
         SegmentInfo old = catalog.releasable();
-        if (old == null && !allocator.isEmpty()) {
+        if (old == null && !allocator.isEmpty() && !allocator.hasExcessSpare()) {
             return Result.IDLE;
         }
         try {
             if (old != null) {
                 allocator.recycle(old.segmentId());
                 catalog.released();
-            } else {
+            } else if (allocator.isEmpty()) {
                 allocator.prepare();
                 segmentReady.run();
+            } else {
+                allocator.deleteSpare();
             }
             return Result.PROGRESSED;
         } catch (IOException e) {

@@ -30,6 +30,8 @@ public final class SharedLog implements AutoCloseable {
     /** The maximum record size; {@link LogSettings} may lower it. */
     public static final int MAX_RECORD_BYTES = BlockFormatV1.MAX_RECORD_BYTES;
 
+    private static final int MAX_SPARES = 1_024;
+
     private final LogSettings settings;
     private final LogFiles files;
     private final LogListener listener;
@@ -124,6 +126,16 @@ public final class SharedLog implements AutoCloseable {
      */
     public void release(long belowSequence) {
         if (catalog.release(belowSequence)) {
+            maintenanceWakeup.signal();
+        }
+    }
+
+    /**
+     * Retains released segments for reuse up to this size, but at least {@link LogSettings#spareSegments()}. A new segment
+     * would be written twice, because it is first filled with zeros.
+     */
+    public void retainSpares(long bytes) {
+        if (allocator.limitSpares(Math.clamp(bytes / settings.segmentBytes(), settings.spareSegments(), MAX_SPARES))) {
             maintenanceWakeup.signal();
         }
     }

@@ -88,6 +88,26 @@ class RecyclingTest {
         assertThat(SegmentNames.segments(files.names())).hasSize(2);
     }
 
+    @Test
+    void retainedSparesAreReusedUntilTheLimitFalls() throws IOException {
+        harness.openClean();
+        harness.log().retainSpares(Long.MAX_VALUE);
+        write(1, 60);
+        harness.log().release(harness.durable());
+        harness.maintain();
+        long filled = harness.log().stats().segmentsFilled();
+
+        write(61, 45);
+        assertThat(harness.log().stats().segmentsFilled()).isEqualTo(filled);
+
+        harness.log().release(harness.durable());
+        harness.maintain();
+        assertThat(SegmentNames.spares(files.names())).hasSizeGreaterThan(LogHarness.SMALL.spareSegments());
+        harness.log().retainSpares(0);
+        harness.maintain();
+        assertThat(SegmentNames.spares(files.names())).hasSize(LogHarness.SMALL.spareSegments());
+    }
+
     private void write(int first, int count) throws IOException {
         for (int i = first; i < first + count; i++) {
             harness.write(LogHarness.record(i, 3_000));

@@ -117,6 +117,7 @@ final class ResourceMonitor {
         health.updateDiskLow(low);
         reclaimChecksLeft = low ? RECLAIM_CHECKS : Math.max(0, reclaimChecksLeft - 1);
         disk.store().diskSpace(freeBytes, reclaimChecksLeft > 0);
+        disk.log().retainSpares(reclaimChecksLeft > 0 ? 0 : checkpointLogBytes());
         boolean full =
                 !disk.log().hasCapacity() || logBytes() > options.settings().bytes(Setting.LOG_MAX_BYTES);
         loop.input(core -> core.disk(space, full));
@@ -157,8 +158,7 @@ final class ResourceMonitor {
         if (!loop.core().canStartCheckpoint()) {
             return;
         }
-        if (shouldFlush(totals.unflushedBytes())
-                || logBytes() > options.settings().bytes(Setting.LOG_MAX_BYTES) / 2) {
+        if (shouldFlush(totals.unflushedBytes()) || logBytes() > checkpointLogBytes()) {
             checkpointNanos = System.nanoTime();
             loop.input(core -> core.checkpoint(loop.now()));
         }
@@ -173,6 +173,10 @@ final class ResourceMonitor {
         return newBytes > threshold
                 || totals.awaitsClearing()
                 || (freesSpace && System.nanoTime() - checkpointNanos > DROP_FLUSH_NANOS);
+    }
+
+    private long checkpointLogBytes() {
+        return options.settings().bytes(Setting.LOG_MAX_BYTES) / 2;
     }
 
     private long flushBytes() {
