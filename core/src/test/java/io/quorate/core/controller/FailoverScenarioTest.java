@@ -276,6 +276,29 @@ class FailoverScenarioTest {
     }
 
     @Test
+    void aRestartedWorkerGetsItsLeadersBackGradually() {
+        TestCluster cluster = TestCluster.of(32, 3, 3, 2).run(10_000);
+        String restarted = cluster.leader(0).orElseThrow();
+        long share = led(cluster, restarted);
+        cluster.kill(restarted);
+        cluster.until(1_000, TestCluster::allWritable);
+        cluster.run(1_000);
+        cluster.restart(restarted);
+
+        cluster.until(20_000, all -> led(all, restarted) > 0);
+        cluster.run(3_000);
+        assertThat(led(cluster, restarted)).isLessThan(share);
+
+        cluster.until(20_000, all -> led(all, restarted) == share);
+    }
+
+    private static long led(TestCluster cluster, String worker) {
+        return cluster.state().partitions().keySet().stream()
+                .filter(partition -> cluster.leader(partition).orElse("").equals(worker))
+                .count();
+    }
+
+    @Test
     void oneRefusedConnectionIsNotEnoughWhenThereAreMoreWitnesses() {
         TestCluster cluster = TestCluster.of(5, 3, 2).run(10_000);
         String leader = cluster.leader(0).orElseThrow();

@@ -22,7 +22,7 @@ public final class WorkerTracker {
     private static final long MAX_ANNOUNCED_PAUSE_MILLIS = 2_000;
 
     /** A worker must be up for this long before leaders or replicas are balanced onto it. */
-    private static final long STABLE_MILLIS = 5_000;
+    public static final long STABLE_MILLIS = 5_000;
 
     static final long MAP_RESEND_MILLIS = 1_000;
 

@@ -1,11 +1,13 @@
 package io.quorate.core.controller.placement;
 
 import io.quorate.core.cluster.Configuration;
+import io.quorate.core.cluster.Incarnation;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.ProcessId;
 import io.quorate.core.cluster.Zones;
 import io.quorate.core.controller.leadership.PartitionTracker;
+import io.quorate.core.controller.liveness.WorkerTracker;
 import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.MetadataBatch;
@@ -41,6 +43,9 @@ public final class Balancer {
 
     /** The minimum age of a term before its leadership is transferred for balance. */
     private static final long TRANSFER_INTERVAL_MILLIS = 10_000;
+
+    /** A restarted worker has cold caches and uncompiled code, so its leaders return over this period. */
+    private static final long WARM_UP_MILLIS = 20_000;
 
     /** At most one in this many workers receives its full number of moves, so that the others keep serving clients. */
     private static final int WORKERS_PER_RECEIVER = 5;
@@ -167,16 +172,22 @@ public final class Balancer {
     }
 
     private void electPreferredLeaders(List<RegisteredWorker> stable, Now now, MetadataBatch batch) {
-        for (PartitionState partition : state.partitions().values()) {
+        List<PartitionState> displaced = state.partitions().values().stream()
+                .filter(partition -> !partition.isLedBy(preferredLeader(partition)))
+                .toList();
+        Map<Member, Integer> missing = new TreeMap<>();
+        displaced.forEach(partition -> missing.merge(preferredLeader(partition), 1, Integer::sum));
+        for (PartitionState partition : displaced) {
             if (!hasCapacity(batch, maxConcurrentTransfers())) {
                 return;
             }
-            Member preferred = partition.configuration().members().getFirst();
+            Member preferred = preferredLeader(partition);
             PartitionTracker tracker = trackers.apply(partition.partition());
-            if (!partition.isLedBy(preferred)
-                    && partition.move().isEmpty()
+            if (partition.move().isEmpty()
                     && mayLead(partition, preferred, tracker, now)
-                    && contains(stable, preferred)) {
+                    && contains(stable, preferred)
+                    && isWarmEnough(preferred, missing.getOrDefault(preferred, 0), now)) {
+                missing.merge(preferred, -1, Integer::sum);
                 batch.startTerm(
                         partition,
                         tracker.termOnDisk,
@@ -184,6 +195,20 @@ public final class Balancer {
                         "leadership returns to the preferred leader");
             }
         }
+    }
+
+    private static Member preferredLeader(PartitionState partition) {
+        return partition.configuration().members().getFirst();
+    }
+
+    /** Whether a worker that lacks this many of its leaders may get another. A restarted one gets them at an even pace. */
+    private boolean isWarmEnough(Member member, int missing, Now now) {
+        int share = Math.max(missing, index.preferredLeaders(member.worker()));
+        long dueMillis = WorkerTracker.STABLE_MILLIS + WARM_UP_MILLIS * (share - missing) / share;
+        return state.worker(member.worker())
+                        .filter(worker -> Incarnation.starts(worker.incarnation()) > 1)
+                        .isEmpty()
+                || workers.is(member.worker(), tracker -> tracker.hasBeenUpFor(dueMillis, now));
     }
 
     private static boolean contains(List<RegisteredWorker> workers, Member member) {

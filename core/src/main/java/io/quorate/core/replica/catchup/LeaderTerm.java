@@ -120,6 +120,20 @@ public final class LeaderTerm {
         return count;
     }
 
+    /**
+     * Whether faster members suffice for a write quorum, and at least one follower is among them. It is false for the
+     * preferred leader and for learners, because an election needs them to be up to date.
+     */
+    boolean commitsWithout(Progress peer, long nowNanos) {
+        int ahead = 0;
+        for (Progress progress : members) {
+            ahead += progress.isAheadOf(peer, nowNanos) ? 1 : 0;
+        }
+        return ahead >= Math.max(1, configuration.writeQuorum() - 1)
+                && !peer.learner
+                && !peer.member.equals(configuration.members().getFirst());
+    }
+
     /** Returns each other member's match index; -1 if its disk was replaced. */
     public long[] acknowledged() {
         long[] indexes = scratch;

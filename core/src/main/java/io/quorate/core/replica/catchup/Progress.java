@@ -1,6 +1,7 @@
 package io.quorate.core.replica.catchup;
 
 import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.Now;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.rules.WorkerSettings;
@@ -26,6 +27,9 @@ public final class Progress {
     private static final long MAX_BACKOFF_FACTOR = 8;
     private static final long MAX_WINDOW_DIVISOR = 8;
 
+    /** A member that has left an append unanswered for longer is not relied on. */
+    private static final long PROMPT_NANOS = 2 * Now.NANOS_PER_MILLI;
+
     public final Member member;
     public final boolean learner;
     Mode mode = Mode.REPLICATE;
@@ -36,6 +40,10 @@ public final class Progress {
      * acknowledgement, and again if the peer may have lost entries; otherwise it never decreases.
      */
     long match = -1;
+    /** When the match index last increased. */
+    private long matchedNanos;
+    /** Until when further entries may be held back, if the quorum does not need this peer. */
+    long deferredUntilNanos = Long.MIN_VALUE;
     /** The applied index that the peer reported. Appends are resent while it is below the commit index. */
     long applied;
     /** The commit index in the last append. If it falls behind, an empty append follows. */
@@ -125,8 +133,17 @@ public final class Progress {
         windowDivisor = MAX_WINDOW_DIVISOR;
     }
 
-    void matched(long index) {
+    /** Whether this peer has acknowledged more than the other, or as much earlier, and is not overdue. */
+    boolean isAheadOf(Progress other, long nowNanos) {
+        return mode == Mode.REPLICATE
+                && !diskReplaced
+                && (match == other.match ? matchedNanos < other.matchedNanos : match > other.match)
+                && (!awaitsReply || nowNanos - waitsSinceNanos < PROMPT_NANOS);
+    }
+
+    void matched(long index, long nowNanos) {
         if (index > match) {
+            matchedNanos = nowNanos;
             windowDivisor = Math.max(1, windowDivisor / 2);
         }
         match = Math.max(match, index);

@@ -22,6 +22,9 @@ import java.util.List;
  * <p>Appends are pipelined within a window of entries and bytes, and resent after a timeout. There are no heartbeats:
  * once every peer has applied the commit index, an idle partition sends nothing. A peer that needs trimmed entries gets
  * a snapshot, and {@link Retention} pins the entries that follow it.
+ *
+ * <p>While the fastest members form a write quorum and reply promptly, the others receive the entries of a busy partition
+ * in batches (ADR 75).
  */
 public final class Replicator implements LeaderComponent {
     /** The maximum number of unacknowledged entries per peer. */
@@ -33,12 +36,21 @@ public final class Replicator implements LeaderComponent {
     /** The entries pinned for a lagging peer are released after this long without a reply. */
     public static final long LAGGING_PEER_TIMEOUT_NANOS = 5_000 * Now.NANOS_PER_MILLI;
 
+    /** A member outside the quorum receives entries at least this often. */
+    static final long MAX_DEFERRAL_NANOS = 10 * Now.NANOS_PER_MILLI;
+
+    /** The deferred entries take at most this part of the retained ones and of the window. */
+    private static final int DEFERRED_BYTES_DIVISOR = 4;
+
     private final Replica replica;
     private final WorkerContext context;
     private final LeaderTerm term;
     private final WriteTracer tracer;
     private final Retention retention;
     private long commitUpdateAtNanos = Long.MAX_VALUE;
+
+    /** No entry up to this index is deferred. */
+    private long urgentIndex;
 
     public Replicator(
             Replica replica, WorkerContext context, WorkerMemory memory, LeaderTerm term, WriteTracer tracer) {
@@ -61,8 +73,15 @@ public final class Replicator implements LeaderComponent {
         retention.trimTo(retainedBytes);
     }
 
-    /** Sends new entries to every peer whose window is open. */
-    public void replicate() {
+    /**
+     * Sends new entries to every peer whose window is open.
+     *
+     * @param isUrgent whether a client waits for more than the write quorum
+     */
+    public void replicate(boolean isUrgent) {
+        if (isUrgent) {
+            urgentIndex = replica.log().last().index();
+        }
         term.peers().forEach(this::sendNew);
     }
 
@@ -71,7 +90,12 @@ public final class Replicator implements LeaderComponent {
         if (progress.diskReplaced) {
             return;
         }
+        if (progress.next <= last && isDeferred(progress)) {
+            context.wakeBy(progress.deferredUntilNanos);
+            return;
+        }
         while (progress.mode == Progress.Mode.REPLICATE && progress.next <= last && windowIsOpen(progress)) {
+            progress.deferredUntilNanos = context.nanos() + MAX_DEFERRAL_NANOS;
             if (!sendOne(progress)) {
                 return;
             }
@@ -79,6 +103,16 @@ public final class Replicator implements LeaderComponent {
         if (progress.match < last && progress.mode != Progress.Mode.SNAPSHOT) {
             context.wakeBy(progress.resendAtNanos(context.settings));
         }
+    }
+
+    private boolean isDeferred(Progress progress) {
+        return progress.mode == Progress.Mode.REPLICATE
+                && context.nanos() < progress.deferredUntilNanos
+                && progress.next > urgentIndex
+                && term.commitsWithout(progress, context.nanos())
+                && replica.log().bytesAfter(progress.next - 1)
+                        < Math.min(context.settings.retainedBytes(), context.settings.inFlightBytes())
+                                / DEFERRED_BYTES_DIVISOR;
     }
 
     private boolean windowIsOpen(Progress progress) {
@@ -128,7 +162,7 @@ public final class Replicator implements LeaderComponent {
         progress.replied(context.nanos());
         progress.applied = Math.max(progress.applied, reply.appliedIndex());
         reportProgress(progress, reply.index());
-        progress.matched(reply.index());
+        progress.matched(reply.index(), context.nanos());
         SnapshotSender snapshot = progress.snapshot;
         if (snapshot != null && snapshot.isEndedBy(reply.index())) {
             close(progress);
@@ -283,6 +317,9 @@ public final class Replicator implements LeaderComponent {
             abortIfUnresponsive(progress);
             if (progress.snapshot != null) {
                 progress.snapshot.tick();
+            }
+            if (progress.mode == Progress.Mode.REPLICATE && progress.next <= last) {
+                sendNew(progress);
             }
             boolean awaitsAck = progress.match < last
                     || progress.mode != Progress.Mode.REPLICATE

@@ -61,7 +61,7 @@ public final class Quorum {
     /** Sends the entries of this event loop iteration. */
     public void replicate() {
         stall.batchFlushed();
-        replicator.replicate();
+        replicator.replicate(responder.awaitsFurtherPeers());
     }
 
     /** Returns the index that the leader must commit now; 0 if the commit index stays. */

@@ -72,6 +72,11 @@ public final class WriteResponder implements LeaderComponent {
         }
     }
 
+    /** Whether a write waits for more than the write quorum, or for the traces of all peers. */
+    boolean awaitsFurtherPeers() {
+        return !inFlight.isEmpty() || !applied.isEmpty() || tracer.isActive();
+    }
+
     public void appended(PendingWrite write) {
         if (tracer.isActive()) {
             tracer.appended(write);
@@ -79,10 +84,10 @@ public final class WriteResponder implements LeaderComponent {
     }
 
     public void respond(Origin origin, Outcome outcome) {
-        if (inFlight.isEmpty() && applied.isEmpty() && !tracer.isActive()) {
-            responder.written(origin, outcome);
-        } else {
+        if (awaitsFurtherPeers()) {
             respondWithOptions(origin, outcome);
+        } else {
+            responder.written(origin, outcome);
         }
     }
 
