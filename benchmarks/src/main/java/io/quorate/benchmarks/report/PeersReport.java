@@ -14,16 +14,23 @@ public record PeersReport(String description, List<Sample> samples) {
     public static final String THIS_BUILD = "Quorate";
 
     private static final String HEADINGS =
-            "| Workload | Store | Ops/s | Ratio | Ratio by round | p50 (ms) | p99 (ms) | CPU per op (µs) | Memory (MiB) | Errors |";
+            "| Workload | Store | Ops/s | Ratio | Ratio by round | p50 (ms) | p99 (ms) | CPU per op (µs) | Client (cores) | Memory (MiB) | Errors |";
 
     /**
      * One workload on one store in one round.
      *
      * @param cpuMicros the CPU time of all server processes per operation
-     * @param memoryBytes their memory at the end
+     * @param clientCores the CPU use of the client
+     * @param memoryBytes the servers' memory at the end
      */
     public record Sample(
-            PeersWorkload workload, String store, int round, LoadResult result, double cpuMicros, long memoryBytes) {
+            PeersWorkload workload,
+            String store,
+            int round,
+            LoadResult result,
+            double cpuMicros,
+            double clientCores,
+            long memoryBytes) {
         public String text() {
             return String.format(
                     Locale.ROOT,
@@ -61,7 +68,7 @@ public record PeersReport(String description, List<Sample> samples) {
                 || first.workload() == PeersWorkload.LOCK;
         return String.format(
                 Locale.ROOT,
-                "| `%s` | %s | %s | %s | %s | %s | %s | %s | %,d |%n",
+                "| `%s` | %s | %s | %s | %s | %s | %s | %s | %s | %,d |%n",
                 first.workload(),
                 first.store(),
                 paced ? "" : rate.text("%,.0f"),
@@ -71,6 +78,7 @@ public record PeersReport(String description, List<Sample> samples) {
                 summary(rounds, one -> one.result().latency().p50() / 1_000).text("%.2f"),
                 summary(rounds, one -> one.result().latency().p99() / 1_000).text("%.2f"),
                 paced ? "" : summary(rounds, Sample::cpuMicros).text("%.1f"),
+                summary(rounds, Sample::clientCores).text("%.2f"),
                 summary(rounds, one -> one.memoryBytes() / (double) (1 << 20)).text("%,.0f"),
                 rounds.stream().mapToLong(one -> one.result().refused()).sum());
     }

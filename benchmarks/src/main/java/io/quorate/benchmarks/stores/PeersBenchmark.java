@@ -101,7 +101,7 @@ public final class PeersBenchmark {
         QuorateStore cluster = start(PeersReport.THIS_BUILD, QuorateStore.script());
         versions.add("%s, %d workers in one process, JVM options `%s`"
                 .formatted(cluster.version(), cluster.workers(), cluster.jvmOptions()));
-        List<Target> builds = new ArrayList<>(startBaselines(cluster.jvmOptions()));
+        List<Target> builds = new ArrayList<>(startBaselines());
         builds.addFirst(new Target(PeersReport.THIS_BUILD, cluster, cluster::generator, Wait.NOTHING, plan.elements()));
         Map<Reference, Target> running = new EnumMap<>(Reference.class);
         for (PeersWorkload workload : workloads) {
@@ -155,20 +155,15 @@ public final class PeersBenchmark {
         return new Target(reference.title, store, store::generator, wait, 0);
     }
 
-    private List<Target> startBaselines(String jvmOptions) {
+    private List<Target> startBaselines() {
         List<Target> targets = new ArrayList<>();
         for (Path launcher : plan.baselines()) {
             String title = "Baseline " + (targets.size() + 1);
             ChildProcess version = workspace.start("version", List.of(launcher.toString(), "--version"));
             version.awaitSuccess(VERSION_TIMEOUT);
             QuorateStore cluster = start(title, launcher);
-            if (!cluster.jvmOptions().equals(jvmOptions)) {
-                throw new IllegalStateException(
-                        "%s uses the JVM options '%s', but this build uses '%s'. Edit the launcher so that they match."
-                                .formatted(launcher, cluster.jvmOptions(), jvmOptions));
-            }
-            versions.add("%s: %s, with the same JVM options and warm-up"
-                    .formatted(title, version.output().strip()));
+            versions.add(
+                    "%s: %s, JVM options `%s`".formatted(title, version.output().strip(), cluster.jvmOptions()));
             targets.add(new Target(title, cluster, cluster::generator, Wait.NOTHING, plan.elements()));
         }
         return targets;
@@ -202,7 +197,8 @@ public final class PeersBenchmark {
         long memoryBytes = usage.memoryBytes();
         usage.awaitIdle();
         double cpuMicros = usage.micros() / (double) Math.max(1, result.operations());
-        return new PeersReport.Sample(workload, target.title(), round, result, cpuMicros, memoryBytes);
+        return new PeersReport.Sample(
+                workload, target.title(), round, result, cpuMicros, usage.clientCores(), memoryBytes);
     }
 
     /** Round 0 is the warm-up. */

@@ -4,9 +4,11 @@ import io.quorate.benchmarks.load.MeasurementListener;
 import io.quorate.cli.Pause;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * Measures the CPU time and memory of a store's processes during a load. The set of processes is fixed at construction.
+ * Measures the CPU time and memory of a store's processes during a load, and the CPU time of its client. The set of the
+ * store's processes is fixed at construction.
  */
 public final class ResourceUsage implements MeasurementListener {
     private static final long POLL_MILLIS = 200;
@@ -18,6 +20,9 @@ public final class ResourceUsage implements MeasurementListener {
     private final List<ProcessHandle> processes;
     private long beginMicros;
     private long endMicros;
+    private long beginNanos;
+    private long beginClientMicros;
+    private double clientCores;
 
     public ResourceUsage(List<ProcessHandle> processes) {
         this.processes = List.copyOf(processes);
@@ -25,12 +30,31 @@ public final class ResourceUsage implements MeasurementListener {
 
     @Override
     public void onStart() {
+        beginClientMicros = clientMicros();
+        beginNanos = System.nanoTime();
         beginMicros = cpuMicros();
     }
 
     @Override
     public void onEnd() {
         endMicros = cpuMicros();
+        long nanos = System.nanoTime() - beginNanos;
+        clientCores = (clientMicros() - beginClientMicros) * 1_000.0 / nanos;
+    }
+
+    /** Returns how many cores the client used in the measured interval. Near 1, it may have limited the rate. */
+    public double clientCores() {
+        return clientCores;
+    }
+
+    /** The clients are this process, its children that have ended, and Node.js. */
+    private static long clientMicros() {
+        Stream<ProcessHandle> node = ProcessHandle.current()
+                .children()
+                .filter(child -> child.info().command().orElse("").matches(".*/node(js)?"));
+        return Stream.concat(Stream.of(ProcessHandle.current()), node)
+                .mapToLong(process -> ProcessStats.cpuMicros(process.pid()))
+                .sum();
     }
 
     /** Returns the CPU time used in the measured interval. */

@@ -19,14 +19,14 @@ class PeersReportTest {
 
         assertThat(new PeersReport("a run", samples).text().lines())
                 .containsSequence(
-                        "| `publish` | Quorate |  | | | 0.50 | 2.00 |  | 5 | 0 |",
-                        "| `set` | Quorate | 2,000 | | | 0.50 | 2.00 | 7.0 | 5 | 0 |",
-                        "| `set` | Baseline 1 | 1,750 | 1.14 | 1.00–2.00 | 0.50 | 2.00 | 7.0 | 5 | 3 |");
+                        "| `publish` | Quorate |  | | | 0.50 | 2.00 |  | 0.25 | 5 | 0 |",
+                        "| `set` | Quorate | 2,000 | | | 0.50 | 2.00 | 7.0 | 0.25 | 5 | 0 |",
+                        "| `set` | Baseline 1 | 1,750 | 1.14 | 1.00–2.00 | 0.50 | 2.00 | 7.0 | 0.25 | 5 | 3 |");
     }
 
     private static PeersReport.Sample sample(PeersWorkload workload, String store, int round, int rate, int errors) {
         LoadResult.Latency latency = new LoadResult.Latency(500, 900, 2_000, 3_000, 4_000);
         return new PeersReport.Sample(
-                workload, store, round, new LoadResult("", 1, rate, rate, errors, 0, 0, latency, ""), 7, 5 << 20);
+                workload, store, round, new LoadResult("", 1, rate, rate, errors, 0, 0, latency, ""), 7, 0.25, 5 << 20);
     }
 }
