@@ -9,6 +9,7 @@ import io.quorate.benchmarks.report.SummaryRow;
 import io.quorate.benchmarks.stores.QuorateStore;
 import io.quorate.benchmarks.stores.Workspace;
 import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.Pause;
 import io.quorate.cli.cluster.ClusterControl;
 import io.quorate.cli.cluster.ClusterDirectory;
 import java.time.Duration;
@@ -19,6 +20,9 @@ import java.util.function.Consumer;
 
 /** Measures backup, drain and restore on a cluster of four workers. */
 public final class MaintenanceBenchmark {
+    /** What docs/upgrade.md allows a restarted worker. */
+    private static final long WARM_UP_MILLIS = 25_000;
+
     private static final int WORKERS = 4;
     private static final String DRAINED = "w" + WORKERS;
     private static final Load WRITES = Load.parse("put:64");
@@ -103,6 +107,7 @@ public final class MaintenanceBenchmark {
                 control.stop("w" + worker);
                 control.start("w" + worker);
                 probe.await("healthy", TIMEOUT, now -> now.isHealthy(cluster.workers()));
+                Pause.millis(WARM_UP_MILLIS);
             }
         } catch (CommandFailedException e) {
             throw new IllegalStateException(e.getMessage(), e);

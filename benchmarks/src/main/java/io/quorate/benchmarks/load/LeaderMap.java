@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -36,11 +37,20 @@ public final class LeaderMap {
      * @throws LostServerException if the partition map cannot be fetched
      */
     public static Routing routing(String controller, int portOffset, int keys) {
+        return fetch(controller, map -> of(map, portOffset, keys));
+    }
+
+    /** Returns the ID of the worker that leads a key's partition. */
+    public static String leader(String controller, Bytes key) {
+        return fetch(controller, map -> leader(map, partitioning(map).of(key)));
+    }
+
+    private static <T> T fetch(String controller, Function<JsonNode, T> reading) {
         try (HttpClient http = HttpClient.newHttpClient()) {
             URI map = URI.create(controller + "/map");
             HttpResponse<String> response = http.send(
                     HttpRequest.newBuilder(map).timeout(REQUEST_TIMEOUT).build(), BodyHandlers.ofString());
-            return of(MAPPER.readTree(response.body()), portOffset, keys);
+            return reading.apply(MAPPER.readTree(response.body()));
         } catch (IOException | JacksonException | IllegalArgumentException e) {
             throw new LostServerException("Cannot fetch %s/map: %s.".formatted(controller, e.getMessage()), e);
         } catch (InterruptedException e) {
@@ -51,22 +61,28 @@ public final class LeaderMap {
 
     /** Throws {@link IllegalArgumentException} for a map in which a partition has no leader. */
     static Routing of(JsonNode map, int portOffset, int keys) {
-        Partitioning partitioning = new Partitioning(
-                map.path("partitions").asInt(0),
-                Partitioner.parse(map.path("partitioner").asString("sha256")).orElseThrow());
+        Partitioning partitioning = partitioning(map);
         Map<String, List<Integer>> byWorker = new TreeMap<>();
         ByteBuffer text = ByteBuffer.allocate(Content.KEY_BYTES);
         for (int key = 0; key < keys; key++) {
             Content.key(text.clear(), key);
             int partition = partitioning.of(Bytes.copyOf(text.array()));
-            JsonNode leader =
-                    map.path("routes").path(Integer.toString(partition)).path("leader");
-            byWorker.computeIfAbsent(leader.path("worker").asString(""), worker -> new ArrayList<>())
+            byWorker.computeIfAbsent(leader(map, partition), worker -> new ArrayList<>())
                     .add(key);
         }
         return new Routing(byWorker.entrySet().stream()
                 .map(led -> new Routing.Group(address(map, led.getKey(), portOffset), led.getValue()))
                 .toList());
+    }
+
+    private static Partitioning partitioning(JsonNode map) {
+        return new Partitioning(
+                map.path("partitions").asInt(0),
+                Partitioner.parse(map.path("partitioner").asString("sha256")).orElseThrow());
+    }
+
+    private static String leader(JsonNode map, int partition) {
+        return map.at("/routes/" + partition + "/leader/worker").asString("");
     }
 
     private static InetSocketAddress address(JsonNode map, String worker, int portOffset) {

@@ -3,8 +3,10 @@ package io.quorate.benchmarks.mix;
 import io.quorate.benchmarks.cluster.MaintenanceBenchmark;
 import io.quorate.benchmarks.load.LargeData;
 import io.quorate.benchmarks.load.LargeOperation;
+import io.quorate.benchmarks.load.LeaderMap;
 import io.quorate.benchmarks.stores.QuorateStore;
 import io.quorate.benchmarks.stores.Store;
+import io.quorate.core.redis.Databases;
 import java.time.Duration;
 import java.util.Locale;
 import redis.clients.jedis.Jedis;
@@ -18,10 +20,10 @@ public enum Event {
 
     BACKUP,
 
-    /** Of the last worker. */
+    /** Of the worker that leads the load's database. */
     DRAIN,
 
-    /** Of each worker in turn, as soon as the cluster is healthy. */
+    /** Of each worker in turn, as in a rolling upgrade. */
     RESTART;
 
     private static final int SIZE = 300_000;
@@ -43,7 +45,8 @@ public enum Event {
         } else if (minute == MixReport.WARM_UP_MINUTES + 1 && store instanceof QuorateStore cluster) {
             switch (this) {
                 case BACKUP -> cluster.run(TIMEOUT, "backup", "start", cluster.data() + "-backup");
-                case DRAIN -> cluster.run(TIMEOUT, "drain", "w" + cluster.workers());
+                case DRAIN ->
+                    cluster.run(TIMEOUT, "drain", LeaderMap.leader(cluster.controller(), Databases.prefix(1)));
                 case RESTART -> MaintenanceBenchmark.restartWorkers(cluster);
                 case NONE, LARGE -> {}
             }
