@@ -311,6 +311,11 @@ final class ActiveController {
                     worker, tracker.down() ? Kind.DOWN : Kind.SUSPECTED, workers.evidence(tracker, now), now));
             partitions.markWorkerDirty(worker);
         }
+        for (WorkerTracker tracker : workers.all()) {
+            if (tracker.expireRestart(now)) {
+                partitions.markWorkerDirty(tracker.id);
+            }
+        }
         balanceNeeded |= !changed.isEmpty();
     }
 

@@ -40,11 +40,22 @@ final class ReportProcessor {
         boolean newEvidence = recordFailureEvidence(tracker, heartbeat);
         boolean changed = workers.heartbeatReceived(tracker, now) || wasDraining != tracker.draining;
         recordReplicas(tracker, heartbeat);
+        if (tracker.draining && !wasDraining) {
+            tracker.awaitRestart(storedBytes() / Math.max(1, state.workers().size()));
+        }
         if (changed || wasHealthy != tracker.healthy()) {
             partitions.markWorkerDirty(tracker.id);
             partitions.markPendingRepairsDirty();
         }
         return newEvidence;
+    }
+
+    /** Returns the size of all replicas. Even the loss of an empty worker moves data, when the others are rebalanced. */
+    private long storedBytes() {
+        return state.partitions().keySet().stream()
+                .flatMap(partition -> partitions.tracker(partition).reports.values().stream())
+                .mapToLong(PartitionReport::sizeBytes)
+                .sum();
     }
 
     private boolean recordFailureEvidence(WorkerTracker tracker, Heartbeat heartbeat) {

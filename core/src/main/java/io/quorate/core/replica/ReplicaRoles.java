@@ -204,7 +204,7 @@ public final class ReplicaRoles implements Replica.Role {
             replica.log()
                     .trim(replica.table().applied().index(), worker.memory().retainedBytes());
         } else {
-            leader.quorum().replicator.trimLog();
+            leader.quorum().replicator.trimLog(storedBytes);
         }
     }
 

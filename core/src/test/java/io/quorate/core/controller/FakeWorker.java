@@ -70,6 +70,7 @@ final class FakeWorker {
     boolean diskLow;
     boolean fullWanted = true;
     boolean fullReportDue;
+    long replicaBytes = REPLICA_BYTES;
     long mapVersion;
     AccessRules access = AccessRules.NONE;
     long clockAheadMillis;
@@ -158,7 +159,7 @@ final class FakeWorker {
                 replica.termEnds,
                 replica.last.index() - replica.uncommitted,
                 replica.last.index() - replica.uncommitted,
-                REPLICA_BYTES,
+                replicaBytes,
                 replica.corrupted,
                 replica.leading == null ? List.of() : peers(partition, replica, replica.leading, stage))));
         return reports;

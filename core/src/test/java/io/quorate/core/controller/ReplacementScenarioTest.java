@@ -15,6 +15,8 @@ import io.quorate.core.message.Heartbeat;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReplacementScenarioTest {
     private static final List<Integer> ALL = List.of(0, 1, 2, 3);
@@ -35,6 +37,39 @@ class ReplacementScenarioTest {
                 .allSatisfy(p -> assertThat(cluster.members(p)).hasSize(3).doesNotContain(lost));
         assertThat(ALL)
                 .allSatisfy(p -> assertThat(cluster.partition(p).retained()).hasSize(1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0, 6", "true, 20, 30", "true, 9000, 120", "false, 9000, 6"})
+    void aWorkerThatWasShutDownIsAwaitedForAboutAsLongAsARebuildTakes(
+            boolean isGraceful, long replicaMebibytes, long awaitedSeconds) {
+        TestCluster cluster = TestCluster.of(4, 3, 2);
+        cluster.workers.values().forEach(worker -> worker.replicaBytes = replicaMebibytes << 20);
+        String stopped = cluster.leader(0).orElseThrow();
+        cluster.run(3_000);
+        cluster.worker(stopped).draining = isGraceful;
+        cluster.run(3_000);
+
+        cluster.kill(stopped);
+        cluster.run((awaitedSeconds - 2) * 1_000);
+        assertThat(cluster.members(0)).contains(stopped);
+        assertThat(cluster.allWritable()).isTrue();
+
+        cluster.until(6_000, all -> !all.members(0).contains(stopped));
+    }
+
+    @Test
+    void aWorkerThatWasShutDownIsNotAwaitedIfWritesNeedIt() {
+        TestCluster cluster = TestCluster.of(4, 3, 3);
+        cluster.workers.values().forEach(worker -> worker.replicaBytes = 9L << 30);
+        String stopped = cluster.leader(0).orElseThrow();
+        cluster.run(3_000);
+        cluster.worker(stopped).draining = true;
+        cluster.run(3_000);
+
+        cluster.kill(stopped);
+
+        cluster.until(12_000, all -> !all.members(0).contains(stopped) && all.allWritable());
     }
 
     @Test

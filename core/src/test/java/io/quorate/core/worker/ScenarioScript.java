@@ -84,6 +84,11 @@ public final class ScenarioScript {
                 long bytes = Long.parseLong(words.next());
                 cluster.worker(id).act(core -> core.limitMemory(bytes));
             }
+            case "stores" -> {
+                String id = words.next();
+                long bytes = Long.parseLong(words.next());
+                cluster.worker(id).act(core -> core.measured(0, bytes));
+            }
             case "evict" -> cluster.worker(words.next()).act(core -> core.evict(Long.MAX_VALUE));
             case "clock" -> clock(words);
             case "checkpoint" -> cluster.worker(words.next()).act(core -> core.checkpoint(cluster.now()));

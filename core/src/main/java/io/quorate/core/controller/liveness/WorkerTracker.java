@@ -24,6 +24,11 @@ public final class WorkerTracker {
     /** A worker must be up for this long before leaders or replicas are balanced onto it. */
     public static final long STABLE_MILLIS = 5_000;
 
+    /** A rebuild that leaves the cluster's capacity to its clients copies about this much in a second. */
+    private static final long REBUILT_BYTES_PER_SECOND = 2L << 20;
+
+    private static final long MAX_RESTART_MILLIS = 120_000;
+
     static final long MAP_RESEND_MILLIS = 1_000;
 
     /** The failure detector's verdict. */
@@ -49,6 +54,9 @@ public final class WorkerTracker {
 
     /** The pause that the last heartbeat announced; the heartbeat timeout starts at its end. */
     private long announcedPauseNanos;
+
+    /** How long after the worker's shutdown its replicas are kept; 0 once that time is over. */
+    private long restartMillis;
 
     long upSinceNanos;
 
@@ -120,6 +128,23 @@ public final class WorkerTracker {
         skewMillis = heartbeat.wallMillis() - now.wallMillis();
         mapVersion = heartbeat.mapVersion();
         accessVersion = heartbeat.accessVersion();
+    }
+
+    /** Waits for a worker that is shutting down about as long as it would take to rebuild this much (ADR 77). */
+    public void awaitRestart(long storedBytes) {
+        restartMillis = Math.min(MAX_RESTART_MILLIS, storedBytes / REBUILT_BYTES_PER_SECOND * 1_000);
+    }
+
+    /** Whether the worker was shut down, and is expected back. */
+    public boolean isRestarting() {
+        return draining && restartMillis > 0;
+    }
+
+    /** Stops expecting the worker back if its time is over; returns true once. */
+    public boolean expireRestart(Now now) {
+        boolean expires = isRestarting() && hasNoHeartbeatFor(restartMillis, now);
+        restartMillis = expires ? 0 : restartMillis;
+        return expires;
     }
 
     /** Resets the state for a new incarnation, which may have another disk. */

@@ -7,6 +7,7 @@ import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Zones;
 import io.quorate.core.controller.leadership.PartitionTracker;
+import io.quorate.core.controller.liveness.WorkerTracker;
 import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.state.ClusterSettings;
 import io.quorate.core.controller.state.ClusterState;
@@ -90,6 +91,7 @@ public final class Replacement {
                 || leader.isEmpty()
                 || batch.moves() >= MAX_MOVES_PER_COMMAND
                 || !mayStart(partition)
+                || awaitsRestart(partition.configuration())
                 || !haveRepairSlots(partition.configuration(), partition, batch)) {
             return;
         }
@@ -110,6 +112,18 @@ public final class Replacement {
                         .map(Member::worker)
                         .allMatch(
                                 worker -> index.repairs(worker) + batch.repairs(worker) < rules.maxConcurrentRepairs());
+    }
+
+    /** Whether only one member is missing, which is expected back, and the others can commit meanwhile (ADR 77). */
+    private boolean awaitsRestart(Configuration current) {
+        List<Member> missing = current.members().stream()
+                .filter(member -> !workers.alive(member))
+                .toList();
+        return missing.size() == 1
+                && workers.hasCurrentDisk(missing.getFirst())
+                && workers.is(missing.getFirst().worker(), WorkerTracker::isRestarting)
+                && current.members().stream().noneMatch(workers::drained)
+                && workers.canCommit(current);
     }
 
     /** A term that is not established is superseded only to replace a lost member. */

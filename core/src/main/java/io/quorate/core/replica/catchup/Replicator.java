@@ -61,16 +61,21 @@ public final class Replicator implements LeaderComponent {
         this.retention = new Retention(replica, context, memory, term);
     }
 
-    /** Discards applied entries that no peer needs. */
-    public void trimLog() {
-        if (retention.trim()) {
-            term.peers().stream().filter(retention::pinOverflowed).forEach(this::abortTransfer);
+    /** Discards applied entries that no peer needs; see {@link Retention#trim}. */
+    public void trimLog(long storedBytes) {
+        if (retention.trim(storedBytes)) {
+            abortOverflowed();
         }
     }
 
     /** Like {@link #trimLog}, under memory pressure. */
     public void trimLogTo(long retainedBytes) {
         retention.trimTo(retainedBytes);
+        abortOverflowed();
+    }
+
+    private void abortOverflowed() {
+        term.peers().stream().filter(retention::pinOverflowed).forEach(this::abortTransfer);
     }
 
     /**

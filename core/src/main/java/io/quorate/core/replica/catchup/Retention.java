@@ -12,10 +12,16 @@ import io.quorate.core.replica.state.WorkerMemory;
  * <p>Everything after the snapshot's position, or after the peer's match index, is pinned until the peer has caught up.
  * All pins of a worker share one budget. If a pin overflows, its snapshot is useless and is aborted, and the next
  * attempt requests twice as much.
+ *
+ * <p>A large replica also retains what a silent member lacks, while that is much less than a snapshot, so that a restart
+ * needs none (ADR 77). Those entries are not pinned, and memory pressure discards them.
  */
 public final class Retention {
     /** Retains the entries after an index, up to a limit in bytes. */
     public record Pin(long after, long bytes) {}
+
+    /** Entries for silent members may take this fraction of the replica's size in the store. */
+    private static final int STORED_DIVISOR = 4;
 
     private final Replica replica;
     private final WorkerContext context;
@@ -74,14 +80,34 @@ public final class Retention {
         }
     }
 
-    /** Discards applied entries that are not pinned; returns false if the log is too short to trim. */
-    boolean trim() {
-        if (replica.log().bytes() <= memory.retainedBytes()) {
+    /**
+     * Discards applied entries that are not needed; returns false if no pinned entry can have been among them.
+     *
+     * @param storedBytes the replica's size in the store
+     */
+    boolean trim(long storedBytes) {
+        long bytes = replica.log().bytes();
+        if (bytes <= memory.retainedBytes()) {
             return false;
         }
-        trimToLimit();
+        if (bytes <= Math.min(storedBytes / STORED_DIVISOR, context.settings.transferBytes() / 4 * 3)) {
+            replica.log().trim(Math.min(unneededIndex(), allMembersIndex()), memory.retainedBytes());
+            return false;
+        }
         trimTo(memory.retainedBytes());
         return true;
+    }
+
+    /** Returns the index that every member has, except for those that need a snapshot anyway. */
+    private long allMembersIndex() {
+        long base = replica.log().base().index();
+        long index = Long.MAX_VALUE;
+        for (Progress progress : term.peers()) {
+            if (!progress.learner && !progress.diskReplaced && progress.acknowledged() >= base) {
+                index = Math.min(index, progress.match);
+            }
+        }
+        return index;
     }
 
     /** Trims to the per-partition limit, except for pinned entries, even if a peer still needs more. */
@@ -115,6 +141,11 @@ public final class Retention {
 
     /** Discards the entries that every responsive peer has, except for the last {@code retainedBytes}. */
     void trimTo(long retainedBytes) {
+        trimToLimit();
+        replica.log().trim(unneededIndex(), retainedBytes);
+    }
+
+    private long unneededIndex() {
         long last = replica.table().applied().index();
         for (Progress progress : term.peers()) {
             boolean follows = progress.match >= replica.log().base().index() && isResponsive(progress);
@@ -124,7 +155,7 @@ public final class Retention {
                 last = Math.min(last, progress.match);
             }
         }
-        replica.log().trim(last, retainedBytes);
+        return last;
     }
 
     private static long neededAfter(Progress progress, Pin pin) {
