@@ -30,10 +30,34 @@ public final class TrainingLoad {
 
     private static final int REQUESTS_PER_SCRIPT = 256;
 
+    /**
+     * What applications send besides GET and SET. A compiler that has never seen these discards its code when they arrive.
+     * The keys are in database 1, and # stands for a random number.
+     */
+    private static final List<String> ORDINARY_COMMANDS = List.of(
+            "SET session:# VALUE EX 3",
+            "EXPIRE session:# 60",
+            "GET session:#",
+            "INCR counter:#",
+            "DEL counter:#",
+            "HSET hash:# name VALUE visits 1",
+            "HINCRBY hash:# visits 1",
+            "HGET hash:# name",
+            "HGETALL hash:#",
+            "LPUSH list VALUE VALUE",
+            "RPOP list",
+            "SADD set #",
+            "SISMEMBER set #",
+            "ZINCRBY board 7 #",
+            "ZREVRANK board #",
+            "XADD stream MAXLEN ~ 1000 * event VALUE",
+            "EVAL redis.call('INCR',KEYS[1]);return{redis.call('PEXPIRE',KEYS[1],2000)} 1 limit:#");
+
     private volatile boolean finished;
 
     private enum Protocol {
         REDIS,
+        REDIS_DATABASE,
         HTTP;
 
         byte[] request(long number) {
@@ -46,11 +70,21 @@ public final class TrainingLoad {
                     }
                     yield writes ? command("SET", key, VALUE) : command("GET", key);
                 }
+                case REDIS_DATABASE -> number == 0 ? command("SELECT", "1") : ordinaryCommand();
                 case HTTP ->
                     (writes ? "PUT" : "GET") + " /kv/" + key + " HTTP/1.1\r\nHost: localhost\r\n"
                             + (writes ? "Content-Length: " + VALUE.length() + "\r\n\r\n" + VALUE : "\r\n");
             };
             return text.getBytes(StandardCharsets.US_ASCII);
+        }
+
+        private static String ordinaryCommand() {
+            ThreadLocalRandom random = ThreadLocalRandom.current();
+            return command(ORDINARY_COMMANDS
+                    .get(random.nextInt(ORDINARY_COMMANDS.size()))
+                    .replace("#", Integer.toString(random.nextInt(KEYS / 10)))
+                    .replace("VALUE", VALUE)
+                    .split(" ", -1));
         }
 
         private static String command(String... args) {
@@ -68,8 +102,12 @@ public final class TrainingLoad {
         List<NodePlan> workers = cluster.workerNodes();
         for (int i = 0; i < CONNECTIONS; i++) {
             NodePlan worker = workers.get(i % workers.size());
-            Protocol protocol = worker.redisPort().isPresent() && i % 4 != 0 ? Protocol.REDIS : Protocol.HTTP;
-            int port = protocol == Protocol.REDIS ? worker.redisPort().getAsInt() : worker.httpPort();
+            Protocol protocol = worker.redisPort().isEmpty()
+                    ? Protocol.HTTP
+                    : Protocol.values()[i / workers.size() % Protocol.values().length];
+            int port = protocol == Protocol.HTTP
+                    ? worker.httpPort()
+                    : worker.redisPort().getAsInt();
             Thread.ofPlatform().daemon().start(() -> load.sendRequests(protocol, port));
         }
         Pause.millis(duration.toMillis());
