@@ -10,6 +10,7 @@ import io.quorate.core.redis.Reply;
 import io.quorate.server.redis.command.ClientState;
 import io.quorate.server.redis.command.Prepared.Work;
 import io.quorate.server.redis.execution.Call;
+import io.quorate.server.redis.execution.CommitDelay;
 import io.quorate.server.redis.execution.PartitionQueues;
 import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.redis.execution.Spares;
@@ -41,9 +42,19 @@ final class Pipeline {
     }
 
     /** What the pipelines of a worker share. */
-    record Shared(RedisBatchMerger merger, CommandMeter meter, Spares<PendingCommand> commands, Spares<Call> calls) {
-        Shared(RedisBatchMerger.Scheduler scheduler, CommandMeter meter) {
-            this(new RedisBatchMerger(scheduler), meter, new Spares<>(PendingCommand::new), new Spares<>(Call::new));
+    record Shared(
+            RedisBatchMerger merger,
+            CommitDelay commitDelay,
+            CommandMeter meter,
+            Spares<PendingCommand> commands,
+            Spares<Call> calls) {
+        Shared(RedisBatchMerger.Scheduler scheduler, long commitDelayMillis, CommandMeter meter) {
+            this(
+                    new RedisBatchMerger(scheduler),
+                    new CommitDelay(scheduler, commitDelayMillis, System.nanoTime()),
+                    meter,
+                    new Spares<>(PendingCommand::new),
+                    new Spares<>(Call::new));
         }
     }
 
@@ -83,6 +94,7 @@ final class Pipeline {
         this.queues = new PartitionQueues(
                 client.cluster(),
                 shared.merger(),
+                shared.commitDelay(),
                 shared.calls(),
                 client.ackTracker(),
                 memory,

@@ -104,7 +104,7 @@ public final class WorkerRedis {
                 new ScanPositions(System::nanoTime, positions),
                 new CommandPermits(limits.commands(), connections::size, step -> schedule(0, step), this::schedule),
                 new Redelivery(service, settings, System::nanoTime),
-                new Pipeline.Shared(this::schedule, meter),
+                new Pipeline.Shared(this::schedule, settings.commitDelayMillis(), meter),
                 ByteBuffer.allocate(RedisConnection.INPUT_BYTES));
         ClientCommands.serve(settings.shared().peers(), shared.clients());
     }

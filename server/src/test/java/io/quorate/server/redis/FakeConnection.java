@@ -99,6 +99,7 @@ final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
                 port,
                 2_000,
                 30_000,
+                0,
                 1 << 20,
                 strictMultikey,
                 allowFlush,
@@ -138,7 +139,7 @@ final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
         pipeline = new Pipeline(
                 RedisLimits.DEFAULT,
                 client,
-                new Pipeline.Shared((_, step) -> step.run(), (family, outcome, nanos) -> {
+                new Pipeline.Shared((_, step) -> step.run(), 0, (family, outcome, nanos) -> {
                     metered.add(family + " " + outcome);
                     lastMeteredNanos = nanos;
                 }),

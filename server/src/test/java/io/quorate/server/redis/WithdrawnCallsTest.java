@@ -16,6 +16,7 @@ import io.quorate.core.redis.Reply;
 import io.quorate.server.redis.execution.AckTracker;
 import io.quorate.server.redis.execution.Call;
 import io.quorate.server.redis.execution.Cluster;
+import io.quorate.server.redis.execution.CommitDelay;
 import io.quorate.server.redis.execution.PartitionQueues;
 import io.quorate.server.redis.execution.Spares;
 import java.lang.reflect.Proxy;
@@ -49,6 +50,7 @@ class WithdrawnCallsTest {
         final PartitionQueues queues = new PartitionQueues(
                 cluster,
                 merger,
+                new CommitDelay((_, step) -> flushes.add(step), 0, 0),
                 new Spares<>(Call::new),
                 new AckTracker(),
                 FakeConnection.SETTINGS.memory().open(new FakeConnection(new FakeKeyspace())),

@@ -41,6 +41,7 @@ public final class PartitionQueues {
 
     private final Cluster cluster;
     private final RedisBatchMerger merger;
+    private final CommitDelay commitDelay;
     private final Spares<Call> spareCalls;
     private final AckTracker ackTracker;
     private final ClientMemory.Account memory;
@@ -64,12 +65,20 @@ public final class PartitionQueues {
     private RedisBatchMerger.Kind lastKind = new RedisBatchMerger.Kind(0, false, Caller.ANONYMOUS);
     private Caller lastCaller = Caller.ANONYMOUS;
     private long added;
+
+    /** Whether nothing has been sent since the last call was answered. */
+    private boolean wasIdle;
+
     private long reservedBytes;
+
+    /** When the last call was answered. */
+    private long idleSinceNanos;
 
     /** @param onReplies called after the callbacks of a part */
     public PartitionQueues(
             Cluster cluster,
             RedisBatchMerger merger,
+            CommitDelay commitDelay,
             Spares<Call> spareCalls,
             AckTracker ackTracker,
             ClientMemory.Account memory,
@@ -78,6 +87,7 @@ public final class PartitionQueues {
         this.memory = memory;
         this.cluster = cluster;
         this.merger = merger;
+        this.commitDelay = commitDelay;
         this.spareCalls = spareCalls;
         this.ackTracker = ackTracker;
         this.maxInFlight = maxInFlight;
@@ -253,6 +263,8 @@ public final class PartitionQueues {
         private long timeoutMillis;
         private boolean writes;
         private boolean wasSent;
+        private RedisBatchMerger.@Nullable Kind kind;
+        private final Runnable merge = () -> merger.add(this, started, kind);
 
         /** Whether empty commands have taken the place of the part in flight. */
         private boolean isWithdrawn;
@@ -285,7 +297,14 @@ public final class PartitionQueues {
                     || !scripts.isEmpty()
                     || after.isPresent()
                     || bytes > RedisBatchMerger.MAX_PART_BYTES;
-            merger.add(this, started, isAlone ? null : kind(mode, writes));
+            kind = isAlone ? null : kind(mode, writes);
+            long idleNanos = wasIdle ? startNanos - idleSinceNanos : 0;
+            wasIdle = false;
+            if (writes) {
+                commitDelay.submit(merge, idleNanos, startNanos);
+            } else {
+                merge.run();
+            }
         }
 
         /** A leader that has no memory for a large call would refuse the others too. */
@@ -413,6 +432,10 @@ public final class PartitionQueues {
             }
             while (!calls.isEmpty() && calls.getFirst().callback == null) {
                 spareCalls.release(calls.removeFirst().clear());
+            }
+            if (calls.isEmpty()) {
+                wasIdle = true;
+                idleSinceNanos = System.nanoTime();
             }
             scripts = List.of();
             if (head != null) {

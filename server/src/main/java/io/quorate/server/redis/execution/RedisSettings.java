@@ -19,6 +19,7 @@ import java.util.function.Function;
  * @param port 0 picks a free port
  * @param requestTimeoutMillis the timeout of one cluster request; a command may need several
  * @param commandTimeoutMillis how long a command on keys is retried
+ * @param commitDelayMillis see {@link CommitDelay}
  * @param strictMultikey whether commands that span partitions are rejected
  * @param allowFlush whether FLUSHALL and FLUSHDB are enabled
  * @param keepAliveSeconds the idle time after which a connection is probed
@@ -32,6 +33,7 @@ public record RedisSettings(
         int port,
         long requestTimeoutMillis,
         long commandTimeoutMillis,
+        long commitDelayMillis,
         int maxValueBytes,
         boolean strictMultikey,
         boolean allowFlush,
@@ -51,6 +53,7 @@ public record RedisSettings(
                 otherPort,
                 requestTimeoutMillis,
                 commandTimeoutMillis,
+                commitDelayMillis,
                 maxValueBytes,
                 strictMultikey,
                 allowFlush,

@@ -11,7 +11,6 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes replies as RESP2 or RESP3. An instance encodes one large reply in chunks. */
@@ -126,11 +125,20 @@ public final class ReplyWriter {
     private static Iterator<Reply> pairs(List<Map.Entry<Reply, Reply>> pairs, int version, ByteBuf out) {
         int size = pairs.size();
         number(out, version == RESP3 ? '%' : '*', version == RESP3 ? size : 2L * size);
-        return IntStream.range(0, 2 * size)
-                .mapToObj(at -> at % 2 == 0
-                        ? pairs.get(at / 2).getKey()
-                        : pairs.get(at / 2).getValue())
-                .iterator();
+        return new Iterator<>() {
+            private int at;
+
+            @Override
+            public boolean hasNext() {
+                return at < 2 * size;
+            }
+
+            @Override
+            public Reply next() {
+                Map.Entry<Reply, Reply> pair = pairs.get(at / 2);
+                return at++ % 2 == 0 ? pair.getKey() : pair.getValue();
+            }
+        };
     }
 
     /** Writes a line. Line breaks within the text become spaces, since they would end it. */

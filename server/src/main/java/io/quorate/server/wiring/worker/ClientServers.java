@@ -104,6 +104,7 @@ final class ClientServers {
                 options.redisPort().getAsInt(),
                 options.settings().millis(Setting.REQUEST_TIMEOUT),
                 options.settings().millis(Setting.REDIS_TIMEOUT),
+                options.settings().millis(Setting.REDIS_COMMIT_DELAY),
                 options.settings().number(Setting.MAX_VALUE_BYTES),
                 options.settings().isTrue(Setting.STRICT_MULTIKEY),
                 options.settings().isTrue(Setting.ALLOW_FLUSH),
