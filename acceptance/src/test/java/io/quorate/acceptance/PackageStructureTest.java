@@ -40,7 +40,7 @@ class PackageStructureTest {
             Map.entry("server.http", "exchange kv outgoing watch monitor controller worker"),
             Map.entry("server.redis", "protocol peers discovery pubsub stats execution function command ."),
             Map.entry("server.peer", "frame ."),
-            Map.entry("server.store", ". json rocksdb"),
+            Map.entry("server.store", ". cache json rocksdb"),
             Map.entry("server.log", "disk block ."),
             Map.entry("server.wiring", ". controller worker"),
             Map.entry("simulation", "history machine cluster check transaction queue client fault . recording lab"),

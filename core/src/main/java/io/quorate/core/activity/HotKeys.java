@@ -70,10 +70,12 @@ public final class HotKeys {
     }
 
     private void sample(List<Bytes> keys, int partition) {
-        keys.stream()
-                .distinct()
-                .limit(MAX_KEYS_PER_COMMAND)
-                .forEach(key -> current.keys().add(key, stride));
+        List<Bytes> distinct = keys.size() == 1
+                ? keys
+                : keys.stream().distinct().limit(MAX_KEYS_PER_COMMAND).toList();
+        for (Bytes key : distinct) {
+            current.keys().add(key, stride);
+        }
         current.partitions().add(partition, stride);
     }
 

@@ -57,7 +57,7 @@ public final class KeyTally {
             sums.keys += sign;
             return;
         }
-        Record record = RecordCodecV1.decode(encoded);
+        Record record = RecordCodecV1.view(encoded);
         if (mayBeMarker && Databases.isMarker(key, record.value())) {
             sums.markers += sign;
         } else if (!StagingKeys.isUpload(key, record)) {

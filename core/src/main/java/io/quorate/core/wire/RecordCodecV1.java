@@ -53,6 +53,14 @@ public final class RecordCodecV1 {
         return record;
     }
 
+    /** Like {@link #decode}, but the value is a view of the input. */
+    public static Record view(Bytes encoded) {
+        ByteReader reader = new ByteReader(encoded);
+        Record record = read(reader, true);
+        reader.end();
+        return record;
+    }
+
     public static void write(ByteWriter writer, Record record) {
         writeHeader(writer, record.revision().term(), record.revision().index());
         writeBody(writer, record, 0);
@@ -65,9 +73,13 @@ public final class RecordCodecV1 {
     }
 
     public static Record read(ByteReader reader) {
+        return read(reader, false);
+    }
+
+    private static Record read(ByteReader reader, boolean asView) {
         reader.version("a record", VERSION);
         Revision revision = new Revision(reader.nonNegative(), reader.nonNegative());
-        return readBody(reader, revision, 0, false);
+        return readBody(reader, revision, 0, asView);
     }
 
     /** @param baseMillis a time known to the reader, relative to which the modification time is written */

@@ -1,7 +1,5 @@
 package io.quorate.server.threads;
 
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -14,19 +12,18 @@ public final class ForegroundThread {
     static final long SAMPLE_NANOS = 500_000_000;
 
     /**
-     * A sample with more than half a core counts up, and any other down, because flushes interrupt a full load. From this
-     * count on, the thread is saturated. A large command does not reach it.
+     * A sample counts up if the thread ran or waited for a core during three quarters of it, and otherwise down, because
+     * flushes interrupt a full load. From this count on, the thread is saturated. A large command does not reach it.
      */
     static final int SATURATED_SAMPLES = 4;
 
     static final long HOLD_NANOS = 4 * SAMPLE_NANOS;
 
-    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
     private static final AtomicLong PROCESS_SATURATED_UNTIL = new AtomicLong(System.nanoTime());
 
     private final AtomicLong saturatedUntilNanos;
     private long sampledNanos;
-    private long sampledCpuNanos;
+    private long sampledRunnableNanos;
     private int busySamples;
     private boolean isBatch = true;
 
@@ -44,18 +41,18 @@ public final class ForegroundThread {
         long nowNanos = System.nanoTime();
         if (nowNanos - sampledNanos >= SAMPLE_NANOS
                 && LinuxScheduler.STARTED_AS_BATCH
-                && isSaturated(nowNanos, THREADS.getCurrentThreadCpuTime()) != isBatch) {
+                && isSaturated(nowNanos, LinuxScheduler.runnableNanos()) != isBatch) {
             isBatch = !isBatch;
             LinuxScheduler.setBatch(isBatch);
         }
     }
 
     /** Takes a sample, and returns whether the process is saturated. */
-    boolean isSaturated(long nowNanos, long cpuNanos) {
-        boolean isBusy = 2 * (cpuNanos - sampledCpuNanos) > nowNanos - sampledNanos;
+    boolean isSaturated(long nowNanos, long runnableNanos) {
+        boolean isBusy = 4 * (runnableNanos - sampledRunnableNanos) > 3 * (nowNanos - sampledNanos);
         busySamples = Math.clamp(busySamples + (isBusy ? 1L : -1L), 0, SATURATED_SAMPLES);
         sampledNanos = nowNanos;
-        sampledCpuNanos = cpuNanos;
+        sampledRunnableNanos = runnableNanos;
         if (busySamples == SATURATED_SAMPLES) {
             saturatedUntilNanos.set(nowNanos + HOLD_NANOS);
         }

@@ -3,11 +3,15 @@ package io.quorate.server.threads;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
+import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemoryLayout;
 import java.lang.invoke.MethodHandle;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +28,7 @@ final class LinuxScheduler {
     private static final int SCHED_BATCH = 3;
     private static final int THIS_THREAD = 0;
     private static final int FAILED = -1;
+    private static final Path STATISTICS = Path.of("/proc/thread-self/schedstat");
 
     private static final Optional<MethodHandle> NICE = function("nice", JAVA_INT);
     private static final Optional<MethodHandle> GET_CLASS = function("sched_getscheduler", JAVA_INT);
@@ -36,6 +41,16 @@ final class LinuxScheduler {
 
     static void nice(int increment) {
         call(NICE, increment);
+    }
+
+    /** Returns how long the thread has run or waited for a core. Some kernels do not count the waits. */
+    static long runnableNanos() {
+        long cpuNanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+        try {
+            return cpuNanos + Long.parseLong(Files.readString(STATISTICS).split(" ", -1)[1]);
+        } catch (IOException | RuntimeException unavailable) {
+            return cpuNanos;
+        }
     }
 
     /** A thread in the batch class does not preempt another when it wakes up. */

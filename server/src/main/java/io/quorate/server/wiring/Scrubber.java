@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 public final class Scrubber {
     private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
     static final long BYTES_PER_SECOND = 1L << 20;
-    private static final int BATCH_RECORDS = 1_000;
+    private static final int BATCH_RECORDS = 200;
     private static final long MIN_DELAY_MILLIS = 10;
     private static final long INITIAL_DELAY_MILLIS = 60_000;
     private static final long INTERVAL_MILLIS = 3_600_000;

@@ -101,6 +101,8 @@ abstract class PageContract extends SnapshotContract {
             store.write(meta(count % 10, 0, 3), pages(THIRD, 2));
             store.write(meta(count % 10, 0, 4), List.of(deletePage(SECOND)));
             assertHolds(count % 10, recordsOf(pages(FIRST, 2), pages(THIRD, 2)));
+            assertThat(store.read(count % 10, Space.PAGES, PageKeys.page(SECOND, 1)))
+                    .isEmpty();
 
             store.write(meta(count % 10, 0, 5), List.of(deletePage(FIRST), deletePage(THIRD)));
             assertHolds(count % 10, recordsOf());
@@ -116,6 +118,8 @@ abstract class PageContract extends SnapshotContract {
 
         store.write(meta(5, 0, 4), database, pages(pagesId("b", 2), 2));
         assertHolds(5, recordsOf(pages(FIRST, 2), pages(pagesId("b", 2), 2), pages(pagesId("c", 1), 2)));
+        assertThat(store.read(5, Space.PAGES, PageKeys.page(pagesId("b", 1), 1)))
+                .isEmpty();
         store.write(meta(5, 0, 5), database.complement(), List.of());
         assertHolds(5, recordsOf(pages(pagesId("b", 2), 2)));
         store.write(meta(5, 0, 6), KeyRanges.ALL, List.of());

@@ -13,14 +13,14 @@ class ForegroundThreadTest {
     private final AtomicLong saturatedUntil = new AtomicLong();
     private final ForegroundThread loop = new ForegroundThread(saturatedUntil, 0);
     private long nanos;
-    private long cpuNanos;
+    private long runnableNanos;
 
     private boolean isSaturatedAfter(long samples, int percent) {
         boolean isSaturated = false;
         for (int sample = 0; sample < samples; sample++) {
             nanos += SAMPLE_NANOS;
-            cpuNanos += SAMPLE_NANOS * percent / 100;
-            isSaturated = loop.isSaturated(nanos, cpuNanos);
+            runnableNanos += SAMPLE_NANOS * percent / 100;
+            isSaturated = loop.isSaturated(nanos, runnableNanos);
         }
         return isSaturated;
     }
@@ -28,25 +28,25 @@ class ForegroundThreadTest {
     @Test
     void burstsAndAModerateLoadAreNoSaturation() {
         assertThat(isSaturatedAfter(SATURATED_SAMPLES - 1, 100)).isFalse();
-        assertThat(isSaturatedAfter(100, 45)).isFalse();
+        assertThat(isSaturatedAfter(100, 70)).isFalse();
         assertThat(isSaturatedAfter(SATURATED_SAMPLES - 1, 100)).isFalse();
     }
 
     @Test
     void dipsDoNotHideAFullLoad() {
         for (int round = 1; round < SATURATED_SAMPLES - 1; round++) {
-            isSaturatedAfter(2, 70);
+            isSaturatedAfter(2, 90);
             isSaturatedAfter(1, 30);
         }
 
-        assertThat(isSaturatedAfter(2, 70)).isTrue();
+        assertThat(isSaturatedAfter(2, 90)).isTrue();
     }
 
     @Test
     void saturationAppliesToAllThreadsUntilAWhileAfterTheLoad() {
         ForegroundThread logWriter = new ForegroundThread(saturatedUntil, 0);
 
-        assertThat(isSaturatedAfter(SATURATED_SAMPLES, 60)).isTrue();
+        assertThat(isSaturatedAfter(SATURATED_SAMPLES, 80)).isTrue();
         assertThat(logWriter.isSaturated(nanos, 0)).isTrue();
         assertThat(isSaturatedAfter(HOLD_NANOS / SAMPLE_NANOS - 1, 10)).isTrue();
         assertThat(isSaturatedAfter(1, 10)).isFalse();

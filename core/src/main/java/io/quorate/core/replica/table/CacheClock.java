@@ -6,12 +6,14 @@ import org.jspecify.annotations.Nullable;
  * Limits the {@link ReadCache}s of a worker with the CLOCK algorithm. Their entries form a ring, and a hand evicts those
  * that have not been read since it last passed them.
  *
- * <p>Full caches admit only some of the keys that miss. A frequent key soon has its turn, while reads of more data than
- * fits create little long-lived garbage.
+ * <p>Caches that are large or full admit only some of the keys that miss. A frequent key soon has its turn, while the
+ * others create little long-lived garbage.
  */
 public final class CacheClock {
     private static final long INITIAL_LIMIT_BYTES = 1 << 20;
     private static final int OFFERS_PER_ADMISSION = 8;
+
+    private static final long LARGE_BYTES = 4 << 20;
 
     /** How far the hand moves for one admission. */
     private static final int MAX_STEPS = 256;
@@ -42,9 +44,10 @@ public final class CacheClock {
 
     /** Returns whether there is room for an entry, and may evict others for it. */
     boolean admits(long bytes) {
-        if (usedBytes + bytes > limitBytes && ++offers % OFFERS_PER_ADMISSION == 0) {
-            shrink(limitBytes - bytes, MAX_STEPS);
+        if (usedBytes + bytes > Math.min(LARGE_BYTES, limitBytes) && ++offers % OFFERS_PER_ADMISSION != 0) {
+            return false;
         }
+        shrink(limitBytes - bytes, MAX_STEPS);
         return usedBytes + bytes <= limitBytes;
     }
 

@@ -8,6 +8,9 @@ public final class TableMemory {
     /** The read caches get the memory for tables divided by this. */
     private static final int CACHE_DIVISOR = 4;
 
+    /** The garbage collector traces each of their records. The store has a larger cache outside the heap. */
+    private static final long MAX_CACHE_BYTES = 32L << 20;
+
     public final ChunkPool pool = new ChunkPool();
     public final CacheClock caches = new CacheClock();
 
@@ -18,7 +21,7 @@ public final class TableMemory {
 
     /** @param usedBytes what the tables hold now */
     public void limit(long tableBytes, long usedBytes) {
-        caches.limit(tableBytes / CACHE_DIVISOR);
+        caches.limit(Math.min(MAX_CACHE_BYTES, tableBytes / CACHE_DIVISOR));
         pool.limit(tableBytes, usedBytes);
     }
 }

@@ -127,6 +127,17 @@ class TableMemoryTest {
     }
 
     @Test
+    void aLargeCacheAdmitsFewKeysAlthoughItHasRoom() {
+        memory.limit(1L << 30, 0);
+        IntStream.range(0, 20_000).forEach(number -> read(leader, key(number), Map.of()));
+        long before = leader.bytes();
+
+        IntStream.range(20_000, 28_000).forEach(number -> read(leader, key(number), Map.of()));
+
+        assertThat(leader.bytes() - before).isBetween(250_000L, 300_000L);
+    }
+
+    @Test
     void anEvictionFreesNoMoreThanItMust() {
         IntStream.range(0, 100).forEach(number -> read(leader, key(number), Map.of()));
         long before = leader.bytes();

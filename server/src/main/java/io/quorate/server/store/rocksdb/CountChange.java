@@ -7,6 +7,7 @@ import io.quorate.core.port.KeyTally;
 import io.quorate.core.port.StoredChange;
 import io.quorate.core.redis.Databases;
 import io.quorate.server.store.ReplicaState;
+import io.quorate.server.store.cache.CachedReplica;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -24,6 +25,7 @@ final class CountChange {
 
     private final RocksDatabase database;
     private final ReplicaState state;
+    private final CachedReplica cached;
     private final KeyRanges cleared;
     private final BitSet clearedDatabases = new BitSet();
     private final KeyTally difference = new KeyTally(List.of());
@@ -32,6 +34,7 @@ final class CountChange {
     CountChange(RocksDatabase database, ReplicaState state, KeyRanges cleared, Stream<StoredChange> changes) {
         this.database = database;
         this.state = state;
+        this.cached = database.cached(state.meta().partition(), state.keyGeneration());
         this.cleared = cleared;
         if (!cleared.isEmpty()) {
             countSurvivors();
@@ -78,7 +81,8 @@ final class CountChange {
             return;
         }
         int generation = DataKeys.generation(change.space(), state.keyGeneration());
-        byte[] replaced = stored.value(state.meta().partition(), generation, key);
+        byte[] replaced =
+                cached.peek(change.space(), key, () -> stored.value(state.meta().partition(), generation, key));
         if (replaced != null) {
             difference.add(change.space(), key, Bytes.wrap(replaced), -1);
         }

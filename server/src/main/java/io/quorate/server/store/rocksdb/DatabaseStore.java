@@ -25,6 +25,7 @@ import io.quorate.server.store.ReplicaState;
 import io.quorate.server.store.SpaceKey;
 import io.quorate.server.store.StoreFormat;
 import io.quorate.server.store.StoreOpenException;
+import io.quorate.server.store.cache.CachedReplica;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -117,27 +118,48 @@ final class DatabaseStore implements KeyValueStore {
                 }
                 ReplicaState next = replicas.nextState(current, meta);
                 counts.update(batch, current, next, cleared, changes);
-                KeyRanges deleted = dataKeys(next, Space.KEYS, cleared).union(dataKeys(next, Space.PAGES, cleared));
-                batch.deleteKeys(deleted);
-                KeyRanges dropped = KeyRanges.NONE;
-                long earliestExpiry = Record.NEVER;
-                for (StoredChange change : changes) {
-                    if (change.dropsCollection()) {
-                        dropped = drop(batch, next, change.key(), dropped);
-                    } else if (change.isDeletion()) {
-                        batch.deleteRecord(
-                                meta.partition(), next.keyGeneration(), new SpaceKey(change.space(), change.key()));
-                    } else {
-                        earliestExpiry = Math.min(
-                                earliestExpiry, batch.putRecord(meta.partition(), next.keyGeneration(), change));
-                    }
-                }
-                batch.deleteKeys(dropped);
-                replicas.change(batch, current, next);
-                database.compactor().deleted(deleted, dropped);
-                expiries.written(current, next, changes.size(), earliestExpiry);
+                Written written = cached(next).write(changes, () -> write(batch, current, next, cleared, changes));
+                database.compactor().deleted(written.cleared(), written.dropped());
+                expiries.written(current, next, changes.size(), written.earliestExpiry());
             }
         }
+    }
+
+    /** The ranges of {@link DataKeys} that a batch has deleted, and the earliest expiry that it has added. */
+    private record Written(KeyRanges cleared, KeyRanges dropped, long earliestExpiry) {}
+
+    private Written write(
+            RocksBatch batch,
+            @Nullable ReplicaState current,
+            ReplicaState state,
+            KeyRanges cleared,
+            List<StoredChange> changes) {
+        int partition = state.meta().partition();
+        KeyRanges deleted = dataKeys(state, Space.KEYS, cleared).union(dataKeys(state, Space.PAGES, cleared));
+        batch.deleteKeys(deleted);
+        KeyRanges dropped = KeyRanges.NONE;
+        long earliestExpiry = Record.NEVER;
+        for (StoredChange change : changes) {
+            if (change.dropsCollection()) {
+                dropped = drop(batch, state, change.key(), dropped);
+            } else if (change.isDeletion()) {
+                batch.deleteRecord(partition, state.keyGeneration(), new SpaceKey(change.space(), change.key()));
+            } else {
+                earliestExpiry = Math.min(earliestExpiry, batch.putRecord(partition, state.keyGeneration(), change));
+            }
+        }
+        batch.deleteKeys(dropped);
+        if (!cleared.isEmpty()) {
+            cached(state).clear();
+        } else if (!dropped.isEmpty()) {
+            cached(state).clear(Space.PAGES);
+        }
+        replicas.change(batch, current, state);
+        return new Written(deleted, dropped, earliestExpiry);
+    }
+
+    private CachedReplica cached(ReplicaState state) {
+        return database.cached(state.meta().partition(), state.keyGeneration());
     }
 
     /**
@@ -165,7 +187,10 @@ final class DatabaseStore implements KeyValueStore {
         } catch (CorruptionException reportedByReads) {
             return deleted.union(range);
         }
-        pages.forEach(page -> batch.delete(RocksFamily.DATA, page));
+        for (byte[] page : pages) {
+            batch.delete(RocksFamily.DATA, page);
+            cached(state).remove(Space.PAGES, DataKeys.recordKey(page));
+        }
         return deleted;
     }
 
@@ -199,7 +224,7 @@ final class DatabaseStore implements KeyValueStore {
     @Override
     public Optional<Stored> readCached(int partition, Space space, Bytes key) {
         byte[] encoded = value(partition, space, key, database::cachedValue);
-        return encoded != null && encoded.length == 0
+        return CachedReplica.isUnknown(encoded)
                 ? Optional.empty()
                 : Optional.of(new Stored(decoded(partition, space, key, encoded)));
     }
@@ -208,8 +233,13 @@ final class DatabaseStore implements KeyValueStore {
             int partition, Space space, Bytes key, BiFunction<RocksFamily, byte[], byte @Nullable []> reading) {
         return readCurrent(
                 partition,
-                keyGeneration -> reading.apply(
-                        RocksFamily.of(space), DataKeys.of(partition, DataKeys.generation(space, keyGeneration), key)));
+                keyGeneration -> database.cached(partition, keyGeneration)
+                        .read(
+                                space,
+                                key,
+                                () -> reading.apply(
+                                        RocksFamily.of(space),
+                                        DataKeys.of(partition, DataKeys.generation(space, keyGeneration), key))));
     }
 
     private Optional<Record> decoded(int partition, Space space, Bytes key, byte @Nullable [] encoded) {
@@ -348,6 +378,11 @@ final class DatabaseStore implements KeyValueStore {
     public void diskSpace(long freeBytes, boolean reclaims) {
         reclaimer.diskSpace(freeBytes, reclaims);
         database.compactor().resume();
+    }
+
+    @Override
+    public void pace(boolean isLight) {
+        database.pace(isLight);
     }
 
     MaintenanceThread maintenance() {

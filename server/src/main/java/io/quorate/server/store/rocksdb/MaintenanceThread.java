@@ -1,6 +1,7 @@
 package io.quorate.server.store.rocksdb;
 
 import io.quorate.server.store.CloseGuard;
+import io.quorate.server.store.StorePacer;
 import java.io.UncheckedIOException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -32,6 +33,7 @@ final class MaintenanceThread {
 
     private final RocksDB db;
     private final CloseGuard guard;
+    private final StorePacer pacer;
     private final BooleanSupplier corrupted;
     private final CompactRangeOptions compaction = new CompactRangeOptions().setExclusiveManualCompaction(false);
     private final CompactRangeOptions rewriting = new CompactRangeOptions()
@@ -46,7 +48,8 @@ final class MaintenanceThread {
             Thread.ofPlatform().daemon().name("store-maintenance").factory(),
             new ThreadPoolExecutor.DiscardPolicy());
 
-    MaintenanceThread(RocksDB db, CloseGuard guard, BooleanSupplier corrupted) {
+    MaintenanceThread(RocksDB db, CloseGuard guard, StorePacer pacer, BooleanSupplier corrupted) {
+        this.pacer = pacer;
         this.db = db;
         this.guard = guard;
         this.corrupted = corrupted;
@@ -79,12 +82,23 @@ final class MaintenanceThread {
 
     /** Compacts a range, which null leaves unbounded. For tasks only. */
     void compact(ColumnFamilyHandle family, byte @Nullable [] from, byte @Nullable [] end) throws RocksDBException {
-        db.compactRange(family, from, end, compaction);
+        compact(family, from, end, compaction);
     }
 
     /** Also rewrites the last level, to which RocksDB may move a file with all its tombstones. For tasks only. */
     void rewrite(ColumnFamilyHandle family, byte[] from, byte[] end) throws RocksDBException {
-        db.compactRange(family, from, end, rewriting);
+        compact(family, from, end, rewriting);
+    }
+
+    private void compact(
+            ColumnFamilyHandle family, byte @Nullable [] from, byte @Nullable [] end, CompactRangeOptions how)
+            throws RocksDBException {
+        pacer.awaited(true);
+        try {
+            db.compactRange(family, from, end, how);
+        } finally {
+            pacer.awaited(false);
+        }
     }
 
     /** Aborts the running task, so that closing the database need not wait for it. Requires a database permit. */

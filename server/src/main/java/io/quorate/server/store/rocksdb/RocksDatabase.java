@@ -12,6 +12,9 @@ import io.quorate.server.store.Closing;
 import io.quorate.server.store.SpaceKey;
 import io.quorate.server.store.StoreFormat;
 import io.quorate.server.store.StoreOpenException;
+import io.quorate.server.store.StorePacer;
+import io.quorate.server.store.cache.CachedReplica;
+import io.quorate.server.store.cache.RecordCache;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -55,12 +58,19 @@ final class RocksDatabase implements AutoCloseable {
     private final Map<RocksFamily, ColumnFamilyHandle> handles = new EnumMap<>(RocksFamily.class);
     private final Set<Snapshot> snapshots = ConcurrentHashMap.newKeySet();
     private final CloseGuard guard;
+    private final StorePacer pacer;
     private final MaintenanceThread maintenance;
     private final RocksBlobs blobs;
     private final RocksCompactor compactor;
-    private int extraFiles;
+    private final RecordCache records;
+    private final Map<Generation, CachedReplica> cached = new ConcurrentHashMap<>();
+    private volatile int extraFiles;
 
-    private RocksDatabase(Path directory, RocksOptions options, RocksDB db, List<ColumnFamilyHandle> families) {
+    private record Generation(int partition, int keyGeneration) {}
+
+    private RocksDatabase(
+            Path directory, RocksOptions options, RocksDB db, List<ColumnFamilyHandle> families, RecordCache records) {
+        this.records = records;
         this.directory = directory;
         this.options = options;
         this.db = db;
@@ -69,7 +79,8 @@ final class RocksDatabase implements AutoCloseable {
             handles.put(family, inOrder.next());
         }
         this.guard = new CloseGuard("the store in " + directory);
-        this.maintenance = new MaintenanceThread(db, guard, options::hasCorruptFiles);
+        this.pacer = new StorePacer(options::pace);
+        this.maintenance = new MaintenanceThread(db, guard, pacer, options::hasCorruptFiles);
         this.blobs = new RocksBlobs(db, handle(RocksFamily.DATA), maintenance);
         this.compactor = new RocksCompactor(this);
         options.corruptionListener().afterCompaction(blobs::compacted);
@@ -83,7 +94,7 @@ final class RocksDatabase implements AutoCloseable {
             checkFamilies(directory);
             List<ColumnFamilyHandle> families = new ArrayList<>();
             RocksDB db = RocksDB.open(options.database(), directory.toString(), options.families(), families);
-            return new RocksDatabase(directory, options, db, families);
+            return new RocksDatabase(directory, options, db, families, memory.records());
         } catch (RocksDBException e) {
             options.close();
             throw RocksFailure.openFailure(directory, e);
@@ -123,6 +134,11 @@ final class RocksDatabase implements AutoCloseable {
         return compactor;
     }
 
+    /** Whoever changes a key generation that a replica owns must do so through this. */
+    CachedReplica cached(int partition, int keyGeneration) {
+        return cached.computeIfAbsent(new Generation(partition, keyGeneration), _ -> new CachedReplica(records));
+    }
+
     Path directory() {
         return directory;
     }
@@ -144,10 +160,20 @@ final class RocksDatabase implements AutoCloseable {
         }
     }
 
+    /** Needs no permit. */
+    void pace(boolean isLight) {
+        pacer.pace(isLight);
+    }
+
     /** Flushes all column families atomically, including every write made before the call. */
     void flush() {
         try {
+            pacer.flushing();
             db.flush(options.flush(), List.copyOf(handles.values()));
+            int files = Integer.parseInt(db.getProperty(handle(RocksFamily.DATA), "rocksdb.num-files-at-level0"));
+            pacer.flushed(
+                    aggregatedProperty("rocksdb.estimate-pending-compaction-bytes"),
+                    files >= RocksOptions.BEHIND_FILES + extraFiles);
         } catch (RocksDBException e) {
             throw failed("flushing", e);
         }
@@ -234,6 +260,7 @@ final class RocksDatabase implements AutoCloseable {
      * Whole files are deleted immediately unless a snapshot is open or there are blobs; compaction reclaims the rest.
      */
     void removeUnreferenced(int partition, int keyGeneration) {
+        cached.remove(new Generation(partition, keyGeneration));
         try (RocksBatch batch = batch(0)) {
             batch.deleteGeneration(partition, keyGeneration);
             batch.unmarkUnreferenced(partition, keyGeneration);
@@ -339,6 +366,7 @@ final class RocksDatabase implements AutoCloseable {
 
     @Override
     public void close() {
+        pacer.stop();
         guard.ifOpen(maintenance::cancel);
         guard.close(() -> {
             maintenance.close();

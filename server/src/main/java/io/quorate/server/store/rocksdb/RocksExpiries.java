@@ -152,7 +152,8 @@ final class RocksExpiries {
     /** Returns the entry's record if it exists and still has this expiry time. */
     private Optional<Due> live(int partition, int keyGeneration, Due entry) {
         byte[] dataKey = DataKeys.of(partition, DataKeys.generation(entry.space(), keyGeneration), entry.key());
-        byte[] encoded = database.value(RocksFamily.of(entry.space()), dataKey);
+        byte[] encoded = database.cached(partition, keyGeneration)
+                .peek(entry.space(), entry.key(), () -> database.value(RocksFamily.of(entry.space()), dataKey));
         SpaceKey at = new SpaceKey(entry.space(), entry.key());
         return Optional.ofNullable(encoded)
                 .map(bytes -> Due.of(entry.space(), entry.key(), database.decoded(partition, at, bytes)))

@@ -1,6 +1,7 @@
 package io.quorate.server.store.rocksdb;
 
 import io.quorate.server.store.StoreOpenException;
+import io.quorate.server.store.cache.RecordCache;
 import io.quorate.server.threads.BackgroundThreads;
 import org.rocksdb.Env;
 import org.rocksdb.LRUCache;
@@ -8,7 +9,7 @@ import org.rocksdb.Priority;
 import org.rocksdb.WriteBufferManager;
 
 /**
- * The block cache and memtable budget shared by the RocksDB stores of one process.
+ * The caches and the memtable budget shared by the RocksDB stores of one process.
  *
  * <p>Thread-safe. Each store holds its own native references, so the order of closing does not matter.
  */
@@ -24,11 +25,13 @@ public final class RocksMemory implements AutoCloseable {
     private final RocksSettings settings;
     private final LRUCache cache;
     private final WriteBufferManager writeBuffers;
+    private final RecordCache records;
 
     private RocksMemory(RocksSettings settings) {
         this.settings = settings;
         this.cache = new LRUCache(settings.cacheBytes(), CACHE_SHARD_BITS, false, INDEX_CACHE_SHARE);
         this.writeBuffers = new WriteBufferManager(settings.writeBufferBytes(), cache);
+        this.records = new RecordCache(settings.recordCacheBytes());
     }
 
     /** Loads the native library, and fails if it cannot. The memory itself is allocated on demand. */
@@ -43,6 +46,10 @@ public final class RocksMemory implements AutoCloseable {
 
     RocksSettings settings() {
         return settings;
+    }
+
+    RecordCache records() {
+        return records;
     }
 
     LRUCache cache() {

@@ -1,6 +1,7 @@
 package io.quorate.server.store.rocksdb;
 
 import io.quorate.server.store.Closing;
+import io.quorate.server.store.StorePacer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -12,11 +13,16 @@ import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
+import org.rocksdb.Env;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.MutableColumnFamilyOptions;
+import org.rocksdb.RateLimiter;
+import org.rocksdb.RateLimiterMode;
 import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.SstFileManager;
 import org.rocksdb.WriteOptions;
 
 /** RocksDB options: no write-ahead log, atomic flush of all column families, and minimal idle work. */
@@ -50,6 +56,17 @@ final class RocksOptions implements AutoCloseable {
 
     private static final long BASE_LEVEL_BYTES = 256L << 20;
 
+    /** With this many files in level 0, compactions are not paced. */
+    static final int BEHIND_FILES = COMPACTION_FILES + 4;
+
+    /** Paced work pauses after each read or write of this size, which takes a few milliseconds. */
+    private static final long IO_BYTES = 256L << 10;
+
+    private static final long PACING_MICROS = 10_000;
+
+    /** A file system that discards the blocks of a large file at once holds up the log's writes meanwhile. */
+    private static final long DELETION_CHUNK_BYTES = 512L << 10;
+
     private static final int OPEN_FILES = 256;
     private static final long INFO_LOG_BYTES = 1L << 20;
     private static final int INFO_LOG_FILES = 2;
@@ -58,6 +75,12 @@ final class RocksOptions implements AutoCloseable {
     private final Deque<AutoCloseable> natives = new ArrayDeque<>();
 
     private final CorruptionListener corruptionListener = track(new CorruptionListener());
+
+    /** RocksDB charges it only with flushes and compactions. */
+    private final RateLimiter limiter = track(
+            new RateLimiter(StorePacer.UNLIMITED, PACING_MICROS, RateLimiter.DEFAULT_FAIRNESS, RateLimiterMode.ALL_IO));
+
+    private final SstFileManager files = track(fileManager());
     private final DBOptions database;
     private final boolean corrupted;
     private final BloomFilter bloom;
@@ -90,6 +113,10 @@ final class RocksOptions implements AutoCloseable {
                 .setListeners(List.of(corruptionListener))
                 .setWriteBufferManager(memory.writeBuffers())
                 .setMaxBackgroundJobs(memory.settings().backgroundJobs())
+                .setRateLimiter(limiter)
+                .setCompactionReadaheadSize(IO_BYTES)
+                .setWritableFileMaxBufferSize(IO_BYTES)
+                .setSstFileManager(files)
                 .setBytesPerSync(BYTES_PER_SYNC)
                 .setStrictBytesPerSync(true)
                 .setMaxOpenFiles(OPEN_FILES)
@@ -163,6 +190,21 @@ final class RocksOptions implements AutoCloseable {
                 .setMaxCompactionBytes(limitBytes)
                 .setMaxBytesForLevelBase(Math.min(limitBytes, BASE_LEVEL_BYTES))
                 .build();
+    }
+
+    /** Sets the limit of a {@link StorePacer}, which also applies to the deletion of obsolete files. */
+    void pace(long bytesPerSecond) {
+        limiter.setBytesPerSecond(bytesPerSecond);
+        files.setDeleteRateBytesPerSecond(bytesPerSecond == StorePacer.UNLIMITED ? 0 : bytesPerSecond);
+    }
+
+    /** The rate 0 deletes at once. Any share of the files may await deletion, because one compaction can replace all. */
+    private static SstFileManager fileManager() {
+        try {
+            return new SstFileManager(Env.getDefault(), null, 0, 1.0, DELETION_CHUNK_BYTES);
+        } catch (RocksDBException e) {
+            throw new IllegalStateException("RocksDB cannot create its file manager", e);
+        }
     }
 
     DBOptions database() {

@@ -5,21 +5,26 @@ package io.quorate.server.store.rocksdb;
  *
  * @param cacheBytes the block cache for data, filters and indexes; memtables are charged to it
  * @param writeBufferBytes the total memtable size that triggers a flush
+ * @param recordCacheBytes the cache of records in front of RocksDB
  * @param backgroundJobs the concurrent flushes and compactions of one store, at least 2
  */
-public record RocksSettings(long cacheBytes, long writeBufferBytes, int backgroundJobs) {
+public record RocksSettings(long cacheBytes, long writeBufferBytes, long recordCacheBytes, int backgroundJobs) {
     /**
      * One flush and two compactions. Each checkpoint adds a file to every column family, so RocksDB would stop all writes
      * if the small families had to wait for a long compaction of the data.
      */
     private static final int BACKGROUND_JOBS = 3;
 
-    /** The settings of a worker on a machine with 1 GiB. */
-    public static final RocksSettings DEFAULT = within(96L << 20);
+    /** Indexes, filters and memtables come first: the record cache gets only memory beyond this. */
+    private static final long MIN_SHARED_BYTES = 96L << 20;
 
-    /** Returns settings for a memory budget, of which memtables may use two thirds. */
+    /** The settings of a worker on a machine with 2 GiB. */
+    public static final RocksSettings DEFAULT = within(200L << 20);
+
+    /** Returns settings for a memory budget. Records may use two thirds of it, and memtables two thirds of the rest. */
     public static RocksSettings within(long bytes) {
-        return new RocksSettings(bytes, bytes / 3 * 2, BACKGROUND_JOBS);
+        long cacheBytes = Math.max(Math.min(bytes, MIN_SHARED_BYTES), bytes / 3);
+        return new RocksSettings(cacheBytes, cacheBytes / 3 * 2, bytes - cacheBytes, BACKGROUND_JOBS);
     }
 
     public RocksSettings {

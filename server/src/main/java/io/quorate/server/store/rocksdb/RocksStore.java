@@ -258,6 +258,11 @@ public final class RocksStore implements KeyValueStore {
     }
 
     @Override
+    public void pace(boolean isLight) {
+        stores().forEach(store -> store.pace(isLight));
+    }
+
+    @Override
     public void sync() {
         stores().forEach(DatabaseStore::sync);
     }

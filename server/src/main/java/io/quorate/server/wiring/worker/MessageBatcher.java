@@ -55,6 +55,9 @@ final class MessageBatcher {
 
     private @Nullable LargeMessages large;
 
+    /** Whether anything awaits {@link #flush}. */
+    private boolean isDirty;
+
     /** @param forwardDropped receives the ID of a forwarded request that could not be sent */
     MessageBatcher(PeerLinks links, LongConsumer forwardDropped) {
         this.links = links;
@@ -68,6 +71,7 @@ final class MessageBatcher {
     void request(String worker, Replication.Request request) {
         Batch<Replication.Request> batch = requests.computeIfAbsent(worker, _ -> new Batch<>());
         batch.items.add(request);
+        isDirty = true;
         batch.bytes += sizeOf(request);
         if (batch.bytes > FRAME_BYTES || batch.items.size() >= FRAME_MESSAGES) {
             flushRequests(worker, batch);
@@ -94,6 +98,7 @@ final class MessageBatcher {
     void reply(String worker, Replication.Reply reply) {
         Batch<Replication.Reply> batch = replies.computeIfAbsent(worker, _ -> new Batch<>());
         batch.items.add(reply);
+        isDirty = true;
         if (batch.items.size() >= FRAME_MESSAGES) {
             flushReplies(worker, batch);
         }
@@ -102,6 +107,7 @@ final class MessageBatcher {
     void directiveReply(String controller, DirectiveReply response) {
         Batch<DirectiveReply> batch = directiveReplies.computeIfAbsent(controller, _ -> new Batch<>());
         batch.items.add(response);
+        isDirty = true;
         if (batch.items.size() >= FRAME_MESSAGES) {
             flushDirectiveReplies(controller, batch);
         }
@@ -122,6 +128,7 @@ final class MessageBatcher {
     void forwardReply(String worker, ForwardedReply reply) {
         if (reply instanceof ForwardedReply.Replied(long requestId, ClientReply.Watched content)) {
             watched.computeIfAbsent(worker, _ -> new ArrayList<>()).add(new Watched(requestId, content));
+            isDirty = true;
         } else if (reply
                         instanceof
                         ForwardedReply.Replied(long requestId, ClientReply.Polled(FeedOutcome.Messages messages))
@@ -163,6 +170,10 @@ final class MessageBatcher {
     }
 
     void flush() {
+        if (!isDirty) {
+            return;
+        }
+        isDirty = false;
         requests.forEach(this::flushRequests);
         replies.forEach(this::flushReplies);
         directiveReplies.forEach(this::flushDirectiveReplies);

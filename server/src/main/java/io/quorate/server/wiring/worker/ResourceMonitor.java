@@ -31,8 +31,14 @@ final class ResourceMonitor {
     private static final long CHECKS_PER_FLUSH = 4;
     private static final int MAX_CHECKS_PER_COUNT = 10;
 
+    /** Writes are light if they need more periodic checks than this to fill the memtables. */
+    private static final long LIGHT_CHECKS_PER_FLUSH = 8;
+
     /** Queues remove collections all the time, so that causes a checkpoint only if there was none for this long. */
     private static final long DROP_FLUSH_NANOS = 10_000_000_000L;
+
+    /** The same while writes continue. Each checkpoint brings the next compaction closer, however little it flushes. */
+    private static final long BUSY_DROP_FLUSH_NANOS = 120_000_000_000L;
 
     /** Reclaiming outlasts the shortage, because the first deletions of many may already end that. */
     private static final int RECLAIM_CHECKS = 60;
@@ -52,6 +58,8 @@ final class ResourceMonitor {
     private long countedEffects = -1;
     private int checksSinceCount;
     private long writtenBytes;
+    private long writtenAtCheckBytes;
+    private boolean isWritten;
     private long freeBytes;
     private int reclaimChecksLeft;
     private long checkpointNanos = System.nanoTime();
@@ -83,6 +91,7 @@ final class ResourceMonitor {
         checkClock();
         checkDisk();
         count();
+        checkWriteRate();
         checkSizes();
         stats = currentStats();
     }
@@ -91,9 +100,21 @@ final class ResourceMonitor {
     void checkGrowth() {
         long grown = loop.core().writtenBytes() - writtenBytes;
         if (grown > flushBytes() / CHECKS_PER_FLUSH || loop.core().memoryIsReduced()) {
+            disk.store().pace(false);
             count();
             checkSizes();
         }
+    }
+
+    private void checkWriteRate() {
+        long grown = writtenBytes - writtenAtCheckBytes;
+        writtenAtCheckBytes = writtenBytes;
+        isWritten = grown > 0;
+        disk.store()
+                .pace(grown < flushBytes() / LIGHT_CHECKS_PER_FLUSH
+                        && reclaimChecksLeft == 0
+                        && !health.draining()
+                        && logBytes() < checkpointLogBytes() / 2 * 3);
     }
 
     private void checkClock() {
@@ -170,9 +191,10 @@ final class ResourceMonitor {
         long threshold = reclaims ? 0 : flushBytes();
         boolean freesSpace =
                 totals.awaitsDrop() || (reclaims && disk.log().segments().size() > MIN_SEGMENTS);
+        long dropNanos = isWritten && !reclaims ? BUSY_DROP_FLUSH_NANOS : DROP_FLUSH_NANOS;
         return newBytes > threshold
                 || totals.awaitsClearing()
-                || (freesSpace && System.nanoTime() - checkpointNanos > DROP_FLUSH_NANOS);
+                || (freesSpace && System.nanoTime() - checkpointNanos > dropNanos);
     }
 
     private long checkpointLogBytes() {
@@ -221,6 +243,7 @@ final class ResourceMonitor {
 
     /** Starts a checkpoint and blocks until it is durable. Call off the event loop. */
     void awaitFlushed(long limitNanos) {
+        disk.store().pace(false);
         loop.post(core -> core.checkpoint(loop.now()));
         await(() -> !loop.core().isCheckpointRunning(), limitNanos);
     }

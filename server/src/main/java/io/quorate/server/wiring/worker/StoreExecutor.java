@@ -156,6 +156,10 @@ final class StoreExecutor {
     }
 
     void work(Effect.StoreWork work) {
+        if (!(work instanceof Effect.Flush || work instanceof Effect.FindExpired)) {
+            // A client or a peer waits for it, possibly behind a sync.
+            store.pace(false);
+        }
         run(writer, () -> execute(work));
     }
 

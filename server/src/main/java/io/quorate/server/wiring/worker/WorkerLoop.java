@@ -19,6 +19,7 @@ import io.quorate.server.threads.ForegroundThread;
 import io.quorate.server.wiring.Clock;
 import io.quorate.server.wiring.RequestIds;
 import io.vertx.core.Context;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import java.util.HashMap;
 import java.util.List;
@@ -53,6 +54,7 @@ final class WorkerLoop implements StoreExecutor.Core {
     private final Map<Long, Consumer<WorkerService.PullReport>> pulls = new HashMap<>();
     private final AtomicLong durable = new AtomicLong();
     private final ByteWriter writer = new ByteWriter();
+    private final Handler<Void> iterationEnd = _ -> endIteration();
     private final ForegroundThread scheduling = new ForegroundThread();
     private @Nullable MessageBatcher batcher;
     private @Nullable StoreExecutor store;
@@ -145,7 +147,7 @@ final class WorkerLoop implements StoreExecutor.Core {
         }
         if (!iterationScheduled) {
             iterationScheduled = true;
-            context.runOnContext(_ -> endIteration());
+            context.runOnContext(iterationEnd);
         }
     }
 

@@ -27,6 +27,7 @@ import io.quorate.server.store.StoreSamples;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
@@ -59,7 +61,11 @@ class DatabaseStoreTest {
 
     @BeforeEach
     void open() throws Exception {
-        memory = RocksMemory.allocate(RocksSettings.DEFAULT);
+        open(RocksSettings.DEFAULT);
+    }
+
+    private void open(RocksSettings settings) throws Exception {
+        memory = RocksMemory.allocate(settings);
         store = DatabaseStore.open(directory.resolve("store"), memory);
     }
 
@@ -89,7 +95,9 @@ class DatabaseStoreTest {
     }
 
     @Test
-    void aCachedReadDeclinesWhatIsOnlyOnDiskAndNeverReturnsAnOlderRecord() {
+    void aCachedReadDeclinesWhatIsOnlyOnDiskAndNeverReturnsAnOlderRecord() throws Exception {
+        close();
+        open(RocksSettings.within(32 << 20));
         Record blob = record(1, "x".repeat(100_000));
         store.featureLevel(FeatureLevel.V0_4);
         Rocks.await(store::writesBlobs);
@@ -106,6 +114,37 @@ class DatabaseStoreTest {
         store.read(5, Space.KEYS, key("a"));
         assertThat(store.readCached(5, Space.KEYS, key("a"))).contains(new Stored(Optional.of(record(2, "new"))));
         assertThat(store.readCached(5, Space.KEYS, key("b"))).contains(new Stored(Optional.empty()));
+    }
+
+    @Test
+    void writtenRecordsStayCachedAfterAFlush() {
+        store.write(meta(5, 0, 1), List.of(put("a", record(1, "old")), put("b", record(1, "old"))));
+        store.write(meta(5, 0, 2), List.of(put("a", record(2, "new")), StoreSamples.delete("b")));
+        store.sync();
+
+        assertThat(store.readCached(5, Space.KEYS, key("a"))).contains(new Stored(Optional.of(record(2, "new"))));
+        assertThat(store.readCached(5, Space.KEYS, key("b"))).contains(new Stored(Optional.empty()));
+    }
+
+    /** A slow machine cannot fail this, because the limit is a lower bound on the time. */
+    @Test
+    void aLightLoadLimitsAFlushAfterAnUnlimitedOne() {
+        store.write(meta(5, 0, 1), List.of(put("a", record(1, "v"))));
+        store.sync();
+        IntStream.range(0, 10).forEach(_ -> store.pace(true));
+        byte[] text = new byte[500_000];
+        new Random(1).nextBytes(text);
+        Record large = record(2, HexFormat.of().formatHex(text));
+
+        long startNanos = System.nanoTime();
+        for (int batch = 2; batch <= 3; batch++) {
+            store.write(
+                    meta(5, 0, batch),
+                    IntStream.range(10, 40).mapToObj(n -> put("k" + n, large)).toList());
+            store.sync();
+        }
+
+        assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isGreaterThan(Duration.ofMillis(1_500));
     }
 
     @Test

@@ -1,0 +1,229 @@
+package io.quorate.server.store.cache;
+
+import static java.lang.foreign.ValueLayout.JAVA_BOOLEAN;
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_SHORT;
+
+import io.quorate.api.Bytes;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A bounded map of byte strings outside the heap. It may drop any entry. Not thread-safe.
+ *
+ * <p>Entries are appended to a chunk, and overwritten in place if they fit. When that chunk is full, the emptiest one is
+ * compacted and takes its place. Only if none has enough garbage does the shard grow, and at its limit it evicts with the
+ * CLOCK algorithm.
+ */
+final class CacheShard {
+    private static final int CHUNK_BYTES = 64 << 10;
+
+    /** Also the garbage that is worth a compaction, so any entry fits afterwards. */
+    static final int MAX_ENTRY_BYTES = CHUNK_BYTES / 4;
+
+    /** An address counts in these units. */
+    private static final int ALIGNMENT = 16;
+
+    /** Bounds the search for the emptiest chunk, and a shard to 512 MiB. */
+    private static final int MAX_CHUNKS = 8_192;
+
+    /** How many chunks the hand passes for one entry. */
+    private static final int MAX_SWEEPS = 4;
+
+    // The offsets of an entry's fields. Its value follows its key.
+    private static final int HASH = 0;
+    private static final int ROOM = 4;
+    private static final int KEY_LENGTH = 6;
+    private static final int VALUE_LENGTH = 8;
+    private static final int IS_LIVE = 10;
+    private static final int IS_REFERENCED = 11;
+    private static final int KEY = 12;
+
+    private static final class Chunk {
+        private final int number;
+        private final MemorySegment memory = Arena.ofAuto().allocate(CHUNK_BYTES, ALIGNMENT);
+        private int end;
+        private int liveBytes;
+
+        Chunk(int number) {
+            this.number = number;
+        }
+
+        int address(int position) {
+            return number * (CHUNK_BYTES / ALIGNMENT) + position / ALIGNMENT;
+        }
+
+        int field(int position, int offset) {
+            return memory.get(JAVA_SHORT, position + offset);
+        }
+    }
+
+    private final long limitBytes;
+    private final List<Chunk> chunks = new ArrayList<>();
+    private final HashIndex index = new HashIndex();
+    private @Nullable Chunk current;
+    private int hand;
+
+    CacheShard(long limitBytes) {
+        this.limitBytes = limitBytes;
+    }
+
+    long bytes() {
+        return (long) chunks.size() * CHUNK_BYTES + index.bytes();
+    }
+
+    /** Returns a copy of the key's value, or null. */
+    byte @Nullable [] get(int hash, byte[] key) {
+        int address = find(hash, key);
+        if (address == HashIndex.NONE) {
+            return null;
+        }
+        Chunk chunk = chunk(address);
+        int position = position(address);
+        chunk.memory.set(JAVA_BOOLEAN, position + IS_REFERENCED, true);
+        byte[] value = new byte[chunk.field(position, VALUE_LENGTH)];
+        MemorySegment.copy(chunk.memory, JAVA_BYTE, (long) position + KEY + key.length, value, 0, value.length);
+        return value;
+    }
+
+    /** Replaces the key's value, or removes it if there is no room. */
+    void put(int hash, byte[] key, Bytes value) {
+        long needed = (long) KEY + key.length + value.length();
+        int address = find(hash, key);
+        if (address != HashIndex.NONE) {
+            int room = chunk(address).field(position(address), ROOM);
+            if (needed <= room && room <= 2 * needed + ALIGNMENT) {
+                write(chunk(address), position(address), key, value);
+                return;
+            }
+            remove(chunk(address), position(address));
+        }
+        if (needed <= MAX_ENTRY_BYTES) {
+            add(hash, key, value, Math.ceilDiv((int) needed, ALIGNMENT) * ALIGNMENT);
+        }
+    }
+
+    void remove(int hash, byte[] key) {
+        int address = find(hash, key);
+        if (address != HashIndex.NONE) {
+            remove(chunk(address), position(address));
+        }
+    }
+
+    private void add(int hash, byte[] key, Bytes value, int room) {
+        Chunk chunk = isIndexAtLimit() ? evict(room) : chunkFor(room);
+        if (chunk == null || isIndexAtLimit()) {
+            return;
+        }
+        current = chunk;
+        int position = chunk.end;
+        chunk.end += room;
+        chunk.liveBytes += room;
+        chunk.memory.set(JAVA_INT, position + HASH, hash);
+        chunk.memory.set(JAVA_SHORT, position + ROOM, (short) room);
+        chunk.memory.set(JAVA_SHORT, position + KEY_LENGTH, (short) key.length);
+        chunk.memory.set(JAVA_BOOLEAN, position + IS_LIVE, true);
+        chunk.memory.set(JAVA_BOOLEAN, position + IS_REFERENCED, false);
+        MemorySegment.copy(key, 0, chunk.memory, JAVA_BYTE, position + KEY, key.length);
+        write(chunk, position, key, value);
+        index.add(hash, chunk.address(position));
+    }
+
+    private static void write(Chunk chunk, int position, byte[] key, Bytes value) {
+        chunk.memory.set(JAVA_SHORT, position + VALUE_LENGTH, (short) value.length());
+        MemorySegment.copy(
+                MemorySegment.ofBuffer(value.asBuffer()),
+                0,
+                chunk.memory,
+                (long) position + KEY + key.length,
+                value.length());
+    }
+
+    private void remove(Chunk chunk, int position) {
+        index.remove(chunk.memory.get(JAVA_INT, position + HASH), chunk.address(position));
+        chunk.memory.set(JAVA_BOOLEAN, position + IS_LIVE, false);
+        chunk.liveBytes -= chunk.field(position, ROOM);
+    }
+
+    private boolean isIndexAtLimit() {
+        return index.isFull() && bytes() + index.bytes() > limitBytes;
+    }
+
+    private @Nullable Chunk chunkFor(int room) {
+        if (current != null && current.end + room <= CHUNK_BYTES) {
+            return current;
+        }
+        Chunk emptiest = null;
+        for (Chunk chunk : chunks) {
+            emptiest = emptiest == null || chunk.liveBytes < emptiest.liveBytes ? chunk : emptiest;
+        }
+        if (emptiest != null && emptiest.liveBytes <= CHUNK_BYTES - MAX_ENTRY_BYTES) {
+            compact(emptiest, false);
+            return emptiest;
+        }
+        if (bytes() + CHUNK_BYTES <= limitBytes && chunks.size() < MAX_CHUNKS) {
+            chunks.add(new Chunk(chunks.size()));
+            return chunks.getLast();
+        }
+        return evict(room);
+    }
+
+    /** Moves the hand to a chunk that has room after the eviction, if one is near. */
+    private @Nullable Chunk evict(int room) {
+        for (int sweep = 0; sweep < Math.min(MAX_SWEEPS, chunks.size()); sweep++) {
+            Chunk chunk = chunks.get(hand);
+            hand = (hand + 1) % chunks.size();
+            compact(chunk, true);
+            if (chunk.end + room <= CHUNK_BYTES) {
+                return chunk;
+            }
+        }
+        return null;
+    }
+
+    /** @param evicts whether to drop the entries that have not been read since the last such pass */
+    private void compact(Chunk chunk, boolean evicts) {
+        MemorySegment memory = chunk.memory;
+        int end = 0;
+        for (int position = 0, room; position < chunk.end; position += room) {
+            room = chunk.field(position, ROOM);
+            if (!memory.get(JAVA_BOOLEAN, position + IS_LIVE)) {
+                continue;
+            }
+            if (evicts && !memory.get(JAVA_BOOLEAN, position + IS_REFERENCED)) {
+                remove(chunk, position);
+                continue;
+            }
+            if (evicts) {
+                memory.set(JAVA_BOOLEAN, position + IS_REFERENCED, false);
+            }
+            if (end != position) {
+                index.move(memory.get(JAVA_INT, position + HASH), chunk.address(position), chunk.address(end));
+                MemorySegment.copy(memory, position, memory, end, room);
+            }
+            end += room;
+        }
+        chunk.end = end;
+    }
+
+    private int find(int hash, byte[] key) {
+        return index.find(hash, address -> {
+            Chunk chunk = chunk(address);
+            long from = position(address) + KEY;
+            long to = from + chunk.field(position(address), KEY_LENGTH);
+            return MemorySegment.mismatch(chunk.memory, from, to, MemorySegment.ofArray(key), 0, key.length) < 0;
+        });
+    }
+
+    private Chunk chunk(int address) {
+        return chunks.get(address / (CHUNK_BYTES / ALIGNMENT));
+    }
+
+    private static int position(int address) {
+        return address % (CHUNK_BYTES / ALIGNMENT) * ALIGNMENT;
+    }
+}

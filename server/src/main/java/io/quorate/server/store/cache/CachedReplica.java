@@ -1,0 +1,133 @@
+package io.quorate.server.store.cache;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.log.Space;
+import io.quorate.core.port.StoredChange;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cached keys and pages of one replica. A record is its encoding, null if the store has none, and empty if that is
+ * unknown.
+ *
+ * <p>Any thread may read, and one at a time may write. Until a write returns, its keys may read as before.
+ */
+public final class CachedReplica {
+    private static final byte[] UNKNOWN = {};
+
+    private final RecordCache cache;
+
+    /** By space. A new prefix makes all entries unreachable, and they are evicted in time. */
+    private final AtomicLongArray prefixes = new AtomicLongArray(Space.values().length);
+
+    /** Odd during a write. */
+    private final AtomicLong version = new AtomicLong();
+
+    public CachedReplica(RecordCache cache) {
+        this.cache = cache;
+        clear();
+    }
+
+    private final class Entry {
+        private final byte[] key;
+        private final int hash;
+        private final CacheShard shard;
+
+        Entry(Space space, Bytes recordKey) {
+            key = new byte[Long.BYTES + recordKey.length()];
+            recordKey.putTo(ByteBuffer.wrap(key).putLong(prefixes.get(space.ordinal())));
+            long wide = Bytes.wrap(key).hash(cache.seed);
+            hash = (int) wide;
+            shard = cache.shard(wide);
+        }
+
+        byte @Nullable [] get() {
+            synchronized (shard) {
+                byte[] value = shard.get(hash, key);
+                return value == null ? UNKNOWN : value.length == 0 ? null : value;
+            }
+        }
+    }
+
+    public static boolean isUnknown(byte @Nullable [] record) {
+        return record != null && record.length == 0;
+    }
+
+    /** Returns the cached record, or else that of the store, which it does not cache. */
+    public byte @Nullable [] peek(Space space, Bytes key, Supplier<byte @Nullable []> store) {
+        byte[] record = space.isClientData() ? new Entry(space, key).get() : UNKNOWN;
+        return isUnknown(record) ? store.get() : record;
+    }
+
+    /** Like {@link #peek}, but caches the store's record unless a write may have replaced it meanwhile. */
+    public byte @Nullable [] read(Space space, Bytes key, Supplier<byte @Nullable []> store) {
+        long before = version.get();
+        return peek(space, key, () -> {
+            byte[] record = store.get();
+            if (space.isClientData() && !isUnknown(record) && before % 2 == 0) {
+                Entry entry = new Entry(space, key);
+                synchronized (entry.shard) {
+                    if (version.get() == before) {
+                        entry.shard.put(entry.hash, entry.key, record == null ? Bytes.EMPTY : Bytes.wrap(record));
+                    }
+                }
+            }
+            return record;
+        });
+    }
+
+    /**
+     * Runs a write to the store, and caches its changes. If it fails, the replica's cache is cleared.
+     *
+     * @param changes without the pages of a collection that they drop
+     * @param write must {@link #remove} or {@link #clear} whatever else it deletes
+     */
+    public <T> T write(List<StoredChange> changes, Supplier<T> write) {
+        version.incrementAndGet();
+        boolean succeeded = false;
+        try {
+            T result = write.get();
+            changes.forEach(this::apply);
+            succeeded = true;
+            return result;
+        } finally {
+            if (!succeeded) {
+                clear();
+            }
+            version.incrementAndGet();
+        }
+    }
+
+    /** A deleted key often returns, but a deleted page never does. */
+    private void apply(StoredChange change) {
+        Bytes key = change.bytes().view(0, change.keyLength());
+        if (change.space() == Space.PAGES && change.isDeletion()) {
+            remove(Space.PAGES, key);
+        } else if (change.space().isClientData()) {
+            Entry entry = new Entry(change.space(), key);
+            synchronized (entry.shard) {
+                entry.shard.put(entry.hash, entry.key, change.encodedRecord());
+            }
+        }
+    }
+
+    public void remove(Space space, Bytes key) {
+        Entry entry = new Entry(space, key);
+        synchronized (entry.shard) {
+            entry.shard.remove(entry.hash, entry.key);
+        }
+    }
+
+    public void clear(Space space) {
+        prefixes.set(space.ordinal(), cache.newPrefix());
+    }
+
+    public void clear() {
+        clear(Space.KEYS);
+        clear(Space.PAGES);
+    }
+}

@@ -1,0 +1,104 @@
+package io.quorate.server.store.cache;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Bytes;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CacheShardTest {
+    private static final int MIB = 1 << 20;
+
+    private final SplittableRandom random = new SplittableRandom(Long.getLong("quorate.seed", 0));
+    private CacheShard shard = new CacheShard(MIB);
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 200_000, MIB, 64 * MIB})
+    void aKeyHasItsLastValueOrNone(int limitBytes) {
+        shard = new CacheShard(limitBytes);
+        Map<Integer, byte[]> model = new HashMap<>();
+        int hits = 0;
+        for (int step = 0; step < 100_000; step++) {
+            int key = random.nextInt(3_000);
+            switch (random.nextInt(5)) {
+                case 0 -> {
+                    shard.remove(hash(key), key(key));
+                    model.remove(key);
+                }
+                case 1, 2 -> model.put(key, put(key, random.nextInt(random.nextInt(50) == 0 ? 70_000 : 600)));
+                default -> {
+                    byte[] value = get(key);
+                    byte[] expected = model.get(key);
+                    boolean mustBeCached = limitBytes > MIB && expected != null && expected.length < 16_000;
+                    if (value != null || mustBeCached) {
+                        assertThat(value).isEqualTo(expected);
+                        hits++;
+                    }
+                }
+            }
+            assertThat(shard.bytes()).isLessThanOrEqualTo(Math.max(limitBytes, 1_024));
+        }
+        assertThat(hits > 1_000).isEqualTo(limitBytes > 0);
+    }
+
+    @Test
+    void theMemoryFollowsTheLiveDataAndNotTheLimit() {
+        shard = new CacheShard(64 * MIB);
+        IntStream.range(0, 1_000).forEach(key -> put(key, 1_000));
+        for (int key = 1_000; key < 50_000; key++) {
+            put(key, 500);
+            shard.remove(hash(key - 1), key(key == 1_000 ? -1 : key - 1));
+        }
+
+        assertThat(shard.bytes()).isLessThan(3 * MIB / 2);
+        assertThat(IntStream.range(0, 1_000)).allMatch(key -> get(key) != null);
+    }
+
+    @Test
+    void keysThatAreReadOutlastThoseThatPassThrough() {
+        IntStream.range(0, 50).forEach(key -> put(key, 1_000));
+        for (int key = 50; key < 20_000; key++) {
+            put(key, 1_000);
+            assertThat(get(key % 50)).isNotNull();
+        }
+
+        assertThat(get(50)).isNull();
+        assertThat(get(19_999)).isNotNull();
+    }
+
+    @Test
+    void aCacheWhoseIndexCannotGrowStillAdmitsKeys() {
+        IntStream.range(0, 2_000).forEach(key -> put(key, 1_000));
+        IntStream.range(2_000, 60_000).forEach(key -> put(key, 0));
+
+        assertThat(get(59_999)).isEmpty();
+        assertThat(shard.bytes()).isLessThanOrEqualTo(MIB);
+    }
+
+    private byte[] put(int key, int length) {
+        byte[] value = new byte[length];
+        random.nextBytes(value);
+        shard.put(hash(key), key(key), Bytes.wrap(value));
+        return value;
+    }
+
+    private byte @Nullable [] get(int key) {
+        return shard.get(hash(key), key(key));
+    }
+
+    /** Every three keys share a hash. */
+    private static int hash(int key) {
+        return key / 3 * 0x9E3779B9 >>> 7;
+    }
+
+    private static byte[] key(int key) {
+        return ByteBuffer.allocate(Integer.BYTES).putInt(key).array();
+    }
+}
