@@ -99,7 +99,7 @@ public final class MaintenanceBenchmark {
         }
     }
 
-    /** Restarts each worker of {@code up --processes} in turn, as soon as the cluster is healthy. */
+    /** Restarts each worker of {@code up --processes} in turn, as in a rolling upgrade. */
     public static void restartWorkers(QuorateStore cluster) {
         ClusterControl control = new ClusterControl(new ClusterDirectory(cluster.data()));
         try (ClusterProbe probe = new ClusterProbe(cluster.controller())) {
