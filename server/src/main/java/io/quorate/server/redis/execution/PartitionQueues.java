@@ -264,7 +264,6 @@ public final class PartitionQueues {
         private boolean writes;
         private boolean wasSent;
         private RedisBatchMerger.@Nullable Kind kind;
-        private final Runnable merge = () -> merger.add(this, started, kind);
 
         /** Whether empty commands have taken the place of the part in flight. */
         private boolean isWithdrawn;
@@ -301,10 +300,14 @@ public final class PartitionQueues {
             long idleNanos = wasIdle ? startNanos - idleSinceNanos : 0;
             wasIdle = false;
             if (writes) {
-                commitDelay.submit(merge, idleNanos, startNanos);
+                commitDelay.submit(this::merge, idleNanos, startNanos);
             } else {
-                merge.run();
+                merge();
             }
+        }
+
+        private void merge() {
+            merger.add(this, started, kind);
         }
 
         /** A leader that has no memory for a large call would refuse the others too. */
