@@ -213,7 +213,7 @@ final class CacheShard {
     private int find(int hash, byte[] key) {
         return index.find(hash, address -> {
             Chunk chunk = chunk(address);
-            long from = position(address) + KEY;
+            long from = (long) position(address) + KEY;
             long to = from + chunk.field(position(address), KEY_LENGTH);
             return MemorySegment.mismatch(chunk.memory, from, to, MemorySegment.ofArray(key), 0, key.length) < 0;
         });

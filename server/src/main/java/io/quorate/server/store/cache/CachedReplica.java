@@ -6,7 +6,6 @@ import io.quorate.core.port.StoredChange;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +20,10 @@ public final class CachedReplica {
 
     private final RecordCache cache;
 
-    /** By space. A new prefix makes all entries unreachable, and they are evicted in time. */
-    private final AtomicLongArray prefixes = new AtomicLongArray(Space.values().length);
+    /** A new prefix makes all entries of its space unreachable, and they are evicted in time. */
+    private final AtomicLong keysPrefix = new AtomicLong();
+
+    private final AtomicLong pagesPrefix = new AtomicLong();
 
     /** Odd during a write. */
     private final AtomicLong version = new AtomicLong();
@@ -39,7 +40,7 @@ public final class CachedReplica {
 
         Entry(Space space, Bytes recordKey) {
             key = new byte[Long.BYTES + recordKey.length()];
-            recordKey.putTo(ByteBuffer.wrap(key).putLong(prefixes.get(space.ordinal())));
+            recordKey.putTo(ByteBuffer.wrap(key).putLong(prefix(space).get()));
             long wide = Bytes.wrap(key).hash(cache.seed);
             hash = (int) wide;
             shard = cache.shard(wide);
@@ -123,7 +124,11 @@ public final class CachedReplica {
     }
 
     public void clear(Space space) {
-        prefixes.set(space.ordinal(), cache.newPrefix());
+        prefix(space).set(cache.newPrefix());
+    }
+
+    private AtomicLong prefix(Space space) {
+        return space == Space.PAGES ? pagesPrefix : keysPrefix;
     }
 
     public void clear() {
