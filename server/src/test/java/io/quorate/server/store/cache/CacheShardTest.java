@@ -95,7 +95,7 @@ class CacheShardTest {
 
     /** Every three keys share a hash. */
     private static int hash(int key) {
-        return key / 3 * 0x9E3779B9 >>> 7;
+        return ((key / 3) * 0x9E3779B9) >>> 7;
     }
 
     private static byte[] key(int key) {
