@@ -181,8 +181,7 @@ class DatabaseStoreTest {
 
     /** Counts the keys in all record column families, owned or not, after a crash and restart. */
     private int keysOnDisk(String copy) throws Exception {
-        Rocks.awaitQuiet(store);
-        StoreSamples.copy(directory.resolve("store"), directory.resolve(copy));
+        Rocks.copyQuiet(Stream.of(store), directory.resolve("store"), directory.resolve(copy));
         DatabaseStore.open(directory.resolve(copy), memory).close();
         int count = 0;
         RocksDatabase database = RocksDatabase.open(directory.resolve(copy), memory, false);
@@ -235,8 +234,7 @@ class DatabaseStoreTest {
         }
         install(store, meta(5, 1, 9), before);
         store.write(meta(5, 2, 1), List.of(put("new", record(1, "begun"))));
-        Rocks.awaitQuiet(store);
-        StoreSamples.copy(directory.resolve("store"), directory.resolve("copy"));
+        Rocks.copyQuiet(Stream.of(store), directory.resolve("store"), directory.resolve("copy"));
 
         try (DatabaseStore crashed = DatabaseStore.open(directory.resolve("copy"), memory)) {
             assertThat(crashed.replicas()).isEqualTo(Map.of(5, meta(5, 1, 9)));

@@ -80,9 +80,9 @@ class RocksCountsTest {
     }
 
     private void crash() throws Exception {
-        Rocks.awaitQuiet(store);
+
         Path copy = directory.resolve("crash-" + ++index);
-        StoreSamples.copy(current, copy);
+        Rocks.copyQuiet(Stream.of(store), current, copy);
         current = copy;
         reopen();
     }
