@@ -25,6 +25,9 @@ public final class MixBenchmark {
     private static final int POLLS_PER_MINUTE = 4;
     private static final double NANOS_PER_MILLI = 1e6;
 
+    /** Each command that loads a large sorted set rewrites most of its pages, beside the compactions of the other data. */
+    private static final int LOAD_TIMEOUT_MILLIS = 600_000;
+
     /** @param scale a factor for the size of the data */
     public record Plan(Mix mix, int scale, int minutes, Event event) {}
 
@@ -45,6 +48,7 @@ public final class MixBenchmark {
 
     public void run(String name, Consumer<Minute> results) {
         try (Jedis redis = store.connect()) {
+            redis.getConnection().setSoTimeout(LOAD_TIMEOUT_MILLIS);
             plan.mix().load(redis, plan.scale());
             plan.event().load(redis);
         }
