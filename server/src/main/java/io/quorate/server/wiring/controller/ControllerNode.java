@@ -32,6 +32,7 @@ import io.quorate.server.peer.TcpPeerNetwork;
 import io.quorate.server.tls.Subject;
 import io.quorate.server.wiring.BoundedWait;
 import io.quorate.server.wiring.Clock;
+import io.quorate.server.wiring.ControlLoop;
 import io.quorate.server.wiring.DataDirectory;
 import io.quorate.server.wiring.SecureLinks;
 import io.quorate.server.wiring.StartupException;
@@ -39,7 +40,6 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.VertxInternal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -90,7 +90,7 @@ public final class ControllerNode {
             throws StartupException {
         this.vertx = vertx;
         this.options = options;
-        this.context = ((VertxInternal) vertx).createEventLoopContext();
+        this.context = ControlLoop.newContext(vertx);
         Optional<Path> password = options.adminPasswordFile();
         this.adminPassword = password.isPresent() ? Optional.of(AdminPassword.read(password.get())) : Optional.empty();
         this.directory = DataDirectory.open(options.dataDir());

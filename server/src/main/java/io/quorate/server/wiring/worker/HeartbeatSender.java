@@ -14,6 +14,8 @@ import io.quorate.core.worker.HeartbeatSchedule;
 import io.quorate.server.access.Authenticator;
 import io.quorate.server.config.Setting;
 import io.quorate.server.http.outgoing.HeartbeatClient;
+import io.quorate.server.wiring.ControlLoop;
+import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends heartbeats to the controller, periodically and immediately after a problem, and handles the responses. At most
- * one heartbeat is in flight. Runs on the event loop.
+ * one heartbeat is in flight. Runs on the event loop, and uses its client on the {@link ControlLoop}.
  */
 final class HeartbeatSender {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatSender.class);
@@ -45,6 +47,7 @@ final class HeartbeatSender {
 
     private final Vertx vertx;
     private final HeartbeatClient client;
+    private final Context clientContext;
     private final CompactHeartbeats compact;
     private final WorkerLoop loop;
     private final WorkerOptions options;
@@ -81,6 +84,7 @@ final class HeartbeatSender {
             Listener listener) {
         this.vertx = vertx;
         this.client = client;
+        this.clientContext = ControlLoop.newContext(vertx);
         this.compact = compact;
         this.loop = loop;
         this.options = options;
@@ -148,15 +152,19 @@ final class HeartbeatSender {
             loop.runEssential(() -> {
                 Heartbeat heartbeat = heartbeat();
                 if (!compact.send(heartbeat, loop.now().monotonicNanos())) {
-                    client.send(heartbeat, this::handleResponse);
+                    useClient(() -> client.send(heartbeat, reply -> loop.post(_ -> handleResponse(reply))));
                 }
             });
         }
     }
 
+    private void useClient(Runnable action) {
+        clientContext.runOnContext(_ -> loop.runEssential(action));
+    }
+
     /** Updates the controller addresses from the active controller. */
     void controllers(List<String> addresses) {
-        client.updateControllers(addresses);
+        useClient(() -> client.updateControllers(addresses));
         sendNow();
     }
 
@@ -319,6 +327,6 @@ final class HeartbeatSender {
     void stop() {
         stopped = true;
         vertx.cancelTimer(timer);
-        client.close();
+        useClient(client::close);
     }
 }

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,27 @@ class HeartbeatSenderTest {
 
     @Test
     void anExceptionWhileSendingIsFatal(@TempDir Path directory) throws Exception {
+        assertThat(failureOfAHeartbeat(directory, Dialer.PLAINTEXT, () -> {
+                    throw new IllegalStateException("injected");
+                }))
+                .hasMessage("injected");
+    }
+
+    @Test
+    void theHttpRequestIsMadeOffTheWorkersEventLoop(@TempDir Path directory) throws Exception {
+        AtomicReference<Thread> workerLoop = new AtomicReference<>();
+        Dialer dialer = (_, _) -> {
+            throw new IllegalStateException(
+                    Thread.currentThread().equals(workerLoop.get()) ? "on the loop" : "elsewhere");
+        };
+
+        assertThat(failureOfAHeartbeat(directory, dialer, () -> workerLoop.set(Thread.currentThread())))
+                .hasMessage("elsewhere");
+    }
+
+    /** @param whileBuilding runs when the sender builds the heartbeat */
+    private static Throwable failureOfAHeartbeat(Path directory, Dialer dialer, Runnable whileBuilding)
+            throws Exception {
         Vertx vertx = Vertx.vertx();
         Context context = vertx.getOrCreateContext();
         WorkerOptions options = WorkerDiskTest.options(directory);
@@ -55,20 +77,21 @@ class HeartbeatSenderTest {
             CompletableFuture<Throwable> fatal = new CompletableFuture<>();
             var sender = new HeartbeatSender(
                     vertx,
-                    new HeartbeatClient(vertx, Dialer.PLAINTEXT, options.controllers(), 1_000),
+                    new HeartbeatClient(vertx, dialer, options.controllers(), 1_000),
                     new CompactHeartbeats((_, _) -> false),
                     new WorkerLoop(vertx, context, core, disk, Clock.SYSTEM, fatal::complete),
                     options,
                     new WorkerAddress("http://w1", "w1"),
                     () -> {
-                        throw new IllegalStateException("injected");
+                        whileBuilding.run();
+                        return disk.identity();
                     },
                     new WorkerHealth(),
                     Authenticator.on(vertx, context, audit, options.host()),
                     () -> Release.SOFTWARE,
                     new Unheard());
             context.runOnContext(_ -> sender.start());
-            assertThat(fatal.get(30, TimeUnit.SECONDS)).hasMessage("injected");
+            return fatal.get(30, TimeUnit.SECONDS);
         } finally {
             vertx.close().await();
             disk.close();
