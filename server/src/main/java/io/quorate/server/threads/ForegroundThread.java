@@ -19,11 +19,15 @@ public final class ForegroundThread {
 
     static final long HOLD_NANOS = 4 * SAMPLE_NANOS;
 
+    /** So many requests end a sample early. If they took at most half of a sample, and kept the thread half busy, it is saturated. */
+    static final long BURST_REQUESTS = 1_000;
+
     private static final AtomicLong PROCESS_SATURATED_UNTIL = new AtomicLong(System.nanoTime());
 
     private final AtomicLong saturatedUntilNanos;
     private long sampledNanos;
     private long sampledRunnableNanos;
+    private long sampledRequests;
     private int busySamples;
     private boolean isBatch = true;
 
@@ -38,24 +42,39 @@ public final class ForegroundThread {
 
     /** The thread calls this after each step of its work. */
     public void adapt() {
+        adapt(0);
+    }
+
+    /** @param requests how many the thread has received so far */
+    public void adapt(long requests) {
+        if (!LinuxScheduler.STARTED_AS_BATCH) {
+            return;
+        }
         long nowNanos = System.nanoTime();
-        if (nowNanos - sampledNanos >= SAMPLE_NANOS
-                && LinuxScheduler.STARTED_AS_BATCH
-                && isSaturated(nowNanos, LinuxScheduler.runnableNanos()) != isBatch) {
+        if (nowNanos - sampledNanos >= SAMPLE_NANOS || requests - sampledRequests >= BURST_REQUESTS) {
+            sampledRequests = requests;
+            sample(nowNanos, LinuxScheduler.runnableNanos());
+        }
+        if (isSaturated(nowNanos) != isBatch) {
             isBatch = !isBatch;
             LinuxScheduler.setBatch(isBatch);
         }
     }
 
-    /** Takes a sample, and returns whether the process is saturated. */
-    boolean isSaturated(long nowNanos, long runnableNanos) {
-        boolean isBusy = 4 * (runnableNanos - sampledRunnableNanos) > 3 * (nowNanos - sampledNanos);
+    void sample(long nowNanos, long runnableNanos) {
+        long lengthNanos = nowNanos - sampledNanos;
+        boolean isBurst = 2 * lengthNanos <= SAMPLE_NANOS && 2 * (runnableNanos - sampledRunnableNanos) > lengthNanos;
+        boolean isBusy = 4 * (runnableNanos - sampledRunnableNanos) > 3 * lengthNanos;
         busySamples = Math.clamp(busySamples + (isBusy ? 1L : -1L), 0, SATURATED_SAMPLES);
         sampledNanos = nowNanos;
         sampledRunnableNanos = runnableNanos;
-        if (busySamples == SATURATED_SAMPLES) {
+        if (isBurst || busySamples == SATURATED_SAMPLES) {
             saturatedUntilNanos.set(nowNanos + HOLD_NANOS);
         }
+    }
+
+    /** Whether any such thread of the process is. */
+    boolean isSaturated(long nowNanos) {
         return nowNanos - saturatedUntilNanos.get() < 0;
     }
 }

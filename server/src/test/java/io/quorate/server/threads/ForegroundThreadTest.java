@@ -16,17 +16,17 @@ class ForegroundThreadTest {
     private long runnableNanos;
 
     private boolean isSaturatedAfter(long samples, int percent) {
-        boolean isSaturated = false;
+
         for (int sample = 0; sample < samples; sample++) {
             nanos += SAMPLE_NANOS;
             runnableNanos += SAMPLE_NANOS * percent / 100;
-            isSaturated = loop.isSaturated(nanos, runnableNanos);
+            loop.sample(nanos, runnableNanos);
         }
-        return isSaturated;
+        return loop.isSaturated(nanos);
     }
 
     @Test
-    void burstsAndAModerateLoadAreNoSaturation() {
+    void largeCommandsAndAModerateLoadAreNoSaturation() {
         assertThat(isSaturatedAfter(SATURATED_SAMPLES - 1, 100)).isFalse();
         assertThat(isSaturatedAfter(100, 70)).isFalse();
         assertThat(isSaturatedAfter(SATURATED_SAMPLES - 1, 100)).isFalse();
@@ -47,9 +47,19 @@ class ForegroundThreadTest {
         ForegroundThread logWriter = new ForegroundThread(saturatedUntil, 0);
 
         assertThat(isSaturatedAfter(SATURATED_SAMPLES, 80)).isTrue();
-        assertThat(logWriter.isSaturated(nanos, 0)).isTrue();
+        assertThat(logWriter.isSaturated(nanos)).isTrue();
         assertThat(isSaturatedAfter(HOLD_NANOS / SAMPLE_NANOS - 1, 10)).isTrue();
         assertThat(isSaturatedAfter(1, 10)).isFalse();
-        assertThat(logWriter.isSaturated(nanos, 0)).isFalse();
+        assertThat(logWriter.isSaturated(nanos)).isFalse();
+    }
+
+    @Test
+    void aBurstOfRequestsSaturatesAtOnceUnlessTheyAreCheap() {
+        long step = SAMPLE_NANOS / 5;
+        loop.sample(step, step / 4);
+        assertThat(loop.isSaturated(step)).isFalse();
+
+        loop.sample(2 * step, step);
+        assertThat(loop.isSaturated(2 * step)).isTrue();
     }
 }
