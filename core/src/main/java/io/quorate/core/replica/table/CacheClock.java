@@ -6,12 +6,13 @@ import org.jspecify.annotations.Nullable;
  * Limits the {@link ReadCache}s of a worker with the CLOCK algorithm. Their entries form a ring, and a hand evicts those
  * that have not been read since it last passed them.
  *
- * <p>Caches that are large or full admit only some of the keys that miss. A frequent key soon has its turn, while the
- * others create little long-lived garbage.
+ * <p>Caches that are large or full decline some of the keys that miss, for each entry that they have lost. A frequent key
+ * soon has its turn, while the others create little long-lived garbage.
  */
 public final class CacheClock {
     private static final long INITIAL_LIMIT_BYTES = 1 << 20;
-    private static final int OFFERS_PER_ADMISSION = 8;
+    private static final int DECLINED_PER_REMOVAL = 7;
+    private static final int MAX_DECLINED = 256;
 
     private static final long LARGE_BYTES = 4 << 20;
 
@@ -36,7 +37,7 @@ public final class CacheClock {
     private @Nullable Slot hand;
     private long limitBytes = INITIAL_LIMIT_BYTES;
     private long usedBytes;
-    private int offers;
+    private int toDecline;
 
     void limit(long bytes) {
         limitBytes = bytes;
@@ -44,7 +45,8 @@ public final class CacheClock {
 
     /** Returns whether there is room for an entry, and may evict others for it. */
     boolean admits(long bytes) {
-        if (usedBytes + bytes > Math.min(LARGE_BYTES, limitBytes) && ++offers % OFFERS_PER_ADMISSION != 0) {
+        if (usedBytes + bytes > Math.min(LARGE_BYTES, limitBytes) && toDecline > 0) {
+            toDecline--;
             return false;
         }
         shrink(limitBytes - bytes, MAX_STEPS);
@@ -82,6 +84,7 @@ public final class CacheClock {
 
     void remove(Slot slot) {
         usedBytes -= slot.bytes;
+        toDecline = Math.min(MAX_DECLINED, toDecline + DECLINED_PER_REMOVAL);
         if (slot.equals(hand)) {
             hand = slot.next.equals(slot) ? null : slot.next;
         }

@@ -8,8 +8,11 @@ import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 import io.quorate.api.Bytes;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Entries are appended to a chunk, and overwritten in place if they fit. When that chunk is full, the emptiest one is
  * compacted and takes its place. Only if none has enough garbage does the shard grow, and at its limit it evicts with the
- * CLOCK algorithm.
+ * CLOCK algorithm. Before it grows, it also drops unreachable entries, and empty values beyond their share.
  */
 final class CacheShard {
     private static final int CHUNK_BYTES = 64 << 10;
@@ -34,6 +37,12 @@ final class CacheShard {
     /** How many chunks the hand passes for one entry. */
     private static final int MAX_SWEEPS = 4;
 
+    /** Empty values stand for absent keys, of which there is no end. They may take the limit divided by this. */
+    private static final int EMPTY_DIVISOR = 64;
+
+    /** How many chunks are searched for such entries and unreachable ones, before one is added. */
+    private static final int MAX_PURGES = 16;
+
     // The offsets of an entry's fields. Its value follows its key.
     private static final int HASH = 0;
     private static final int ROOM = 4;
@@ -43,11 +52,17 @@ final class CacheShard {
     private static final int IS_REFERENCED = 11;
     private static final int KEY = 12;
 
+    private static final ValueLayout.OfLong PREFIX = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
+
     private static final class Chunk {
         private final int number;
         private final MemorySegment memory = Arena.ofAuto().allocate(CHUNK_BYTES, ALIGNMENT);
         private int end;
         private int liveBytes;
+        private int emptyBytes;
+
+        /** The number of discards that were applied to it. */
+        private long discards;
 
         Chunk(int number) {
             this.number = number;
@@ -67,6 +82,10 @@ final class CacheShard {
     private final HashIndex index = new HashIndex();
     private @Nullable Chunk current;
     private int hand;
+    private int purgeHand;
+    private long emptyBytes;
+    private long discards;
+    private @Nullable LongPredicate isReachable;
 
     CacheShard(long limitBytes) {
         this.limitBytes = limitBytes;
@@ -97,6 +116,7 @@ final class CacheShard {
         if (address != HashIndex.NONE) {
             int room = chunk(address).field(position(address), ROOM);
             if (needed <= room && room <= 2 * needed + ALIGNMENT) {
+                countEmpty(chunk(address), position(address), -1);
                 write(chunk(address), position(address), key, value);
                 return;
             }
@@ -112,6 +132,12 @@ final class CacheShard {
         if (address != HashIndex.NONE) {
             remove(chunk(address), position(address));
         }
+    }
+
+    /** Frees in time the entries whose keys do not start with a number that passes this test. */
+    void retain(LongPredicate prefixes) {
+        isReachable = prefixes;
+        discards++;
     }
 
     private void add(int hash, byte[] key, Bytes value, int room) {
@@ -133,8 +159,9 @@ final class CacheShard {
         index.add(hash, chunk.address(position));
     }
 
-    private static void write(Chunk chunk, int position, byte[] key, Bytes value) {
+    private void write(Chunk chunk, int position, byte[] key, Bytes value) {
         chunk.memory.set(JAVA_SHORT, position + VALUE_LENGTH, (short) value.length());
+        countEmpty(chunk, position, 1);
         MemorySegment.copy(
                 MemorySegment.ofBuffer(value.asBuffer()),
                 0,
@@ -143,7 +170,14 @@ final class CacheShard {
                 value.length());
     }
 
+    private void countEmpty(Chunk chunk, int position, int sign) {
+        int bytes = chunk.field(position, VALUE_LENGTH) == 0 ? sign * chunk.field(position, ROOM) : 0;
+        chunk.emptyBytes += bytes;
+        emptyBytes += bytes;
+    }
+
     private void remove(Chunk chunk, int position) {
+        countEmpty(chunk, position, -1);
         index.remove(chunk.memory.get(JAVA_INT, position + HASH), chunk.address(position));
         chunk.memory.set(JAVA_BOOLEAN, position + IS_LIVE, false);
         chunk.liveBytes -= chunk.field(position, ROOM);
@@ -157,6 +191,7 @@ final class CacheShard {
         if (current != null && current.end + room <= CHUNK_BYTES) {
             return current;
         }
+        purge();
         Chunk emptiest = null;
         for (Chunk chunk : chunks) {
             emptiest = emptiest == null || chunk.liveBytes < emptiest.liveBytes ? chunk : emptiest;
@@ -170,6 +205,31 @@ final class CacheShard {
             return chunks.getLast();
         }
         return evict(room);
+    }
+
+    private void purge() {
+        for (int step = 0, purged = 0; step < chunks.size() && purged < MAX_PURGES; step++) {
+            Chunk chunk = chunks.get((purgeHand + 1) % chunks.size());
+            boolean dropsEmpty = chunk.emptyBytes > 0 && emptyBytes > limitBytes / EMPTY_DIVISOR;
+            purgeHand = chunk.number;
+            if (dropsEmpty || chunk.discards != discards) {
+                purge(chunk, dropsEmpty);
+                purged++;
+            }
+        }
+        // The next search starts elsewhere, so that every chunk has its turn.
+        purgeHand++;
+    }
+
+    private void purge(Chunk chunk, boolean dropsEmpty) {
+        chunk.discards = discards;
+        for (int position = 0; position < chunk.end; position += chunk.field(position, ROOM)) {
+            if (chunk.memory.get(JAVA_BOOLEAN, position + IS_LIVE)
+                    && ((dropsEmpty && chunk.field(position, VALUE_LENGTH) == 0)
+                            || (isReachable != null && !isReachable.test(chunk.memory.get(PREFIX, position + KEY))))) {
+                remove(chunk, position);
+            }
+        }
     }
 
     /** Moves the hand to a chunk that has room after the eviction, if one is near. */

@@ -124,7 +124,7 @@ public final class CachedReplica {
     }
 
     public void clear(Space space) {
-        prefix(space).set(cache.newPrefix());
+        cache.discard(prefix(space).getAndSet(cache.newPrefix()));
     }
 
     private AtomicLong prefix(Space space) {
@@ -134,5 +134,11 @@ public final class CachedReplica {
     public void clear() {
         clear(Space.KEYS);
         clear(Space.PAGES);
+    }
+
+    /** The replica is gone. */
+    public void discard() {
+        cache.discard(keysPrefix.get());
+        cache.discard(pagesPrefix.get());
     }
 }

@@ -2,6 +2,8 @@ package io.quorate.server.store.cache;
 
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
@@ -14,6 +16,7 @@ public final class RecordCache {
 
     private final List<CacheShard> shards;
     private final AtomicLong lastPrefix = new AtomicLong();
+    private final Set<Long> prefixes = ConcurrentHashMap.newKeySet();
 
     public RecordCache(long limitBytes) {
         shards = Stream.generate(() -> new CacheShard(limitBytes / SHARDS))
@@ -28,6 +31,19 @@ public final class RecordCache {
 
     /** Returns a prefix that no cached key has. */
     long newPrefix() {
-        return lastPrefix.incrementAndGet();
+        long prefix = lastPrefix.incrementAndGet();
+        prefixes.add(prefix);
+        return prefix;
+    }
+
+    /** Lets other entries take the memory of those with this prefix. */
+    void discard(long prefix) {
+        if (prefixes.remove(prefix)) {
+            for (CacheShard shard : shards) {
+                synchronized (shard) {
+                    shard.retain(prefixes::contains);
+                }
+            }
+        }
     }
 }

@@ -26,6 +26,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -260,7 +261,8 @@ final class RocksDatabase implements AutoCloseable {
      * Whole files are deleted immediately unless a snapshot is open or there are blobs; compaction reclaims the rest.
      */
     void removeUnreferenced(int partition, int keyGeneration) {
-        cached.remove(new Generation(partition, keyGeneration));
+        Optional.ofNullable(cached.remove(new Generation(partition, keyGeneration)))
+                .ifPresent(CachedReplica::discard);
         try (RocksBatch batch = batch(0)) {
             batch.deleteGeneration(partition, keyGeneration);
             batch.unmarkUnreferenced(partition, keyGeneration);

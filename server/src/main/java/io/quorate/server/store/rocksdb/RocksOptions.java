@@ -5,6 +5,7 @@ import io.quorate.server.store.StorePacer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Properties;
 import java.util.stream.Stream;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
@@ -66,6 +67,9 @@ final class RocksOptions implements AutoCloseable {
 
     /** A file system that discards the blocks of a large file at once holds up the log's writes meanwhile. */
     private static final long DELETION_CHUNK_BYTES = 512L << 10;
+
+    /** The blocks of a deleted file leave the cache, which would otherwise fill with them. RocksDB gives up after about so many misses for each hit. */
+    private static final int UNCACHE_AGGRESSIVENESS = 10_000;
 
     private static final int OPEN_FILES = 256;
     private static final long INFO_LOG_BYTES = 1L << 20;
@@ -158,7 +162,9 @@ final class RocksOptions implements AutoCloseable {
                 .setCacheIndexAndFilterBlocks(true)
                 .setCacheIndexAndFilterBlocksWithHighPriority(true)
                 .setPinL0FilterAndIndexBlocksInCache(true);
-        return track(new ColumnFamilyOptions())
+        Properties withoutSetter = new Properties();
+        withoutSetter.setProperty("uncache_aggressiveness", String.valueOf(UNCACHE_AGGRESSIVENESS));
+        return track(ColumnFamilyOptions.getColumnFamilyOptionsFromProps(withoutSetter))
                 .setWriteBufferSize(bufferBytes)
                 .setTargetFileSizeBase(FILE_BYTES)
                 .setLevel0FileNumCompactionTrigger(COMPACTION_FILES)

@@ -62,6 +62,28 @@ class CacheShardTest {
     }
 
     @Test
+    void absentKeysTakeASmallShareOfTheLimit() {
+        shard = new CacheShard(64 * MIB);
+        IntStream.range(0, 1_000).forEach(key -> put(key, 1_000));
+        IntStream.range(1_000, 400_000).forEach(key -> put(key, 0));
+
+        assertThat(shard.bytes()).isLessThan(4 * MIB);
+        assertThat(IntStream.range(0, 1_000)).allMatch(key -> get(key) != null);
+        assertThat(get(399_999)).isEmpty();
+    }
+
+    @Test
+    void theMemoryOfUnreachableEntriesIsReused() {
+        shard = new CacheShard(64 * MIB);
+        IntStream.range(0, 4_000).forEach(key -> put(key, 1_000));
+        shard.retain(key -> key >= 3_000);
+        IntStream.range(4_000, 7_000).forEach(key -> put(key, 1_000));
+
+        assertThat(shard.bytes()).isLessThan(5 * MIB);
+        assertThat(IntStream.range(3_000, 7_000)).allMatch(key -> get(key) != null);
+    }
+
+    @Test
     void keysThatAreReadOutlastThoseThatPassThrough() {
         IntStream.range(0, 50).forEach(key -> put(key, 1_000));
         for (int key = 50; key < 20_000; key++) {
@@ -76,9 +98,9 @@ class CacheShardTest {
     @Test
     void aCacheWhoseIndexCannotGrowStillAdmitsKeys() {
         IntStream.range(0, 2_000).forEach(key -> put(key, 1_000));
-        IntStream.range(2_000, 60_000).forEach(key -> put(key, 0));
+        IntStream.range(2_000, 60_000).forEach(key -> put(key, 1));
 
-        assertThat(get(59_999)).isEmpty();
+        assertThat(get(59_999)).hasSize(1);
         assertThat(shard.bytes()).isLessThanOrEqualTo(MIB);
     }
 
@@ -99,6 +121,6 @@ class CacheShardTest {
     }
 
     private static byte[] key(int key) {
-        return ByteBuffer.allocate(Integer.BYTES).putInt(key).array();
+        return ByteBuffer.allocate(Long.BYTES).putLong(key).array();
     }
 }
