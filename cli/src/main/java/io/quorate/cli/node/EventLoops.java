@@ -48,6 +48,7 @@ public final class EventLoops {
         System.setProperty("vertx.disableDnsResolver", "true");
         Security.setProperty("networkaddress.cache.ttl", Integer.toString(NAME_CACHE_SECONDS));
         Security.setProperty("networkaddress.cache.negative.ttl", Integer.toString(NAME_CACHE_SECONDS));
+        HeapSizer.start();
         Vertx vertx = Vertx.vertx(new VertxOptions()
                 .setPreferNativeTransport(true)
                 .setEventLoopPoolSize(Math.min(nodes, Runtime.getRuntime().availableProcessors()))
