@@ -12,6 +12,7 @@ tests:
       - {series: 'quorate_controllers{job="q"}', values: 3+0x20 3+0x20}
       - {series: 'quorate_partitions_under_replicated{job="q"}', values: 0+0x20 9+0x20}
       - {series: 'quorate_disk_low{job="q"}', values: 0+0x20 1+0x20}
+      - {series: 'quorate_worker_degraded{job="q",worker="w1",cause="disk"}', values: _x21 1+0x20}
       - {series: 'quorate_partitions_damaged{job="q"}', values: 0+0x20 1+0x20}
       - {series: 'quorate_backup_lag_seconds{job="q"}', values: 2+0x20 90+0x20}
       - {series: 'quorate_mirror_lag_seconds{job="q"}', values: 0+0x20 90+0x20}
@@ -22,7 +23,7 @@ tests:
     promql_expr_test:
       - {eval_time: 20m, expr: ALERTS, exp_samples: []}
       - {eval_time: 21m, expr: 'ALERTS{alertstate="firing"}', exp_samples: []}
-      - {eval_time: 40m, expr: 'count(ALERTS{alertstate="firing"})', exp_samples: [{value: 13}]}
+      - {eval_time: 40m, expr: 'count(ALERTS{alertstate="firing"})', exp_samples: [{value: 14}]}
   - name: one of several clusters loses all controllers
     interval: 1m
     input_series:

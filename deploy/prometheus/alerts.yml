@@ -37,6 +37,11 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations: {summary: "Some partitions are under-replicated. There may be too few workers."}
+      - alert: QuorateWorkerDegraded
+        expr: quorate_worker_degraded > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "Worker {{ $labels.worker }} has a faulty {{ $labels.cause }}. 'quorate status' has the details; repair it, or drain the worker."}
       - alert: QuorateDiskLow
         expr: quorate_disk_low > 0
         for: 1m

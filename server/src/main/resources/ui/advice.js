@@ -52,6 +52,8 @@ export function clusterAdvice({ counts, conditions, partitions, summary, workers
     ...unhealthy("unwritable", "bad", "not writable"),
     ...unhealthy("under", "warn", "under-replicated"),
     ...about(withStatus("down", "suspected"), "warn", "Not responding", "Restart the worker, or run 'quorate forget' if it is permanently lost."),
+    ...workers.flatMap(({ id, degraded }) => about(degraded ? [id] : [], "warn", "Degraded", `Cause: ${degraded}. Repair the fault, or drain the worker.`)),
+    ...about(workers.flatMap(({ sharing }) => sharing ?? []), "busy", "Busy Redis databases share a partition", "To spread their load, use another database number."),
     ...about(skewed.map(({ id, clockSkewMillis }) => `${id} (${rounded(clockSkewMillis / 1_000)} s)`), "warn", "Clock skew", "Synchronize the clocks with NTP."),
   ];
 }

@@ -142,6 +142,10 @@ export function headlineOf({ counts, summary, workers }) {
   if (missing) {
     return { tone: "warn", text: `${missing.id} is ${missing.status === "down" ? "down" : "suspected"}` };
   }
+  const degraded = workers.find((worker) => worker.degraded);
+  if (degraded) {
+    return { tone: "warn", text: `${degraded.id} is degraded` };
+  }
   const skewed = workers.find(({ clockSkewMillis }) => Math.abs(clockSkewMillis) >= SKEW_WARNING_MILLIS);
   if (skewed) {
     return { tone: "warn", text: `Clock skew on ${skewed.id}` };

@@ -29,7 +29,8 @@ const TONES = ["bad", "warn", "busy"];
  *   maintenance: { draining: string[], drained: string[], warnings: string[], awaitsSalvage: boolean },
  *   certificateEndMillis?: number }} Overview
  * @typedef {{ standalone: string | null, sentinel: string | null, cluster: string | null, database: number }} RedisEndpoints
- * @typedef {{ id: string, address: string, zone: string, status: string, clockSkewMillis: number, holds: number, redis?: RedisEndpoints }} Worker
+ * @typedef {{ id: string, address: string, zone: string, status: string, clockSkewMillis: number, holds: number, redis?: RedisEndpoints,
+ *   degraded?: string, sharing?: string }} Worker
  * @typedef {{ workers: Worker[], partitions: { detail: string }[], conditions: string[], counts: Record<string, number>,
  *   summary: Record<string, number>, controller: { id: string }, partitioner?: string }} Cluster
  * @typedef {{ cluster?: Cluster, workers: Worker[], query: URLSearchParams,

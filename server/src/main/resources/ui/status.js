@@ -52,7 +52,8 @@ function WorkerRow({ worker, most, overview }) {
   const skewed = Math.abs(worker.clockSkewMillis) >= SKEW_WARNING_MILLIS;
   return html`<tr>
     <th scope="row">${worker.id}${worker.zone && html` <span class="muted zone">${worker.zone}</span>`}</th>
-    <td><span class="status ${worker.status}">${STATUS_WORDS[worker.status]}</span></td>
+    <td><span class="status ${worker.status}">${STATUS_WORDS[worker.status]}</span>${worker.degraded &&
+      html`<span class="warn-text" title=${worker.degraded}> degraded</span>`}</td>
     <td class="nowrap">${age(worker.heartbeatSecondsAgo)}${skewed &&
       html`<span class="warn-text" title="Difference from the controller's clock"> clock skew ${(worker.clockSkewMillis / 1000).toFixed(1)} s</span>`}</td>
     <td class="nowrap">

@@ -3,6 +3,7 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.cluster.Software;
+import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.port.BackupService;
 import io.quorate.core.port.ControllerService;
 import io.quorate.server.telemetry.Telemetry;
@@ -14,7 +15,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -23,6 +27,24 @@ import org.junit.jupiter.api.Test;
 
 class ManualMetricsTest {
     private static final Pattern METRIC = Pattern.compile("quorate_[a-z_]+");
+
+    private static final ControllerService.WorkerView DEGRADED = new ControllerService.WorkerView(
+            "w1",
+            new WorkerAddress("", ""),
+            new UUID(1, 1),
+            1,
+            "",
+            ControllerService.WorkerView.Status.UP,
+            0,
+            0,
+            0,
+            0,
+            0,
+            Software.UNKNOWN,
+            false,
+            Optional.of("slow"),
+            true,
+            List.of());
 
     private static Set<String> metrics(String text) {
         return METRIC.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
@@ -55,7 +77,8 @@ class ManualMetricsTest {
                             1,
                             0,
                             ControllerService.Maintenance.NONE,
-                            BackupService.Status.NONE));
+                            BackupService.Status.NONE,
+                            List.of(DEGRADED)));
             WorkerMeters.bind(telemetry, () -> WorkerStats.NONE);
             telemetry.certificate(Instant::now);
             telemetry.open(() -> true);

@@ -38,11 +38,12 @@ import org.jspecify.annotations.Nullable;
  * One run: connects a cluster to its clients, fault injector and invariant checks.
  *
  * <p>Faults are injected first, and safety is checked after every event loop iteration and metadata commit. Then all
- * faults are repaired and liveness is checked: calls succeed, a settings change and a drain complete, and replicas
+ * faults are repaired and liveness is checked: calls succeed, also during a {@link LastingFault}, a settings change and a drain complete, and replicas
  * converge. Finally the client history is checked for linearizability.
  */
 final class Simulation implements Observer {
     private static final int EQUALITY_POLLS = 40;
+    private static final int LOOPS_ONE_IN = 7;
     private static final long EQUALITY_PAUSE_NANOS = 250 * Now.NANOS_PER_MILLI;
 
     private final long seed;
@@ -60,6 +61,13 @@ final class Simulation implements Observer {
         this.seed = seed;
         this.plan = plan;
         this.cluster = new SimulatedCluster(seed, topology, plan.drift(), bug, RunProfile::random);
+        // A run with a safety bug omits both, so that the seeds recorded for those bugs do not depend on them.
+        if (bug.isEmpty() || cluster.hasBug(InjectedBug.IGNORE_SICK_WORKERS)) {
+            cluster.monitorHealth();
+            if (seed % LOOPS_ONE_IN == 0 && cluster.releases().older().isEmpty()) {
+                cluster.addLoop();
+            }
+        }
         this.time = cluster.time;
         this.invariants = new ReplicaChecks(cluster, topology.partitions());
         this.durability = new DurabilityCheck(cluster);
@@ -122,6 +130,12 @@ final class Simulation implements Observer {
     public void onMetadataCommitted(StateChanges changes) {
         changes.partitions().stream().forEach(durability::check);
         changes.partitions().stream().forEach(redundancy::check);
+        cluster.controllers().committedState().partitions(changes.partitions()).forEach(partition -> {
+            List<Member> members = partition.configuration().members();
+            if (members.stream().map(Member::process).distinct().count() < members.size()) {
+                throw new Violation(Invariant.ONE_REPLICA_PER_PROCESS, partition.toString());
+            }
+        });
         if (faults != null) {
             faults.afterMetadataCommit();
         }
@@ -138,6 +152,11 @@ final class Simulation implements Observer {
         scheduleClientCalls(faultyNanos + recoveryNanos * 3 / 4, true);
         time.runUntil(faultyNanos + recoveryNanos);
         SettingsCheck settings = new SettingsCheck(cluster, seed);
+        if (cluster.monitorsHealth()) {
+            settings.tolerateOneFault();
+            settings.await();
+            new LastingFault(cluster, clients).check();
+        }
         settings.change();
         settings.await();
         new Operator(cluster).checkDrainCompletes();

@@ -8,6 +8,7 @@ import io.quorate.acceptance.torture.client.HistoryCheck;
 import io.quorate.acceptance.torture.client.HistoryRecorder;
 import io.quorate.acceptance.torture.client.HistoryVerdict;
 import io.quorate.acceptance.torture.client.KvClient;
+import io.quorate.acceptance.torture.client.MastersCheck;
 import io.quorate.acceptance.torture.cluster.ControllerView;
 import io.quorate.acceptance.torture.cluster.FaultType;
 import io.quorate.acceptance.torture.cluster.RunPlan;
@@ -104,7 +105,7 @@ final class Torture {
                 Optional<Thread> modeSwitcher = cluster.secure()
                         .map(run ->
                                 Thread.ofVirtual().start(() -> run.switchModes(view, plan.faultDuration(), events)));
-                scheduler.run(plan.seed(), plan.faultDuration());
+                scheduler.run(plan.seed(), plan.faultDuration(), new MastersCheck(cluster, view, violations));
                 modeSwitcher.ifPresent(Torture::join);
             }
             backup.ifPresent(RunBackup::catchUp);
@@ -188,12 +189,13 @@ final class Torture {
                 .filter(plan.faults()::contains)
                 .map(FaultType::cliName)
                 .collect(Collectors.joining(","));
-        return "./quorate torture --minutes %s --seed %d --clients %d --faults %s%s%s%s"
+        return "./quorate torture --minutes %s --seed %d --clients %d --faults %s%s%s%s%s"
                 .formatted(
                         plan.faultDuration().toMillis() / 60_000.0,
                         plan.seed(),
                         plan.clients(),
                         all,
+                        plan.loops() > 1 ? " --loops " + plan.loops() : "",
                         plan.secure() ? " --secure" : "",
                         plan.longRequests() ? " --long-requests" : "",
                         plan.restores() > 0 ? " --backup " + plan.restores() : "");

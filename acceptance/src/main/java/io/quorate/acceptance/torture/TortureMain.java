@@ -72,8 +72,9 @@ public final class TortureMain implements Callable<Integer> {
             names = "--faults",
             paramLabel = "KIND,…",
             split = ",",
-            description = "The faults to inject: kill, kill-all, kill-controller, pause, pause-controller, lose-disk,"
-                    + " old-disk, restart, cut, fill-disk, and (with --backup) target-away. Default: all.")
+            description =
+                    "The faults to inject: kill, kill-all, kill-controller, pause, pause-controller, lose-disk,"
+                            + " old-disk, restart, cut, fill-disk, slow-disk, packet-loss, and (with --backup) target-away. Default: all.")
     private List<String> faults = new ArrayList<>();
 
     @Option(
@@ -109,6 +110,13 @@ public final class TortureMain implements Callable<Integer> {
             description = "Runs a continuous backup, then restores and verifies N random restore points. N"
                     + " defaults to 20.")
     private int restores;
+
+    @Option(
+            names = "--loops",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "The event loops of each worker, 1 to 4. Default: 1.")
+    private int loops;
 
     @Option(
             names = "--check",
@@ -157,6 +165,9 @@ public final class TortureMain implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--backup must be positive, and the fault target-away requires it.");
         }
+        if (loops < 1 || loops > 4) {
+            throw new ParameterException(spec.commandLine(), "--loops must be between 1 and 4.");
+        }
         Long givenSeed = seed;
         Path file = history;
         Path directory = data.toAbsolutePath().normalize();
@@ -170,7 +181,8 @@ public final class TortureMain implements Callable<Integer> {
                 port,
                 secure,
                 longRequests,
-                restores);
+                restores,
+                loops);
     }
 
     private Set<FaultType> kinds() {

@@ -49,6 +49,7 @@ class ContractIT {
             tooFewAcks(client, cluster::stop);
             end(List.of("w2", "w3"), cluster::kill);
             refusesWithoutQuorum(client);
+            assertThat(client.send("w1", "GET", "/trafficz").status()).isEqualTo(200);
             assertThat(client.send("w1", "GET", "/rolloutz").status()).isEqualTo(200);
         }
     }
@@ -162,6 +163,7 @@ class ContractIT {
                     0,
                     Watermark.NONE,
                     1,
+                    Optional.empty(),
                     Optional.empty());
             String body = new String(HeartbeatJson.write(heartbeat).toArray(), StandardCharsets.UTF_8);
             return client.sendJson("c1", "POST", "/heartbeat", body).status() == 200;

@@ -26,7 +26,8 @@ import tools.jackson.databind.json.JsonMapper;
 class TortureIT {
     private static final Logger LOG = LoggerFactory.getLogger(TortureIT.class);
     private static final String SEED = "20";
-    private static final String FAULTS = "kill,kill-controller,pause,pause-controller,lose-disk,cut,fill-disk";
+    private static final String FAULTS =
+            "kill,kill-controller,pause,pause-controller,lose-disk,cut,fill-disk,slow-disk,packet-loss";
 
     private static final Path CLUSTERS = Path.of("target", "clusters").toAbsolutePath();
 
@@ -69,7 +70,9 @@ class TortureIT {
                         "loss of the disk");
         JsonNode omitted = report.required("notMade");
         Prerequisites.require(omitted.isEmpty(), "The run passed without these faults: " + omitted);
-        assertThat(injected).contains(" cut from ").containsPattern("disk of w\\d (completely full|filled)");
+        assertThat(injected)
+                .contains(" cut from ", "syncs of ", "packet loss")
+                .containsPattern("disk of w\\d (completely full|filled)");
     }
 
     /** Logs and returns the output, which lists the injected and the unsupported faults. */

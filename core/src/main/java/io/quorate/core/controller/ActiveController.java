@@ -15,6 +15,7 @@ import io.quorate.core.controller.MetadataLog.ProposalOutcome;
 import io.quorate.core.controller.leadership.ResendBackoff;
 import io.quorate.core.controller.liveness.Admission;
 import io.quorate.core.controller.liveness.Admission.Verdict;
+import io.quorate.core.controller.liveness.DegradedWorkers;
 import io.quorate.core.controller.liveness.Link;
 import io.quorate.core.controller.liveness.StaleDisks;
 import io.quorate.core.controller.liveness.Watermarks;
@@ -105,6 +106,7 @@ final class ActiveController {
 
     private long lastCheckNanos;
     private long lastBalanceNanos;
+    private long lastRoundNanos;
     private boolean balanceNeeded = true;
 
     ActiveController(
@@ -157,6 +159,7 @@ final class ActiveController {
         this.events = new RecentEvents(settings.id(), state, now);
         this.lastCheckNanos = now.monotonicNanos();
         this.lastBalanceNanos = now.monotonicNanos();
+        this.lastRoundNanos = now.monotonicNanos();
     }
 
     RoundId round(Now now) {
@@ -181,6 +184,10 @@ final class ActiveController {
 
     Salvage salvage() {
         return salvage;
+    }
+
+    Balancer balancer() {
+        return balancer;
     }
 
     Drains drains() {
@@ -267,7 +274,8 @@ final class ActiveController {
                         salvage.isRequired() ? Optional.empty() : mapSender.mapIfOutdated(tracker, now),
                         access(heartbeat),
                         state.level(),
-                        upgrades.levelProblem(FeatureLevel.V0_3))));
+                        upgrades.levelProblem(FeatureLevel.V0_3),
+                        workers.degraded().contains(tracker.id) || !tracker.up())));
     }
 
     /**
@@ -297,8 +305,30 @@ final class ActiveController {
         if (now.hasElapsed(lastCheckNanos, settings.checkIntervalMillis())) {
             check(now, effects);
         }
+        if (now.hasElapsed(lastRoundNanos, DegradedWorkers.ROUND_MILLIS)) {
+            compareWorkers(now, effects);
+        }
         partitions.markDueDirty(now);
         reasonLog.log(now, effects);
+    }
+
+    private void compareWorkers(Now now, Consumer<ControllerEffect> effects) {
+        lastRoundNanos = now.monotonicNanos();
+        balancer.busy()
+                .update(
+                        workers.all().stream()
+                                .map(tracker -> tracker.health(now))
+                                .toList(),
+                        state.partitions().size());
+        for (String process : workers.diagnose(now)) {
+            Optional<String> cause = workers.degraded().cause(process, now);
+            effects.accept(events.workerEvent(
+                    process, cause.isPresent() ? Kind.DEGRADED : Kind.RECOVERED, cause.orElse(""), now));
+            partitions.markAllDirty();
+        }
+        if (!workers.degraded().isEmpty()) {
+            partitions.markPendingRepairsDirty();
+        }
     }
 
     private void check(Now now, Consumer<ControllerEffect> effects) {

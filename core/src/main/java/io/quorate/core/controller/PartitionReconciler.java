@@ -177,7 +177,7 @@ final class PartitionReconciler {
                 && partition.move().isEmpty()
                 && partition
                         .leader()
-                        .filter(leader -> workers.healthy(leader) && !tracker.isCorrupted(leader))
+                        .filter(leader -> workers.fit(leader) && !tracker.isCorrupted(leader))
                         .isPresent();
     }
 

@@ -74,7 +74,7 @@ final class RecentEvents {
 
     /** Records a worker event, and returns its log line. */
     Log workerEvent(String worker, Kind kind, String why, Now now) {
-        String what = "worker " + worker + " is "
+        String what = "worker " + worker + (kind == Kind.RECOVERED ? " has " : " is ")
                 + (kind == Kind.BACK ? "up again" : kind.name().toLowerCase(Locale.ROOT));
         mergeable.clear();
         add(new Subject(kind, worker, what, why), now);

@@ -179,6 +179,7 @@ final class ReportProcessor {
         assigned.stream().forEach(partition -> partitions.tracker(partition).forget(worker));
         tracker.restarted(now);
         workers.clearUnreachable(worker);
+        workers.degraded().forget(worker);
         partitions.markWorkerDirty(worker);
         partitions.markPendingRepairsDirty();
     }

@@ -7,10 +7,12 @@ import io.quorate.core.controller.liveness.WorkerTracker;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.controller.state.RegisteredWorker;
+import io.quorate.core.message.HealthReport;
 import io.quorate.core.port.ControllerService.WorkerView;
 import io.quorate.core.port.ControllerService.WorkerView.Status;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -20,10 +22,12 @@ final class WorkerViews {
 
     private final ClusterState state;
     private final ActiveController active;
+    private final Map<String, List<HealthReport.PartitionLoad>> busy;
 
     WorkerViews(ClusterState state, ActiveController active) {
         this.state = state;
         this.active = active;
+        this.busy = active.balancer().busy().byLeader(state);
     }
 
     List<WorkerView> all(Now now) {
@@ -61,7 +65,22 @@ final class WorkerViews {
                 leads.getOrDefault(worker.id(), 0),
                 holds.getOrDefault(worker.id(), 0),
                 tracker.software,
-                tracker.diskLow);
+                tracker.diskLow,
+                active.workers()
+                        .degraded()
+                        .cause(worker.id(), now)
+                        .filter(_ -> !tracker.down())
+                        .map(cause -> cause + leaders(worker, leads.getOrDefault(worker.id(), 0))),
+                active.workers().degraded().isForDisk(worker.id()),
+                busy.getOrDefault(worker.id(), List.of()));
+    }
+
+    private String leaders(RegisteredWorker worker, int led) {
+        if (led > 0) {
+            return "; it still leads " + (led == 1 ? "a partition" : led + " partitions");
+        }
+        int moved = active.partitions().index().preferredLeaders(worker.id());
+        return moved == 0 ? "" : moved == 1 ? "; its leader has moved" : "; its " + moved + " leaders have moved";
     }
 
     private static Status status(WorkerTracker tracker, boolean drained) {

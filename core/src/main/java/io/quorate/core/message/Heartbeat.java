@@ -31,6 +31,7 @@ import java.util.UUID;
  * @param accessVersion the version of the worker's access rules
  * @param loops the number of loops of the worker's process; its disk has no replicas of any further loop
  * @param partitioner PARTITIONER, if it is set on this worker
+ * @param health present about once a second, unless the worker is idle
  */
 public record Heartbeat(
         String worker,
@@ -55,7 +56,8 @@ public record Heartbeat(
         long accessVersion,
         Watermark watermark,
         int loops,
-        Optional<Partitioner> partitioner) {
+        Optional<Partitioner> partitioner,
+        Optional<HealthReport> health) {
     public Heartbeat {
         reports = List.copyOf(reports);
         unreachable = List.copyOf(unreachable);

@@ -15,6 +15,7 @@ public sealed interface HeartbeatResponse {
      * @param access present if the worker's access rules are outdated
      * @param level the cluster's feature level
      * @param levelProblem below feature level 4, the nodes that block it, and the remedy
+     * @param degraded whether clients should use other workers
      */
     record Accepted(
             UUID cluster,
@@ -23,7 +24,8 @@ public sealed interface HeartbeatResponse {
             Optional<ClusterMap> map,
             Optional<AccessRules> access,
             int level,
-            Optional<String> levelProblem)
+            Optional<String> levelProblem,
+            boolean degraded)
             implements HeartbeatResponse {}
 
     /** Another controller is active; its address is included if known. */

@@ -5,6 +5,7 @@ import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.SalvageRecord;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.WorkerAddress;
+import io.quorate.core.message.HealthReport;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse;
 import java.util.List;
@@ -111,7 +112,12 @@ public interface ControllerService {
         public record InForce(int replicas, int writeQuorum, int partitions) {}
     }
 
-    /** The status of a worker. */
+    /**
+     * The status of a worker.
+     *
+     * @param degraded the cause, and what has become of its leaders
+     * @param busy the busy partitions that it leads
+     */
     record WorkerView(
             String worker,
             WorkerAddress address,
@@ -125,7 +131,10 @@ public interface ControllerService {
             int leads,
             int holds,
             Software software,
-            boolean diskLow) {
+            boolean diskLow,
+            Optional<String> degraded,
+            boolean diskIsSlow,
+            List<HealthReport.PartitionLoad> busy) {
         /** The liveness of a worker. */
         public enum Status {
             /** Heartbeats are arriving. */

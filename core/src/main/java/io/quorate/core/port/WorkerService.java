@@ -97,6 +97,11 @@ public interface WorkerService {
 
     record Activity(HotKeys.Rates rates, List<SlowRequests.Request> slowest) {}
 
+    /** The checks of {@code /trafficz} by name: a load balancer should use the worker when all of them pass. */
+    default SequencedMap<String, Boolean> trafficChecks() {
+        return rolloutChecks();
+    }
+
     /** The checks of {@code /rolloutz} by name: a rolling upgrade may continue when all of them pass. */
     default SequencedMap<String, Boolean> rolloutChecks() {
         return status().checks();

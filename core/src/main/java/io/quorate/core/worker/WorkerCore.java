@@ -10,6 +10,7 @@ import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientRequest;
+import io.quorate.core.message.HealthReport;
 import io.quorate.core.message.KeyCounts;
 import io.quorate.core.message.Message;
 import io.quorate.core.message.PartitionReport;
@@ -467,6 +468,10 @@ public final class WorkerCore {
     /** Returns the number of client requests received, directly or forwarded. */
     public long requestCount() {
         return gateway.requests().count() + requests.count();
+    }
+
+    List<HealthReport.PartitionLoad> takeLoads(long millis) {
+        return resources.load().take(millis);
     }
 
     /** Returns the slowest recent requests that this worker sent to leaders, slowest first. */

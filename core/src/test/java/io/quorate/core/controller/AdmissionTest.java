@@ -50,6 +50,7 @@ class AdmissionTest {
                 0,
                 Watermark.NONE,
                 1,
+                Optional.empty(),
                 Optional.empty());
         Workers workers = new Workers(stage.settings, stage.state(), Map.of(), stage.now());
         StaleDisks staleDisks =

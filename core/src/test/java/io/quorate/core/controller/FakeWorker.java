@@ -11,6 +11,7 @@ import io.quorate.core.cluster.Watermark;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.message.Directive;
 import io.quorate.core.message.DirectiveReply;
+import io.quorate.core.message.HealthReport;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.message.PartitionReport.PeerProgress;
@@ -74,6 +75,10 @@ final class FakeWorker {
     long mapVersion;
     AccessRules access = AccessRules.NONE;
     long clockAheadMillis;
+    long syncMicros = 2_000;
+    long loggedBytes;
+    List<String> silent = List.of();
+    List<String> lossy = List.of();
     final TreeSet<String> unreachable = new TreeSet<>();
     final TreeSet<Integer> stalled = new TreeSet<>();
     final SortedMap<Integer, Replica> replicas = new TreeMap<>();
@@ -145,7 +150,21 @@ final class FakeWorker {
                 access.version(),
                 watermark,
                 loops,
-                partitioner);
+                partitioner,
+                Optional.of(health(stage)));
+    }
+
+    private HealthReport health(TestCluster stage) {
+        List<HealthReport.PartitionLoad> led = stage.loads.stream()
+                .filter(load -> stage.leader(load.partition()).equals(Optional.of(id)))
+                .toList();
+        return new HealthReport(
+                syncMicros,
+                loggedBytes,
+                silent,
+                lossy,
+                led.stream().mapToLong(HealthReport.PartitionLoad::commands).sum(),
+                led);
     }
 
     private List<PartitionReport> reports(TestCluster stage) {

@@ -34,7 +34,18 @@ class RedisEndpointsScenarioTest {
 
     private static ControllerSettings settings(Optional<Partitioner> partitioner) {
         return new ControllerSettings(
-                "c1", Optional.of(4), Optional.empty(), Optional.empty(), 3, 200, 6_000, 2_000, 2, "", partitioner);
+                "c1",
+                Optional.of(4),
+                Optional.empty(),
+                Optional.empty(),
+                3,
+                200,
+                6_000,
+                2_000,
+                2,
+                "",
+                partitioner,
+                true);
     }
 
     @Test

@@ -32,7 +32,8 @@ class RegionsScenarioTest {
                         2_000,
                         2,
                         "eu",
-                        Optional.empty()),
+                        Optional.empty(),
+                        true),
                 0);
         add(cluster, ids);
         return cluster.run(1_500);

@@ -237,7 +237,8 @@ class RegistrationScenarioTest {
                 2_000,
                 2,
                 "",
-                Optional.empty());
+                Optional.empty(),
+                true);
 
         cluster.failOver();
 

@@ -27,7 +27,8 @@ class ScaleScenarioTest {
                 2_000,
                 2,
                 "",
-                Optional.empty());
+                Optional.empty(),
+                true);
         TestCluster cluster = new TestCluster(settings, 0);
         IntStream.rangeClosed(1, workers).forEach(number -> cluster.add("w" + number).zone = "z" + number % 3);
         return cluster.run(1_500);

@@ -21,6 +21,7 @@ import io.quorate.core.controller.state.Move;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.message.Directive;
 import io.quorate.core.message.DirectiveReply;
+import io.quorate.core.message.HealthReport;
 import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.core.message.Message;
 import io.quorate.core.port.AdminRequest;
@@ -45,6 +46,7 @@ final class TestCluster {
 
     final SortedMap<String, FakeWorker> workers = new TreeMap<>();
     final List<MetadataCommand> log = new ArrayList<>();
+    final List<HealthReport.PartitionLoad> loads = new ArrayList<>();
     final List<String> logLines = new ArrayList<>();
     final List<Directive> sent = new ArrayList<>();
     final SortedMap<Long, HeartbeatResponse> responses = new TreeMap<>();
@@ -107,7 +109,8 @@ final class TestCluster {
                 2_000,
                 2,
                 "",
-                Optional.empty());
+                Optional.empty(),
+                true);
         return new TestCluster(settings, workers).run(1_500);
     }
 

@@ -243,6 +243,12 @@ public enum Setting {
             "",
             "Zone of the worker, as zone or region/zone. Replicas are spread across zones where possible.",
             WORKER),
+    DETECT_DEGRADED(
+            new Bool(),
+            "yes",
+            "Whether a worker with a slow disk or a broken link is marked as degraded and loses its leaders.",
+            CONTROLLER,
+            CLUSTER),
     LEADER_REGION(
             new Text(), "", "Preferred region for partition leaders. Must be the same on all controllers.", CONTROLLER),
     WORKERS(

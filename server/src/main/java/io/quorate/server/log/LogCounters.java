@@ -13,6 +13,9 @@ final class LogCounters {
     final AtomicLong preparationFailures = new AtomicLong();
     volatile boolean starved;
 
+    /** When the running sync began; 0 if there is none. */
+    volatile long syncStartNanos;
+
     LogStats read(long pendingBytes) {
         return new LogStats(
                 recordsWritten.get(),

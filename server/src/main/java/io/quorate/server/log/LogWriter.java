@@ -93,7 +93,9 @@ final class LogWriter {
         ByteBuffer bytes = block.seal(segment.segmentId(), logId, durableNumber + 1, durableNumber);
         int length = bytes.remaining();
         long startNanos = System.nanoTime();
+        counters.syncStartNanos = startNanos;
         segment.write(bytes);
+        counters.syncStartNanos = 0;
         counters.syncNanosTotal.addAndGet(System.nanoTime() - startNanos);
         counters.syncs.incrementAndGet();
         counters.bytesWritten.addAndGet(length);

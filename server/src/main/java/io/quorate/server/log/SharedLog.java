@@ -140,6 +140,12 @@ public final class SharedLog implements AutoCloseable {
         }
     }
 
+    /** Returns the age of the sync in progress, or 0. */
+    public long runningSyncNanos() {
+        long startNanos = counters.syncStartNanos;
+        return startNanos == 0 ? 0 : System.nanoTime() - startNanos;
+    }
+
     public LogStats stats() {
         return counters.read(pending.pendingBytes());
     }

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
@@ -231,6 +232,17 @@ final class GroupMember {
             return server.submitClientRequestAsync(request);
         } catch (IOException failed) {
             return CompletableFuture.failedFuture(failed);
+        }
+    }
+
+    /** Whether this is the leader, and a follower has synced more of the log. */
+    boolean isBehindFollower() {
+        try {
+            long flushed = server.getDivision(groupId).getRaftLog().getFlushIndex();
+            long[] matched = info().getFollowerMatchIndices();
+            return matched != null && LongStream.of(matched).anyMatch(index -> index > flushed);
+        } catch (IOException closed) {
+            return false;
         }
     }
 

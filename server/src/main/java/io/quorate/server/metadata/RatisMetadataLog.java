@@ -29,6 +29,7 @@ import org.slf4j.LoggerFactory;
  * <p>The other classes cover cases that Ratis does not:
  * <ul>
  * <li>crashes: {@link TornTail}, {@link UnfinishedPurge} and {@link TermFile};
+ * <li>a slow disk: {@link SlowDiskGuard};
  * <li>a lost data directory: {@link VoteGuard};
  * <li>permanent quorum loss: {@link ControllerRecovery} and {@link Era};
  * <li>changed addresses and mTLS: {@link GroupTransport}.
@@ -44,6 +45,7 @@ public final class RatisMetadataLog implements MetadataLog {
     private final LeadershipNotifier notifier;
     private final GroupMember member;
     private final Proposer proposer;
+    private final SlowDiskGuard diskGuard;
     private final Optional<Long> recoveredAtMillis;
     private final AtomicBoolean closed = new AtomicBoolean();
     private final AtomicBoolean failed = new AtomicBoolean();
@@ -80,6 +82,12 @@ public final class RatisMetadataLog implements MetadataLog {
                 member::submit,
                 listenerThread,
                 () -> activity().activeControllerId());
+        this.diskGuard = new SlowDiskGuard(member::isBehindFollower, () -> {
+            LOG.warn(
+                    "Controller {} is stepping down, because its disk is slower than another controller's",
+                    settings.controllerId());
+            stepDown();
+        });
         notifier.joined(member.info());
     }
 
@@ -119,7 +127,7 @@ public final class RatisMetadataLog implements MetadataLog {
         } else if (!now.active()) {
             callback.accept(new Rejected(RejectReason.NOT_ACTIVE, now.activeControllerId()));
         } else {
-            proposer.propose(command, callback);
+            proposer.propose(command, members().size() > 1 ? diskGuard.watch(callback) : callback);
         }
     }
 

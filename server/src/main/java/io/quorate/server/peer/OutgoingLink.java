@@ -2,6 +2,7 @@ package io.quorate.server.peer;
 
 import io.netty.channel.ConnectTimeoutException;
 import io.quorate.api.Bytes;
+import io.quorate.core.worker.PeerProbes.Segments;
 import io.quorate.server.peer.Handshake.Hello;
 import io.quorate.server.peer.Handshake.Rejection;
 import io.quorate.server.peer.Handshake.Welcome;
@@ -67,6 +68,10 @@ final class OutgoingLink {
 
     boolean writable() {
         return state instanceof State.Up && queue.queuedBytes() < PeerLimits.WRITABLE_BELOW_BYTES;
+    }
+
+    Segments segments() {
+        return state instanceof State.Up up ? up.connection().segments() : Segments.UNKNOWN;
     }
 
     boolean send(Bytes payload) {

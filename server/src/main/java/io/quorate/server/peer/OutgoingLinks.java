@@ -1,6 +1,7 @@
 package io.quorate.server.peer;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.worker.PeerProbes.Segments;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +67,11 @@ final class OutgoingLinks {
     boolean writable(String peerId) {
         OutgoingLink link = links.get(peerId);
         return link != null && link.writable();
+    }
+
+    Segments segments(String peerId) {
+        OutgoingLink link = links.get(peerId);
+        return link == null ? Segments.UNKNOWN : link.segments();
     }
 
     void tick() {

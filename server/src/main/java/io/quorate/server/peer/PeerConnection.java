@@ -1,6 +1,7 @@
 package io.quorate.server.peer;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.worker.PeerProbes.Segments;
 import io.quorate.server.peer.Handshake.Rejection;
 import io.quorate.server.peer.frame.Frame;
 import io.quorate.server.peer.frame.FrameQueue;
@@ -71,6 +72,10 @@ final class PeerConnection implements Transport.Receiver {
         String message =
                 SYSTEM_CALL.matcher(String.valueOf(failure.getMessage())).replaceFirst("");
         return CONNECTION_RESETS.contains(message) ? CLOSED_BY_PEER : message;
+    }
+
+    Segments segments() {
+        return transport.segments();
     }
 
     String remote() {

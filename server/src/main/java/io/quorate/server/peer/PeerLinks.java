@@ -1,6 +1,7 @@
 package io.quorate.server.peer;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.worker.PeerProbes.Segments;
 import io.vertx.core.Future;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +43,11 @@ public interface PeerLinks {
 
     /** Whether the connection for {@link #reply} is up and has a short queue. */
     boolean replyWritable(String peerId);
+
+    /** Returns the totals of the connection for {@link #request}, if the system counts them. */
+    default Segments segments(String peerId) {
+        return Segments.UNKNOWN;
+    }
 
     /** The bound listen address, or empty if this node does not listen. */
     Optional<HostPort> listeningAt();

@@ -3,6 +3,7 @@ package io.quorate.server.peer;
 import io.netty.channel.EventLoopGroup;
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.AlignedTicks;
+import io.quorate.core.worker.PeerProbes.Segments;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.VertxInternal;
@@ -78,6 +79,12 @@ final class TcpPeerLinks implements PeerLinks {
     public boolean writable(String peerId) {
         requireLoop();
         return outgoing.writable(peerId);
+    }
+
+    @Override
+    public Segments segments(String peerId) {
+        requireLoop();
+        return outgoing.segments(peerId);
     }
 
     @Override

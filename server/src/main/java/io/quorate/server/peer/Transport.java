@@ -1,5 +1,6 @@
 package io.quorate.server.peer;
 
+import io.quorate.core.worker.PeerProbes.Segments;
 import io.quorate.server.peer.frame.Frame;
 import io.vertx.core.Future;
 import java.util.List;
@@ -35,4 +36,8 @@ interface Transport {
 
     /** Describes the remote end for log lines. */
     String remote();
+
+    default Segments segments() {
+        return Segments.UNKNOWN;
+    }
 }

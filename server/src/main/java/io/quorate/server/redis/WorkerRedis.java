@@ -208,6 +208,14 @@ public final class WorkerRedis {
         }
 
         @Override
+        public void demoted() {
+            LOG.warn(
+                    "Worker {} is degraded or lacks the current map. It is closing its Redis connections, so that clients find their masters again.",
+                    settings.shared().peers().self());
+            List.copyOf(connections).forEach(RedisConnection::abort);
+        }
+
+        @Override
         public void cutOff(boolean isCutOff) {
             String worker = settings.shared().peers().self();
             if (isCutOff) {

@@ -91,6 +91,7 @@ final class ClusterSamples {
                 0,
                 new Watermark(2, 700),
                 1,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -108,7 +109,10 @@ final class ClusterSamples {
                 16,
                 48,
                 SOFTWARE,
-                false);
+                false,
+                Optional.empty(),
+                false,
+                List.of());
     }
 
     static AccessRules access() {

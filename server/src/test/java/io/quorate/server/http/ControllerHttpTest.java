@@ -116,7 +116,10 @@ class ControllerHttpTest {
                         0,
                         0,
                         ClusterSamples.SOFTWARE,
-                        false));
+                        false,
+                        Optional.empty(),
+                        false,
+                        List.of()));
         assertThat(send(port, "GET", "/workers")
                         .json()
                         .path("workers")

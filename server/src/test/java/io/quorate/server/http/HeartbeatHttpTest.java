@@ -34,7 +34,8 @@ class HeartbeatHttpTest {
             Optional.of(ClusterSamples.map()),
             Optional.of(ClusterSamples.access()),
             4,
-            Optional.empty());
+            Optional.empty(),
+            false);
 
     private final HttpFixture fixture = new HttpFixture();
     private final FakeControllerService controller = new FakeControllerService();
@@ -149,7 +150,8 @@ class HeartbeatHttpTest {
                         Optional.empty(),
                         Optional.empty(),
                         0,
-                        Optional.of("w2 is missing")),
+                        Optional.of("w2 is missing"),
+                        false),
                 new HeartbeatResponse.NotActive(Optional.empty()),
                 new HeartbeatResponse.NotReady("wait"),
                 new Rejected(Rejected.Kind.OTHER_SETTINGS, "no"))) {

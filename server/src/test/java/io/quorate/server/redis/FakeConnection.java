@@ -81,7 +81,7 @@ final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
                 access,
                 shared,
                 memory,
-                new Discovery(off, () -> ClusterMap.EMPTY, shared.peers()),
+                new Discovery(off, () -> ClusterMap.EMPTY, shared.peers(), _ -> Discovery.Fitness.FIT),
                 List.of());
     }
 

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 
 /** The workers w1 to w3, on the hosts h1 to h3, with all three Redis ports and a partition map that tests change. */
@@ -33,13 +34,16 @@ final class FakeWorkers {
     final FakeKeyspace keyspace = new FakeKeyspace();
     final FakePeers peers = new FakePeers();
     final List<Boolean> cutOffs = new ArrayList<>();
+    final Map<String, Discovery.Fitness> fitness = new TreeMap<>();
+    final AtomicInteger demotions = new AtomicInteger();
     private final Map<String, WorkerAddress> addresses = new TreeMap<>();
     private final Map<String, Worker> workers = new TreeMap<>();
     private final AccessService access;
     private final DiscoverySettings offered;
     private long version;
 
-    private record Worker(RedisSettings settings, ClientRegistry clients, List<Boolean> cutOffs)
+    private record Worker(
+            RedisSettings settings, ClientRegistry clients, List<Boolean> cutOffs, AtomicInteger demotions)
             implements Discovery.Listener {
         @Override
         public void announce(String channel, String message) {
@@ -49,6 +53,11 @@ final class FakeWorkers {
         @Override
         public void cutOff(boolean isCutOff) {
             cutOffs.add(isCutOff);
+        }
+
+        @Override
+        public void demoted() {
+            demotions.incrementAndGet();
         }
     }
 
@@ -85,11 +94,15 @@ final class FakeWorkers {
                 access,
                 shared,
                 new ClientMemory(1 << 28, (_, _) -> {}),
-                new Discovery(offered, keyspace::map, shared.peers()),
+                new Discovery(
+                        offered,
+                        keyspace::map,
+                        shared.peers(),
+                        process -> fitness.getOrDefault(process.id(), Discovery.Fitness.FIT)),
                 List.of(9));
         var clients = FakeConnection.newRegistry();
         ClientCommands.serve(shared.peers(), clients);
-        workers.put(id, new Worker(settings, clients, cutOffs));
+        workers.put(id, new Worker(settings, clients, cutOffs, demotions));
     }
 
     private Worker worker(String id) {

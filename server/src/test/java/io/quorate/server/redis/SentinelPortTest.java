@@ -3,6 +3,7 @@ package io.quorate.server.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Partitioner;
+import io.quorate.server.redis.discovery.Discovery;
 import io.quorate.server.redis.discovery.ServerMode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,24 @@ class SentinelPortTest {
 
     private final FakeWorkers workers = new FakeWorkers(Partitioner.SHA256);
     private final FakeConnection sentinel = workers.connect("w1", ServerMode.SENTINEL);
+
+    @Test
+    void aDegradedWorkerGivesUpItsClientsOnceItLeadsNothing() {
+        Discovery degraded = workers.settings("w2").discovery();
+        workers.fitness.put("w2", Discovery.Fitness.DEGRADED);
+        workers.run(1);
+        assertThat(workers.demotions).hasValue(0);
+
+        workers.lead(_ -> "w1");
+        workers.run(1);
+        assertThat(workers.demotions).hasValue(1);
+        assertThat(ServerMode.values()).filteredOn(degraded::accepts).containsExactly(ServerMode.STANDALONE);
+        assertThat(workers.call(sentinel, "SENTINEL replicas mymaster")).containsOnlyOnce("s_down");
+
+        workers.fitness.clear();
+        workers.run(1);
+        assertThat(ServerMode.values()).allMatch(degraded::accepts);
+    }
 
     /** The master's partition gets this leader, and w1 leads all others. */
     private void elect(String leader, int seconds) {

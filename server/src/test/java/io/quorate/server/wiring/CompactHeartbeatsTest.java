@@ -53,7 +53,8 @@ class CompactHeartbeatsTest {
                 Optional.empty(),
                 Optional.empty(),
                 FeatureLevel.V0_2,
-                levelProblem);
+                levelProblem,
+                false);
     }
 
     private static PeerIdentity identity(long incarnation) {
@@ -84,6 +85,7 @@ class CompactHeartbeatsTest {
                 0,
                 watermark,
                 1,
+                Optional.empty(),
                 Optional.empty());
     }
 

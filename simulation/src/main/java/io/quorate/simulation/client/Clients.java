@@ -5,8 +5,10 @@ import io.quorate.api.Command;
 import io.quorate.api.Outcome;
 import io.quorate.api.Partitioning;
 import io.quorate.api.ReadOutcome;
+import io.quorate.api.ReadRequest;
 import io.quorate.api.Revision;
 import io.quorate.api.ScanOutcome;
+import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
@@ -27,7 +29,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Simulated clients that write and read through any worker, and retry idempotent writes. */
 public final class Clients {
@@ -58,6 +62,7 @@ public final class Clients {
     private final CallRecorder recorder;
     private final Map<Long, PendingCall> inFlight = new TreeMap<>();
     private final Map<Bytes, Revision> acknowledged = new HashMap<>();
+    private final Set<Long> unappliedProbes = new TreeSet<>();
     private long lastRequestId;
     private int applied;
     private int served;
@@ -177,6 +182,34 @@ public final class Clients {
                 faultFree));
     }
 
+    /** Writes a key of each partition through each worker, lets the time pass, and returns whether all were applied. */
+    public boolean allWriteWithin(List<SimulatedWorker> workers, long nanos) {
+        Map<Integer, Bytes> keys = new TreeMap<>();
+        Workload.plainKeys().forEach(key -> keys.put(partitioning.of(key), key));
+        long now = cluster.time.nanos();
+        unappliedProbes.clear();
+        workers.forEach(worker -> keys.forEach((partition, key) -> {
+            unappliedProbes.add(++lastRequestId);
+            operations++;
+            send(new PendingCall(
+                    lastRequestId,
+                    key,
+                    partition,
+                    Optional.of(WriteRequest.of(new Command.Put(key, Value.json("value-" + lastRequestId)))),
+                    ReadRequest.linearizable(key),
+                    worker,
+                    worker.processEpoch(),
+                    now,
+                    now,
+                    1,
+                    acknowledged.getOrDefault(key, Revision.NONE),
+                    invariants.establishedTerm(partition),
+                    false));
+        }));
+        cluster.time.runUntil(now + nanos);
+        return unappliedProbes.isEmpty();
+    }
+
     private Optional<SimulatedWorker> anyWorker() {
         List<SimulatedWorker> up =
                 cluster.workers().stream().filter(SimulatedWorker::isUp).toList();
@@ -254,6 +287,7 @@ public final class Clients {
         }
         if (outcome instanceof Outcome.Applied done) {
             applied++;
+            unappliedProbes.remove(requestId);
             scans.acknowledged(call.partition(), done.revision().index());
             reads.acknowledged(call.partition(), done.revision());
             call.commands().stream()

@@ -45,6 +45,11 @@ final class Workload {
         return key(random.nextInt(ALL_KEYS));
     }
 
+    /** Returns those that take unconditional writes. */
+    static Stream<Bytes> plainKeys() {
+        return keys().limit(PLAIN);
+    }
+
     static Stream<Bytes> keys() {
         return IntStream.range(0, ALL_KEYS).mapToObj(Workload::key);
     }

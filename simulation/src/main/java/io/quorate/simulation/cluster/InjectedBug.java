@@ -128,7 +128,8 @@ public enum InjectedBug {
     GROUP_COUNTS_THE_DEAD("the controller group changes although the new group has no live majority"),
     LEVEL_IGNORES_THE_SILENT("the feature level rises regardless of unreachable nodes"),
     SURVIVOR_DOES_NOT_LISTEN("a controller that outlived its group trusts its own stale metadata"),
-    TWO_CONTROLLERS_DECIDE("a replaced controller keeps electing leaders in the same terms");
+    TWO_CONTROLLERS_DECIDE("a replaced controller keeps electing leaders in the same terms"),
+    IGNORE_SICK_WORKERS("the controller considers every worker fit that sends heartbeats");
 
     private final @Nullable Rule skipped;
     private final String description;

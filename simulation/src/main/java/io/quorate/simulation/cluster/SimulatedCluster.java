@@ -6,6 +6,7 @@ import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.cluster.Configuration;
+import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.PartitionState;
@@ -44,6 +45,8 @@ public final class SimulatedCluster {
     private final Coverage coverage = new Coverage();
     private final SnapshotChunks chunks = new SnapshotChunks();
     private int zones;
+    private boolean monitorsHealth;
+    private int loopsOfFirst = 1;
     private Observer observer = new Observer() {};
 
     /** @param drift whether monotonic clocks run at different rates */
@@ -68,6 +71,29 @@ public final class SimulatedCluster {
         Stream<String> processes = Stream.concat(workers.stream().map(worker -> worker.id), controllers.ids().stream());
         boolean allCurrent = this.profile.steady() || topology.partitioner() == Partitioner.CRC16;
         this.releases = new Releases(seed, allCurrent ? Stream.empty() : processes);
+    }
+
+    /** Lets the workers report their health. Call it before {@link #start}. */
+    public void monitorHealth() {
+        monitorsHealth = true;
+    }
+
+    public boolean monitorsHealth() {
+        return monitorsHealth;
+    }
+
+    /** Gives w1 a second loop, which may also fail by itself. Call it before {@link #start}. */
+    public void addLoop() {
+        loopsOfFirst = 2;
+        workers.add(new SimulatedWorker("w1~2", this, new UUID(seed, workers.size() + 1)));
+    }
+
+    int loops(String worker) {
+        return LoopId.shareProcess(worker, "w1") ? loopsOfFirst : 1;
+    }
+
+    public int processes() {
+        return workers.size() - loopsOfFirst + 1;
     }
 
     /** Starts all nodes and reports their events to the listener. */
@@ -186,7 +212,7 @@ public final class SimulatedCluster {
     }
 
     public SimulatedWorker worker(String id) {
-        return workers.get(Integer.parseInt(id.substring(1)) - 1);
+        return workers.get(id.indexOf('~') < 0 ? Integer.parseInt(id.substring(1)) - 1 : topology.workers());
     }
 
     /** Adds a worker, unless the limit is reached. */
@@ -243,7 +269,8 @@ public final class SimulatedCluster {
     }
 
     /** Every eleventh seed has its workers in two regions. */
-    public String zone(String worker) {
+    public String zone(String loop) {
+        String worker = LoopId.processOf(loop).id();
         if (zones > 0) {
             return "zone-" + Integer.parseInt(worker.substring(1)) % zones;
         }

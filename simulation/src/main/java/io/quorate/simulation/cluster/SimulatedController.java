@@ -82,7 +82,8 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
                         2_000,
                         2,
                         Zones.region(cluster.zone("w1")),
-                        Optional.of(topology.partitioner())),
+                        Optional.of(topology.partitioner()),
+                        cluster.monitorsHealth() && !cluster.hasBug(InjectedBug.IGNORE_SICK_WORKERS)),
                 new UUID(topology.replicas(), time.random().nextLong()),
                 cluster.controllerRules());
         cluster.network.connect(id, this);
@@ -189,7 +190,7 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
         }
     }
 
-    void link(String worker, Link link) {
+    public void link(String worker, Link link) {
         if (connected.contains(worker)) {
             handle(new ControllerInput.LinkChanged(worker, link));
         }
@@ -228,6 +229,9 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
     }
 
     private void connect(ControllerEffect.Connect connect) {
+        if (cluster.monitorsHealth()) {
+            connected.retainAll(connect.workers().keySet());
+        }
         for (String worker : connect.workers().keySet()) {
             if (connected.add(worker)) {
                 whileAlive(500_000, () -> link(worker, cluster.worker(worker).isUp() ? Link.CONNECTED : Link.REFUSED));

@@ -6,17 +6,22 @@ import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse;
+import io.quorate.core.worker.HealthMonitor;
 import io.quorate.core.worker.HeartbeatSchedule;
+import io.quorate.core.worker.PeerProbes;
 import io.quorate.core.worker.WorkerCore;
 import io.quorate.simulation.machine.Event;
 import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Timeline;
 import io.quorate.simulation.machine.Violation;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends a worker's heartbeats to the active controller: periodically, and immediately on a problem. At most one is in
@@ -32,6 +37,7 @@ final class SimulatedHeartbeats {
     private final TreeSet<String> unreachable = new TreeSet<>();
     private Optional<UUID> clusterId = Optional.empty();
     private HeartbeatSchedule heartbeatSchedule = new HeartbeatSchedule(INTERVAL_MILLIS);
+    private @Nullable HealthMonitor health;
     private long processEpoch;
     private long sequence;
     private boolean full;
@@ -44,7 +50,11 @@ final class SimulatedHeartbeats {
         this.time = cluster.time;
     }
 
-    void start() {
+    void start(Supplier<HealthMonitor.Syncs> syncs) {
+        health = new HealthMonitor(worker.id, worker.core().orElseThrow(), worker.now());
+        if (cluster.monitorsHealth()) {
+            measure(syncs);
+        }
         processEpoch++;
         sequence = 0;
         full = true;
@@ -52,6 +62,33 @@ final class SimulatedHeartbeats {
         inFlight = false;
         unreachable.clear();
         schedule(processEpoch);
+    }
+
+    HealthMonitor health() {
+        return Objects.requireNonNull(health);
+    }
+
+    private void measure(Supplier<HealthMonitor.Syncs> syncs) {
+        worker.whileAlive(HealthMonitor.TICK_MILLIS * Now.NANOS_PER_MILLI, () -> measure(syncs));
+        if (health().isActive() && !worker.isPaused()) {
+            health().tick(syncs.get(), _ -> PeerProbes.Segments.UNKNOWN, worker.now())
+                    .forEach(id -> probe(cluster.worker(id)));
+            if (health().isUrgent()) {
+                sendSoon();
+            }
+        }
+    }
+
+    /** A probe takes no time, and is lost only on a cut link. */
+    private void probe(SimulatedWorker peer) {
+        if (!peer.isPaused()
+                && cluster.network.reaches(worker.id, peer.id)
+                && cluster.network.reaches(peer.id, worker.id)) {
+            health().probeAnswered(
+                            peer.id,
+                            peer.core().orElseThrow().map().version(),
+                            peer.health().isFit());
+        }
     }
 
     void stop() {
@@ -152,8 +189,9 @@ final class SimulatedHeartbeats {
                 worker.diskIsFull(),
                 0,
                 worker.watermark(core),
-                1,
-                Optional.empty());
+                cluster.loops(worker.id),
+                Optional.empty(),
+                health().takeReport(true));
     }
 
     /** With CRC16, every incarnation advertises another address. */
@@ -170,11 +208,13 @@ final class SimulatedHeartbeats {
         }
         inFlight = false;
         if (!(response instanceof HeartbeatResponse.Accepted)) {
+            health().heartbeatFailed();
             worker.core().ifPresent(WorkerCore::reportsLost);
         }
         switch (response) {
             case HeartbeatResponse.Accepted received -> {
                 full = received.fullReportWanted();
+                health().heartbeatAccepted(received.degraded());
                 clusterId = Optional.of(received.cluster());
                 worker.core().ifPresent(core -> core.level(received.level()));
                 sendAgain |= !worker.isConfirmed();
@@ -205,6 +245,7 @@ final class SimulatedHeartbeats {
 
     private void onTimeout(long epoch, long number) {
         if (epoch == processEpoch && number == sequence && inFlight) {
+            health().heartbeatFailed();
             inFlight = false;
             worker.core().ifPresent(WorkerCore::reportsLost);
         }

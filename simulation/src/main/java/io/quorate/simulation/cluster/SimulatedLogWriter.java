@@ -3,14 +3,22 @@ package io.quorate.simulation.cluster;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.LogRecord;
 import io.quorate.core.replica.state.Effect;
+import io.quorate.core.worker.HealthMonitor;
 
 /** Syncs a worker's log one block at a time. A block contains the records appended before its write started. */
 final class SimulatedLogWriter {
     private static final long MIN_SYNC_NANOS = 100_000;
+    private static final long SICK_POLL_NANOS = 50_000_000;
 
     private final SimulatedWorker worker;
     private final SimulatedCluster cluster;
     private boolean syncing;
+    private long startNanos;
+    private long syncs;
+    private long syncNanos;
+
+    /** While the disk is sick, a sync ends only when it has taken this long. */
+    long minSyncNanos;
 
     SimulatedLogWriter(SimulatedWorker worker, SimulatedCluster cluster) {
         this.worker = worker;
@@ -19,6 +27,12 @@ final class SimulatedLogWriter {
 
     void start() {
         syncing = false;
+        syncs = 0;
+        syncNanos = 0;
+    }
+
+    HealthMonitor.Syncs syncs() {
+        return new HealthMonitor.Syncs(syncs, syncNanos, 0, syncing ? cluster.time.nanos() - startNanos : 0);
     }
 
     void persist(Effect.Persist persist) {
@@ -36,6 +50,7 @@ final class SimulatedLogWriter {
     private void write() {
         if (!syncing) {
             syncing = true;
+            startNanos = cluster.time.nanos();
             long upTo = worker.disk().lastSequence();
             long maxNanos = worker.maxSyncMicros() * 1_000;
             long minNanos = cluster.profile().steady() ? maxNanos * 3 / 4 : MIN_SYNC_NANOS;
@@ -44,6 +59,12 @@ final class SimulatedLogWriter {
     }
 
     private void written(long upTo) {
+        if (cluster.time.nanos() - startNanos < minSyncNanos) {
+            worker.whileAlive(SICK_POLL_NANOS, () -> written(upTo));
+            return;
+        }
+        syncs++;
+        syncNanos += cluster.time.nanos() - startNanos;
         worker.disk().syncLogTo(upTo);
         syncing = false;
         if (upTo < worker.disk().lastSequence()) {

@@ -16,6 +16,7 @@ import io.quorate.core.replica.ReplicaInspector;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.RecoveredReplica;
 import io.quorate.core.wire.MessageCodecV1;
+import io.quorate.core.worker.HealthMonitor;
 import io.quorate.core.worker.WorkerCore;
 import io.quorate.simulation.machine.Event;
 import io.quorate.simulation.machine.Invariant;
@@ -65,6 +66,7 @@ public final class SimulatedWorker {
     long taskStartNanos = Long.MIN_VALUE;
 
     private @Nullable WorkerCore core;
+
     private @Nullable SimulatedConnections connections;
     private @Nullable Map<Integer, RecoveredReplica> recoveredWhileDown;
     private final Deque<Image> images = new ArrayDeque<>();
@@ -128,6 +130,15 @@ public final class SimulatedWorker {
 
     public Optional<WorkerCore> core() {
         return Optional.ofNullable(core);
+    }
+
+    public HealthMonitor health() {
+        return heartbeats.health();
+    }
+
+    /** Makes each sync take at least this long, including the running one; 0 heals the disk. */
+    public void delaySyncs(long nanos) {
+        log.minSyncNanos = nanos;
     }
 
     public SimulatedDisk disk() {
@@ -212,7 +223,7 @@ public final class SimulatedWorker {
         });
         cluster.controllers().all().forEach(controller -> controller.link(id, Link.CONNECTED));
         cluster.workers().forEach(other -> other.heartbeats.reached(id));
-        heartbeats.start();
+        heartbeats.start(log::syncs);
         maintenance.start();
     }
 

@@ -220,8 +220,7 @@ public final class FaultInjector {
     }
 
     private void settings(RandomGenerator random) {
-        int replicas =
-                random.nextInt(1, Math.min(MAX_REPLICAS, cluster.workers().size()) + 1);
+        int replicas = random.nextInt(1, Math.min(MAX_REPLICAS, cluster.processes()) + 1);
         int writeQuorum = random.nextInt(1, replicas + 1);
         if (writeQuorum > 1 || isNothingCorrupted()) {
             cluster.controllers()

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /** Injects network partitions and slow links, and repairs them after a random time. */
-final class LinkFaults {
+public final class LinkFaults {
     private final SimulatedCluster cluster;
     private final Timeline time;
 
-    LinkFaults(SimulatedCluster cluster) {
+    public LinkFaults(SimulatedCluster cluster) {
         this.cluster = cluster;
         this.time = cluster.time;
     }
@@ -82,7 +82,7 @@ final class LinkFaults {
         });
     }
 
-    void notifyLinksUp() {
+    public void notifyLinksUp() {
         for (SimulatedWorker one : cluster.workers()) {
             for (SimulatedWorker other : cluster.workers()) {
                 if (one != other && cluster.network.reaches(one.id, other.id)) {

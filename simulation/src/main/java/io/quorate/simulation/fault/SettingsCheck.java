@@ -30,9 +30,21 @@ public final class SettingsCheck {
 
     /** Changes the write quorum, often without changing the number of replicas. */
     public void change() {
-        int max = Math.min(MAX_REPLICAS, cluster.workers().size());
+        int max = Math.min(MAX_REPLICAS, cluster.processes());
         int replicas = random.nextBoolean() ? settings().replicas() : random.nextInt(1, max + 1);
-        SettingChange change = new SettingChange(Optional.of(replicas), Optional.of(random.nextInt(1, replicas + 1)));
+        change(replicas, random.nextInt(1, replicas + 1));
+    }
+
+    /** Changes the settings unless a partition can commit and elect without any one member. */
+    public void tolerateOneFault() {
+        int quorum = settings().effectiveWriteQuorum();
+        if (quorum == 1 || quorum == settings().replicas()) {
+            change(3, 2);
+        }
+    }
+
+    private void change(int replicas, int writeQuorum) {
+        SettingChange change = new SettingChange(Optional.of(replicas), Optional.of(writeQuorum));
         cluster.controllers().active().ifPresent(active -> active.configure(change));
         cluster.time.runUntil(cluster.time.nanos() + PAUSE_NANOS);
     }

@@ -72,6 +72,12 @@ final class LessonRunner {
                         click("read", rest.subList(0, 1));
                     }
                 });
+            case "write-until" ->
+                await(rest.subList(1, rest.size()), () -> {
+                    if (both.stream().allMatch(Experiment::isIdle)) {
+                        click("write", rest.subList(0, 1));
+                    }
+                });
             default -> click(tokens.getFirst(), rest);
         }
     }

@@ -67,6 +67,7 @@ final class QuorateModel implements Model, Observer {
                 .connectAll();
         recorder = new PartitionRecorder(
                 cluster, keys.indexOf(shownKey), Optional.of(Bytes.utf8(shownKey)), links.recording());
+        cluster.monitorHealth();
         cluster.start(this);
         cluster.time.runUntil(WARM_UP_NANOS);
         cluster.time.listen(recorder);

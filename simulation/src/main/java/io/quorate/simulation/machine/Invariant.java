@@ -44,7 +44,10 @@ public enum Invariant {
     GROUP_KEEPS_DECISIONS(
             "after a controller group change, every majority has all committed metadata, and a majority is alive"),
     EVERY_PROCESS_READS("no metadata is committed that a node of the cluster cannot read"),
-    CORE_CHECK("the core's own assertions hold");
+    CORE_CHECK("the core's own assertions hold"),
+    SERVES_DURING_FAULT(
+            "while a disk stays slow or a link broken, at most one worker is unfit, and the others serve promptly"),
+    ONE_REPLICA_PER_PROCESS("no two members of a configuration are loops of one process");
 
     private final String description;
 

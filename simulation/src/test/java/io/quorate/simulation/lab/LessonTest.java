@@ -204,4 +204,14 @@ class LessonTest {
             assertThat(side.stops().get(3).at() - side.stops().get(2).at()).isLessThan(10_000);
         }
     }
+
+    @Test
+    void writesAreFastAgainOnceTheSlowLeaderIsReplaced() throws BadLinkException {
+        Played played = play("slow-disk", "(ok ){3,}(unknown )?(ok )*ok", "(ok )+ok");
+        int sent = played.quorate().stops().get(2).at();
+
+        assertThat(played.quorate().said()).anyMatch(text -> text.contains("is degraded"));
+        assertThat(played.quorate().film().calls().getLast().until() - sent).isLessThan(400);
+        assertThat(played.beside().film().calls().getLast().until() - sent).isGreaterThan(700);
+    }
 }

@@ -1,6 +1,7 @@
 package io.quorate.acceptance.torture.cluster;
 
 import io.quorate.cli.Pause;
+import io.quorate.core.cluster.LoopId;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -65,11 +67,22 @@ public final class ControllerView {
                 .map(Instant::parse);
     }
 
+    /** Returns the degraded workers with their causes. */
+    public Map<String, String> degraded() {
+        return getFromAny("/workers").stream()
+                .flatMap(document -> document.path("workers").valueStream())
+                .filter(worker -> worker.has("degraded"))
+                .collect(Collectors.toMap(
+                        worker -> worker.path("id").asString(),
+                        worker -> worker.path("degraded").asString()));
+    }
+
     /** Returns the number of workers that are up, or 0 if no controller responds. */
     private long workersUp() {
         return getFromAny("/workers").stream()
                 .flatMap(document -> document.path("workers").valueStream())
-                .filter(worker -> worker.path("status").asString("").equals("up"))
+                .filter(worker -> worker.path("status").asString("").equals("up")
+                        && LoopId.of(worker.path("id").asString()).isFirst())
                 .count();
     }
 

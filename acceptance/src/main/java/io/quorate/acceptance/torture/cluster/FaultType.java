@@ -27,7 +27,11 @@ public enum FaultType {
     /** The disk of a worker fills up and is freed again. */
     FILL_DISK,
     /** The backup directory is temporarily unavailable. */
-    TARGET_AWAY;
+    TARGET_AWAY,
+    /** The syncs of a worker or of the active controller are slow, or do not return. */
+    SLOW_DISK,
+    /** A fifth of the packets between a worker and the other nodes are lost. */
+    PACKET_LOSS;
 
     /** The name on the command line. */
     public String cliName() {

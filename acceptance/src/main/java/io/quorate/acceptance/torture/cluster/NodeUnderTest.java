@@ -2,6 +2,7 @@ package io.quorate.acceptance.torture.cluster;
 
 import io.quorate.acceptance.harness.ChildProcess;
 import io.quorate.acceptance.torture.machine.RunCleanup;
+import io.quorate.acceptance.torture.machine.SlowSyncs;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.cluster.Signals;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -123,6 +125,10 @@ public final class NodeUnderTest {
         boolean inTime = awaitExit(STOP_TIMEOUT);
         kill();
         return inTime;
+    }
+
+    public SlowSyncs delaySyncs(Duration delay) {
+        return new SlowSyncs(Objects.requireNonNull(current()).process().pid(), delay);
     }
 
     public void pause() {

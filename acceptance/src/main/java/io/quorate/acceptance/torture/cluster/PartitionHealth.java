@@ -1,5 +1,6 @@
 package io.quorate.acceptance.torture.cluster;
 
+import io.quorate.core.cluster.LoopId;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -24,11 +25,12 @@ public record PartitionHealth(Map<Integer, String> leaders, Map<Integer, Set<Str
             int partition = each.path("partition").asInt(-1);
             String leader = each.path("leader").asString("");
             if (!leader.isEmpty()) {
-                leaders.put(partition, leader);
+                leaders.put(partition, LoopId.processOf(leader).id());
             }
             Set<String> workers = new TreeSet<>();
             for (JsonNode replica : each.path("replicas")) {
-                workers.add(replica.path("worker").asString(""));
+                workers.add(
+                        LoopId.processOf(replica.path("worker").asString("")).id());
             }
             replicas.put(partition, workers);
         }

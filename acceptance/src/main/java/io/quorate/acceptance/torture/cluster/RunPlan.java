@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param secure whether clients authenticate over TLS while the security mode is switched on and off
  * @param longRequests whether clients also send several long requests at a time
  * @param restores the number of restore points to test at the end; 0 disables the backup
+ * @param loops of each worker
  */
 public record RunPlan(
         long seed,
@@ -30,7 +31,8 @@ public record RunPlan(
         int port,
         boolean secure,
         boolean longRequests,
-        int restores) {
+        int restores,
+        int loops) {
     public static final int PARTITIONS = 16;
 
     /** One more than the number of replicas, so that a replica can be replaced. */

@@ -4,8 +4,10 @@ import io.quorate.acceptance.torture.machine.Loopback;
 import io.quorate.acceptance.torture.machine.Namespaces;
 import io.quorate.acceptance.torture.machine.Network;
 import io.quorate.acceptance.torture.machine.RunTag;
+import io.quorate.acceptance.torture.machine.SlowSyncs;
 import io.quorate.acceptance.torture.machine.SmallDisk;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -22,9 +24,22 @@ public final class TortureEnvironment implements AutoCloseable {
     public TortureEnvironment(RunPlan plan, Consumer<String> onUnexpectedExit) {
         RunTag tag = RunTag.ofThisProcess();
         this.network = this.<Network>setUp(plan, FaultType.CUT, () -> Namespaces.create(tag, RunPlan.NODES))
+                .or(() -> setUp(plan, FaultType.PACKET_LOSS, () -> Namespaces.create(tag, RunPlan.NODES)))
                 .orElseGet(Loopback::new);
+        require(plan, FaultType.SLOW_DISK, SlowSyncs::requireSupport);
+        require(plan, FaultType.PACKET_LOSS, () -> {
+            network.losePackets("w1", List.of("w2"), 1);
+            network.heal();
+        });
         this.smallDisk = setUp(plan, FaultType.FILL_DISK, () -> SmallDisk.mount(tag, TorturedCluster.smallDisk(plan)));
         this.cluster = new TorturedCluster(plan, network, smallDisk.isPresent(), onUnexpectedExit);
+    }
+
+    private void require(RunPlan plan, FaultType type, Runnable check) {
+        var _ = setUp(plan, type, () -> {
+            check.run();
+            return true;
+        });
     }
 
     /** Creates the resource that a fault type needs, unless the type is disabled or this machine does not support it. */
@@ -32,7 +47,7 @@ public final class TortureEnvironment implements AutoCloseable {
         try {
             return plan.faults().contains(type) ? Optional.of(resource.get()) : Optional.empty();
         } catch (IllegalStateException unsupported) {
-            unsupportedFaults.put(type, String.valueOf(unsupported.getMessage()));
+            unsupportedFaults.putIfAbsent(type, String.valueOf(unsupported.getMessage()));
             return Optional.empty();
         }
     }

@@ -35,6 +35,11 @@ public final class TorturedCluster implements AutoCloseable {
 
     private static final int PEER_PORT_OFFSET = 1_000;
     private static final int REDIS_PORT_OFFSET = -1_000;
+
+    /** Relative to the Redis port. */
+    public static final int SENTINEL_PORT_OFFSET = 100;
+
+    public static final int CLUSTER_PORT_OFFSET = 200;
     private static final int CONTROLLER_STEP = 100;
 
     private final RunPlan plan;
@@ -75,7 +80,11 @@ public final class TorturedCluster implements AutoCloseable {
         int number = Integer.parseInt(id.substring(1));
         boolean worker = id.startsWith("w");
         int http = worker ? plan.port() + number : plan.port() + (number - 1) * CONTROLLER_STEP;
-        return new NodePlan(id, worker ? Role.WORKER : Role.CONTROLLER, http, http + PEER_PORT_OFFSET);
+        return new NodePlan(
+                id,
+                worker ? Role.WORKER : Role.CONTROLLER,
+                http,
+                http + PEER_PORT_OFFSET + (worker ? (number - 1) * (plan.loops() - 1) : 0));
     }
 
     private Map<Setting, String> flags(String id) {
@@ -93,6 +102,9 @@ public final class TorturedCluster implements AutoCloseable {
                     Setting.CONTROLLER_ADDRESSES,
                     RunPlan.CONTROLLERS.stream().map(this::advertised).collect(Collectors.joining(",")));
             flags.put(Setting.DISK_RESERVE, Long.toString(DISK_RESERVE_BYTES));
+            flags.put(Setting.LOOPS, Integer.toString(plan.loops()));
+            flags.put(Setting.SENTINEL_PORT, Integer.toString(redisAddress(id).getPort() + SENTINEL_PORT_OFFSET));
+            flags.put(Setting.CLUSTER_PORT, Integer.toString(redisAddress(id).getPort() + CLUSTER_PORT_OFFSET));
             flags.put(Setting.LOG_MAX_BYTES, "64MiB");
             flags.put(Setting.REDELIVER, Integer.toString(REDELIVERED_DATABASE));
             flags.put(Setting.REDIS_TIMEOUT, Long.toString(REDIS_TIMEOUT.toSeconds()));

@@ -8,6 +8,7 @@ import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.acceptance.torture.machine.Network;
+import io.quorate.acceptance.torture.machine.SlowSyncs;
 import io.quorate.acceptance.torture.machine.SmallDisk;
 import io.quorate.cli.Pause;
 import java.io.IOException;
@@ -63,6 +64,11 @@ public final class FaultInjector {
             case CUT -> networkPartitions.begin(random, worker(random, excluded), activeController(random, excluded));
             case FILL_DISK -> fillDisk(random, smallDisk.orElseThrow());
             case TARGET_AWAY -> makeTargetUnavailable(random);
+            case SLOW_DISK ->
+                slowDisk(
+                        random, random.nextInt(4) == 0 ? activeController(random, excluded) : worker(random, excluded));
+            case PACKET_LOSS ->
+                networkPartitions.losePackets(random, worker(random, excluded).id());
         };
     }
 
@@ -225,6 +231,19 @@ public final class FaultInjector {
                     disk.free();
                     worker.restartAfterAllowedExit();
                 });
+    }
+
+    private static ActiveFault slowDisk(SplittableRandom random, NodeUnderTest node) {
+        Duration delay = random.nextInt(3) == 0 ? SlowSyncs.FOREVER : Duration.ofMillis(random.nextLong(50, 500));
+        SlowSyncs slow = node.delaySyncs(delay);
+        String how = delay.equals(SlowSyncs.FOREVER) ? " do not return" : " take " + delay.toMillis() + " ms";
+        return ActiveFault.timed(
+                FaultType.SLOW_DISK,
+                "syncs of " + node.id() + how,
+                Set.of(node.id()),
+                System.nanoTime(),
+                random.nextLong(5_000, 15_000),
+                slow::close);
     }
 
     private ActiveFault makeTargetUnavailable(SplittableRandom random) {

@@ -75,7 +75,7 @@ public final class FaultScheduler {
     }
 
     /** Injects faults until the time is up and each type has had its turn, or until the cluster fails to recover. */
-    public void run(long seed, Duration duration) {
+    public void run(long seed, Duration duration, Runnable afterRecovery) {
         SplittableRandom seeds = new SplittableRandom(seed);
         Deque<FaultType> next = new ArrayDeque<>();
         long endNanos = System.nanoTime() + duration.toNanos();
@@ -89,6 +89,9 @@ public final class FaultScheduler {
             }
             healed = Pause.millis(random.nextLong(MIN_INTERVAL_MILLIS, MAX_INTERVAL_MILLIS))
                     && injectAndRecover(next.removeFirst(), random);
+            if (healed) {
+                afterRecovery.run();
+            }
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 
-/** Injects network partitions. */
+/** Injects network partitions and packet loss. */
 final class NetworkPartitions {
     private final Network network;
 
@@ -49,6 +49,17 @@ final class NetworkPartitions {
                 others.affectedWith(victim),
                 System.nanoTime(),
                 millis,
+                network::heal);
+    }
+
+    ActiveFault losePackets(SplittableRandom random, String victim) {
+        network.losePackets(victim, RunPlan.NODES, 20);
+        return ActiveFault.timed(
+                FaultType.PACKET_LOSS,
+                "20 % packet loss at " + victim,
+                Set.of(victim),
+                System.nanoTime(),
+                random.nextLong(5_000, 20_000),
                 network::heal);
     }
 

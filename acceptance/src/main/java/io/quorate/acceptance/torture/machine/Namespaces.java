@@ -36,6 +36,7 @@ public final class Namespaces implements Network {
     private final String prefix;
     private final Map<String, String> hosts = new LinkedHashMap<>();
     private final Set<List<String>> cuts = ConcurrentHashMap.newKeySet();
+    private final Set<String> filtered = ConcurrentHashMap.newKeySet();
 
     private Namespaces(RunTag tag, String prefix, List<String> ids) {
         this.tag = tag;
@@ -148,7 +149,22 @@ public final class Namespaces implements Network {
     }
 
     @Override
+    public void filter(String id, String match) {
+        nft(
+                id,
+                "add table ip faults; add chain ip faults arrivals { type filter hook input priority 0; }; add rule ip faults arrivals "
+                        + match + " drop");
+        filtered.add(id);
+    }
+
+    private void nft(String id, String commands) {
+        SystemCommand.runOrThrow(inside(id, List.of("nft", commands)).toArray(String[]::new));
+    }
+
+    @Override
     public void heal() {
+        filtered.forEach(id -> nft(id, "delete table ip faults"));
+        filtered.clear();
         for (List<String> pair : Set.copyOf(cuts)) {
             ip("-n", tag.of(pair.getFirst()), "neigh", "del", host(pair.getLast()), "dev", "eth0");
             cuts.remove(pair);

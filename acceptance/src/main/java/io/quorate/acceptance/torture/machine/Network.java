@@ -16,7 +16,21 @@ public interface Network extends AutoCloseable {
     /** Drops all packets from one node to another. */
     void cut(String from, String to);
 
-    /** Ends all network partitions. */
+    /** Drops the packets that arrive at a node and match an expression of nftables. */
+    default void filter(String id, String match) {
+        throw new IllegalStateException("Cannot filter the packets of " + id + " on this network.");
+    }
+
+    /** Drops a share of the packets between a node and the others, on arrival, because a sender would notice. */
+    default void losePackets(String id, List<String> others, int percent) {
+        String chance = " numgen random mod 100 < " + percent;
+        others.stream().filter(other -> !other.equals(id)).forEach(other -> {
+            filter(id, "ip saddr " + host(other) + chance);
+            filter(other, "ip saddr " + host(id) + chance);
+        });
+    }
+
+    /** Ends all network partitions and filters. */
     void heal();
 
     /** Releases the network's resources. All nodes must have exited. */

@@ -11,6 +11,7 @@ import io.quorate.cli.command.Terminal;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.RedisEndpoints;
+import io.quorate.core.message.HealthReport;
 import io.quorate.server.http.controller.AdminApi;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -100,9 +101,15 @@ public final class StatusCommand extends AdminCommand {
         List<String> lines = new ArrayList<>();
         lines.add("cluster " + health.cluster().orElse("not created yet") + ", active controller " + health.id());
         lines.add(health.workersUp() + " of " + health.workersRegistered() + " workers up");
-        lines.add(partitions(status.partitions()));
+        List<String> degraded = status.workers().stream()
+                .flatMap(worker -> worker.degraded().map(cause -> worker.id() + " is degraded: " + cause).stream())
+                .toList();
+        lines.addAll(degraded);
+        lines.add(partitions(status.partitions(), degraded.isEmpty() ? "all healthy" : "all replicated"));
         SettingsRollout.describe(status.partitions()).ifPresent(lines::add);
         lines.addAll(UnhealthyPartitions.lines(status.unhealthy()));
+        status.workers()
+                .forEach(worker -> worker.busy().orElse(List.of()).forEach(load -> lines.add(busy(worker, load))));
         lines.addAll(status.clocks());
         lines.addAll(releases(status));
         lines.addAll(security(status));
@@ -115,16 +122,27 @@ public final class StatusCommand extends AdminCommand {
         return String.join(System.lineSeparator(), lines);
     }
 
-    private static String partitions(AdminApi.Summary summary) {
+    private static String partitions(AdminApi.Summary summary, String ifHealthy) {
         if (summary.partitions() == 0) {
             return "no partitions yet: they are created once enough workers have joined";
         }
         String condition = summary.healthy()
-                ? "all healthy"
+                ? ifHealthy
                 : summary.underReplicated() + " under-replicated, " + summary.leaderless() + " without a leader, "
                         + summary.moving() + " moving";
         return summary.partitions() + (summary.hasSlots() ? " partitions of CRC16 slots, " : " partitions, ")
                 + summary.replicas() + " replicas, write quorum " + summary.writeQuorum() + ": " + condition;
+    }
+
+    private static String busy(AdminApi.Worker leader, HealthReport.PartitionLoad load) {
+        String databases = load.databases().stream().map(String::valueOf).collect(Collectors.joining(" and "));
+        return "partition " + load.partition() + " on " + leader.id() + " is busy: " + load.commands()
+                + " commands a second"
+                + switch (load.databases().size()) {
+                    case 0 -> "";
+                    case 1 -> " for Redis database " + databases;
+                    default -> " for Redis databases " + databases + ", which share it";
+                };
     }
 
     /** Returns the controllers' releases, and the nodes that block the next feature level. */
@@ -186,7 +204,9 @@ public final class StatusCommand extends AdminCommand {
     private static String workers(List<AdminApi.Worker> workers) {
         Table table = new Table("WORKER", "ADDRESS", "STATUS", "LEADERS", "REPLICAS", "ZONE", "RELEASE");
         for (AdminApi.Worker worker : workers) {
-            String state = worker.status() + (worker.diskLow().orElse(false) ? ", disk full" : "");
+            String state = worker.status()
+                    + (worker.diskLow().orElse(false) ? ", disk full" : "")
+                    + (worker.degraded().isPresent() ? ", degraded" : "");
             table.row(
                     worker.id(),
                     worker.address(),

@@ -91,10 +91,16 @@ public final class Election {
             PartitionState partition, PartitionTracker tracker, Now now) {
         NavigableMap<Member, LogPosition> suitable = new TreeMap<>(tracker.fenced);
         suitable.keySet().removeIf(member -> !isSuitable(tracker, member));
+        boolean awaitsSuitableLeader = !now.hasElapsed(tracker.termSinceNanos, SUITABLE_LEADER_WAIT_MILLIS);
+        NavigableMap<Member, LogPosition> fit = new TreeMap<>(suitable);
+        if (fit.keySet().removeIf(member -> !workers.fit(member))
+                && rules.fenceIsComplete(partition, fit.keySet(), workers::lost)) {
+            return fit;
+        }
         if (rules.fenceIsComplete(partition, suitable.keySet(), workers::lost)) {
             return suitable;
         }
-        boolean awaitsSuitableLeader = !now.hasElapsed(tracker.termSinceNanos, SUITABLE_LEADER_WAIT_MILLIS);
+
         boolean enough = rules.fenceIsComplete(partition, tracker.fenced.keySet(), workers::lost);
         return enough && (!awaitsSuitableLeader || hasSuitableCandidate(partition, tracker))
                 ? tracker.fenced
@@ -113,11 +119,13 @@ public final class Election {
         return workers.healthy(member) && !tracker.isCorrupted(member) && !tracker.avoided.equals(Optional.of(member));
     }
 
-    /** Prefers suitable members, then those in the leader region, then the configuration's order. */
+    /** Prefers suitable members, then those that are not degraded, those in the leader region, then the configuration's order. */
     private Optional<Member> candidate(Configuration configuration, List<Member> upToDate, PartitionTracker tracker) {
         List<Member> inOrder = configuration.members().stream()
                 .filter(upToDate::contains)
-                .sorted(Comparator.comparing(member -> !workers.inLeaderRegion(member)))
+                .sorted(Comparator.<Member, Boolean>comparing(
+                                member -> workers.degraded().contains(member.worker()))
+                        .thenComparing(member -> !workers.inLeaderRegion(member)))
                 .toList();
         return inOrder.stream()
                 .filter(member -> isSuitable(tracker, member))
@@ -127,7 +135,7 @@ public final class Election {
 
     private boolean awaitsPreferredLeader(PartitionState partition, PartitionTracker tracker, long since, Now now) {
         boolean replied = partition.configuration().members().stream()
-                .filter(member -> isSuitable(tracker, member))
+                .filter(member -> isSuitable(tracker, member) && workers.fit(member))
                 .findFirst()
                 .map(tracker.fenced::containsKey)
                 .orElse(true);

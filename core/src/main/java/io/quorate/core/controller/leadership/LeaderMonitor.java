@@ -26,6 +26,9 @@ public final class LeaderMonitor {
 
     private static final int PARTITIONS_PER_LEAD_TIMEOUT = 1_024;
 
+    /** How long a degraded leader stays if it has won the election that was to replace it. */
+    private static final long DEGRADED_RETRY_MILLIS = 30_000;
+
     private final ClusterState state;
     private final Workers workers;
     private final Election election;
@@ -105,7 +108,29 @@ public final class LeaderMonitor {
             worker.failoverLimiter.recordFailover(now);
             return suspicion;
         }
-        return notLeading(partition, worker, tracker, now);
+        return notLeading(partition, worker, tracker, now).or(() -> degraded(partition, leader, tracker, now));
+    }
+
+    /** A degraded leader may never answer a fence, so the other members must be able to take over by themselves. */
+    private Optional<String> degraded(PartitionState partition, Member leader, PartitionTracker tracker, Now now) {
+        if (!workers.degraded().contains(leader.worker())) {
+            return Optional.empty();
+        }
+        boolean isDue = tracker.avoided.equals(Optional.of(leader))
+                ? now.hasElapsed(tracker.termSinceNanos, DEGRADED_RETRY_MILLIS)
+                : tracker.termIsOldEnough(now);
+        boolean othersSuffice = partition.retained().stream()
+                .map(RetainedConfiguration::configuration)
+                .allMatch(each -> each.without(leader).stream()
+                                .filter(member -> workers.healthy(member)
+                                        && !workers.degraded().isFaulty(member.worker()))
+                                .count()
+                        >= Math.max(each.fenceQuorum(), each.writeQuorum()));
+        return isDue
+                        && othersSuffice
+                        && partition.configuration().members().stream().anyMatch(workers::fit)
+                ? Optional.of(leader.process() + " is degraded")
+                : Optional.empty();
     }
 
     private static Optional<String> suspicion(PartitionState partition, WorkerTracker worker) {

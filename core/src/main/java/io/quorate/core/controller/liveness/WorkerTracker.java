@@ -3,6 +3,7 @@ package io.quorate.core.controller.liveness;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Software;
+import io.quorate.core.message.HealthReport;
 import io.quorate.core.message.Heartbeat;
 import java.util.BitSet;
 import java.util.Optional;
@@ -30,6 +31,12 @@ public final class WorkerTracker {
     private static final long MAX_RESTART_MILLIS = 120_000;
 
     static final long MAP_RESEND_MILLIS = 1_000;
+
+    /** A busy worker reports at least every two seconds. */
+    private static final long REPORT_LIFETIME_MILLIS = 2_500;
+
+    /** A worker that has just come up, or whose heartbeat is this late, may fail to reply although its links work. */
+    private static final long RESPONSIVE_MILLIS = 1_000;
 
     /** The failure detector's verdict. */
     public enum Condition {
@@ -101,6 +108,10 @@ public final class WorkerTracker {
     long mapSentVersion;
     long mapSentNanos;
 
+    private HealthReport health = HealthReport.EMPTY;
+    private long healthNanos;
+    private long lastSyncMicros;
+
     WorkerTracker(String id, long heartbeatIntervalMillis, Now now) {
         this.id = id;
         this.loop = LoopId.of(id);
@@ -128,6 +139,25 @@ public final class WorkerTracker {
         skewMillis = heartbeat.wallMillis() - now.wallMillis();
         mapVersion = heartbeat.mapVersion();
         accessVersion = heartbeat.accessVersion();
+        heartbeat.health().ifPresent(report -> {
+            health = report;
+            healthNanos = now.monotonicNanos();
+            lastSyncMicros = report.syncMicros() > 0 ? report.syncMicros() : lastSyncMicros;
+        });
+    }
+
+    public HealthReport health(Now now) {
+        return now.hasElapsed(healthNanos, REPORT_LIFETIME_MILLIS) ? HealthReport.EMPTY : health;
+    }
+
+    Diagnosis.Observed observed(String peerAddress, Now now) {
+        return new Diagnosis.Observed(
+                loop.process().id(),
+                peerAddress.substring(peerAddress.lastIndexOf(':') + 1),
+                !draining && hasBeenUpFor(RESPONSIVE_MILLIS, now) && !hasNoHeartbeatFor(RESPONSIVE_MILLIS, now),
+                link == Link.CONNECTED,
+                health(now),
+                lastSyncMicros);
     }
 
     /** Waits for a worker that is shutting down about as long as it would take to rebuild this much (ADR 77). */
@@ -157,6 +187,7 @@ public final class WorkerTracker {
         unreachable.clear();
         stalled.clear();
         held.clear();
+        health = HealthReport.EMPTY;
         fullReport = false;
         failoverLimiter.reset();
         mapVersion = 0;

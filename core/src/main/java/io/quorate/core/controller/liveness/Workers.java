@@ -47,6 +47,7 @@ public final class Workers {
     /** The workers that another may have reported, so that the check of any other takes constant time. */
     private final SortedSet<String> reportedUnreachable = new TreeSet<>();
 
+    private DegradedWorkers degraded = new DegradedWorkers();
     private long graceStartNanos;
 
     public Workers(ControllerSettings settings, ClusterState state, Map<String, Link> links, Now now) {
@@ -59,6 +60,7 @@ public final class Workers {
     /** Returns a copy for a hypothetical state, with the selected workers down. */
     public Workers whatIf(ClusterState hypothetical, Predicate<RegisteredWorker> down, Now now) {
         Workers copy = new Workers(settings, hypothetical, Map.of(), now);
+        copy.degraded = degraded;
         hypothetical.workers().forEach((id, worker) -> {
             WorkerTracker real = tracker(id, now);
             WorkerTracker tracker = copy.tracker(id, now);
@@ -113,6 +115,26 @@ public final class Workers {
             }
         }
         return changed;
+    }
+
+    /** Compares the workers' health reports; returns the processes that have become degraded or have recovered. */
+    public SortedSet<String> diagnose(Now now) {
+        SortedMap<String, Diagnosis.Observed> observed = new TreeMap<>();
+        state.workers().forEach((id, worker) -> {
+            if (settings.detectDegraded() && !tracker(id, now).down()) {
+                observed.put(id, tracker(id, now).observed(worker.address().peer(), now));
+            }
+        });
+        return degraded.update(observed, now);
+    }
+
+    public DegradedWorkers degraded() {
+        return degraded;
+    }
+
+    /** Whether the member is healthy and not degraded. A degraded one leads only if no other can. */
+    public boolean fit(Member member) {
+        return healthy(member) && !degraded.contains(member.worker());
     }
 
     /** Re-evaluates a worker after its heartbeat; returns whether its condition changed. */
@@ -273,7 +295,7 @@ public final class Workers {
         boolean isNew = state.partitions().isEmpty();
         return state.workers().values().stream()
                 .filter(worker -> is(worker.id(), isNew ? WorkerTracker::acceptsEmptyReplicas : WorkerTracker::healthy))
-                .filter(worker -> !drained(worker.member()))
+                .filter(worker -> !drained(worker.member()) && !degraded.cannotReplicate(worker.id()))
                 .toList();
     }
 

@@ -63,6 +63,7 @@ public final class Balancer {
     private final IntFunction<PartitionTracker> trackers;
     private final int maxConcurrentMoves;
     private final PlacementPenalty penalty;
+    private final BusyPartitions busy = new BusyPartitions();
 
     public Balancer(
             ClusterState state,
@@ -80,12 +81,17 @@ public final class Balancer {
         this.penalty = new PlacementPenalty(workers.leaderRegion());
     }
 
+    public BusyPartitions busy() {
+        return busy;
+    }
+
     public void propose(Now now, MetadataBatch batch) {
         if (!clusterIsStable() || !hasCapacity(batch, maxConcurrentMoves * receivers())) {
             return;
         }
         List<RegisteredWorker> stable = workers.healthyWorkers().stream()
-                .filter(worker -> workers.is(worker.id(), tracker -> tracker.stable(now)))
+                .filter(worker ->
+                        workers.is(worker.id(), tracker -> tracker.stable(now)) && workers.fit(worker.member()))
                 .toList();
         List<RegisteredWorker> inRegion = stable.stream()
                 .filter(worker -> workers.inLeaderRegion(worker.member()))
@@ -95,10 +101,16 @@ public final class Balancer {
             moveToLeaderRegion(inRegion, now, batch);
         }
         if (batch.isEmpty()) {
+            spreadBusyLeaders(leading, now, batch);
+        }
+        if (batch.isEmpty()) {
             electPreferredLeaders(leading, now, batch);
         }
         if (batch.isEmpty()) {
             balanceLeaders(leading, now, batch);
+        }
+        if (!workers.degraded().isEmpty()) {
+            return;
         }
         if (batch.isEmpty()) {
             balanceZones(stable, batch);
@@ -142,8 +154,7 @@ public final class Balancer {
             Optional<Member> remoteLeader = partition.leader().filter(leader -> !workers.inLeaderRegion(leader));
             if ((remoteLeader.isPresent() || !workers.inLeaderRegion(members.getFirst()))
                     && hasCapacity(batch, maxConcurrentTransfers())
-                    && partition.move().isEmpty()
-                    && now.hasElapsed(tracker.termSinceNanos, TRANSFER_INTERVAL_MILLIS)) {
+                    && isSettled(partition, now)) {
                 members.stream()
                         .filter(member -> contains(inRegion, member) && isNearlyCaughtUp(partition, member, tracker))
                         .findFirst()
@@ -171,9 +182,54 @@ public final class Balancer {
         return Math.max(maxConcurrentMoves, state.partitions().size() / PARTITIONS_PER_TRANSFER);
     }
 
+    /** Takes one step at a time. A busy leader that is well placed becomes the preferred one, because a cold successor stalls. */
+    private void spreadBusyLeaders(List<RegisteredWorker> stable, Now now, MetadataBatch batch) {
+        List<LoadSpread.Transfer> transfers = new LoadSpread(state, workers, busy).transfers(stable);
+        boolean needsReplica = transfers.stream()
+                        .noneMatch(each -> each.partition().configuration().contains(each.to()))
+                && index.balances().isEmpty()
+                && workers.degraded().isEmpty();
+        for (LoadSpread.Transfer transfer : transfers) {
+            PartitionState partition = transfer.partition();
+            PartitionTracker tracker = trackers.apply(partition.partition());
+            if (!batch.isEmpty() || !isSettled(partition, now) || !isWarmEnough(transfer.to(), 1, now)) {
+                continue;
+            }
+            if (needsReplica) {
+                partition.configuration().members().reversed().stream()
+                        .filter(member -> movable(partition, member, transfer.to()))
+                        .findFirst()
+                        .ifPresent(member -> move(partition, member, transfer.to(), batch));
+            } else if (partition.configuration().contains(transfer.to())
+                    && isNearlyCaughtUp(partition, transfer.to(), tracker)) {
+                partition.leader().ifPresent(tracker::avoidNext);
+                makePreferred(partition, transfer.to(), "busy partitions are being spread", batch);
+            }
+        }
+        if (transfers.isEmpty()) {
+            state.partitions().values().stream()
+                    .filter(partition -> busy.contains(partition)
+                            && isSettled(partition, now)
+                            && !partition.isLedBy(preferredLeader(partition)))
+                    .forEach(partition -> partition
+                            .leader()
+                            .filter(leader -> contains(stable, leader) && contains(stable, preferredLeader(partition)))
+                            .ifPresent(leader -> makePreferred(
+                                    partition,
+                                    leader,
+                                    "the leader of a busy partition becomes the preferred one",
+                                    batch)));
+        }
+    }
+
+    private boolean isSettled(PartitionState partition, Now now) {
+        return partition.move().isEmpty()
+                && now.hasElapsed(trackers.apply(partition.partition()).termSinceNanos, TRANSFER_INTERVAL_MILLIS);
+    }
+
     private void electPreferredLeaders(List<RegisteredWorker> stable, Now now, MetadataBatch batch) {
         List<PartitionState> displaced = state.partitions().values().stream()
-                .filter(partition -> !partition.isLedBy(preferredLeader(partition)))
+                .filter(partition -> !partition.isLedBy(preferredLeader(partition)) && !busy.contains(partition))
                 .toList();
         Map<Member, Integer> missing = new TreeMap<>();
         displaced.forEach(partition -> missing.merge(preferredLeader(partition), 1, Integer::sum));
@@ -201,10 +257,13 @@ public final class Balancer {
         return partition.configuration().members().getFirst();
     }
 
-    /** Whether a worker that lacks this many of its leaders may get another. A restarted one gets them at an even pace. */
+    /** Whether a worker that lacks this many of its leaders may get another. A restarted or recovered one gets them at an even pace. */
     private boolean isWarmEnough(Member member, int missing, Now now) {
         int share = Math.max(missing, index.preferredLeaders(member.worker()));
         long dueMillis = WorkerTracker.STABLE_MILLIS + WARM_UP_MILLIS * (share - missing) / share;
+        if (workers.degraded().hasRecoveredWithin(member.worker(), dueMillis - WorkerTracker.STABLE_MILLIS, now)) {
+            return false;
+        }
         return state.worker(member.worker())
                         .filter(worker -> Incarnation.starts(worker.incarnation()) > 1)
                         .isEmpty()
@@ -252,8 +311,9 @@ public final class Balancer {
         }
     }
 
+    /** Returns those that may be moved to even out the counts. */
     private Stream<PartitionState> partitionsOf(Member member) {
-        return state.partitions(index.of(member.worker()));
+        return state.partitions(index.of(member.worker())).filter(partition -> !busy.contains(partition));
     }
 
     private static List<RegisteredWorker> byLoad(List<RegisteredWorker> workers, ToIntFunction<RegisteredWorker> load) {

@@ -83,7 +83,7 @@ public final class PartitionIndex {
         return load(worker).balances;
     }
 
-    int preferredLeaders(String worker) {
+    public int preferredLeaders(String worker) {
         return load(worker).preferredLeaders;
     }
 

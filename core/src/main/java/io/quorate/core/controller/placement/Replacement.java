@@ -28,6 +28,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -193,6 +194,9 @@ public final class Replacement {
         Configuration target = move.target();
         if (learners.stream().anyMatch(workers::lost)) {
             return Optional.of("the move is cancelled because the new replica was lost");
+        }
+        if (learners.stream().map(Member::worker).anyMatch(workers.degraded()::cannotReplicate)) {
+            return Optional.of("the move is cancelled because the new replica's worker is degraded");
         }
         if (target.members().stream().anyMatch(workers::lost) && !workers.canCommit(target)) {
             return Optional.of("the move is cancelled because another replica was lost");
@@ -419,14 +423,15 @@ public final class Replacement {
         }
     }
 
+    /** A replica on a degraded worker is still better than none. */
     Optional<Member> pickWorker(
             int partition, List<Member> members, MetadataBatch batch, Predicate<RegisteredWorker> allowed) {
-        return placement()
-                .pickWorker(
-                        partition,
-                        members,
-                        worker -> index.replicas(worker.id()) + batch.planned(worker.id()),
-                        allowed);
+        ToIntFunction<RegisteredWorker> load = worker -> index.replicas(worker.id()) + batch.planned(worker.id());
+        Optional<Member> best = placement().pickWorker(partition, members, load, allowed);
+        return best.filter(member -> workers.degraded().contains(member.worker()))
+                .flatMap(_ -> placement()
+                        .pickWorker(partition, members, load, allowed.and(worker -> workers.fit(worker.member()))))
+                .or(() -> best);
     }
 
     private int replicas() {

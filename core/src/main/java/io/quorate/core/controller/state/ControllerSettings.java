@@ -23,7 +23,8 @@ public record ControllerSettings(
         long checkIntervalMillis,
         int maxConcurrentMoves,
         String leaderRegion,
-        Optional<Partitioner> partitioner) {
+        Optional<Partitioner> partitioner,
+        boolean detectDegraded) {
     public static final int DEFAULT_PARTITIONS = 64;
 
     public static final int DEFAULT_REPLICAS = 3;

@@ -15,6 +15,7 @@ import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.replica.evaluation.AtomicLimit;
 import io.quorate.core.replica.quorum.BarrierQueue;
 import io.quorate.core.replica.quorum.Quorum;
+import io.quorate.core.replica.resource.LoadCounter;
 import io.quorate.core.replica.resource.WorkerResources;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.LeaderComponent;
@@ -51,6 +52,7 @@ public final class Leader {
     private final BackupStream backupStream;
     private final BarrierQueue barrierQueue;
     private final List<LeaderComponent> components;
+    private final LoadCounter load;
     private final long barrier;
     private boolean established;
 
@@ -60,6 +62,7 @@ public final class Leader {
     public Leader(Replica replica, WorkerResources worker, Directive.Lead directive) {
         this.replica = replica;
         this.context = worker.context();
+        this.load = worker.load();
         this.barrier = replica.log().last().index() + 1;
         this.quorum = new Quorum(replica, context, worker.memory(), directive, this::advance);
         this.pipeline = LeaderContext.of(replica, context, quorum, worker.transactions());
@@ -119,6 +122,7 @@ public final class Leader {
         if (!(request instanceof ClientRequest.Step step && step.request() instanceof TransactionRequest.Commit)) {
             transactions.participant.applyCommits();
         }
+        load.add(replica.partition, request);
         switch (request) {
             case ClientRequest.Write(WriteRequest write) -> writers.http().write(origin, write, deadlineNanos, null);
             case ClientRequest.Transact(WriteRequest write, int _) ->

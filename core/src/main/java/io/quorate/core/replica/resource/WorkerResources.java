@@ -22,6 +22,7 @@ public record WorkerResources(
         Backpressure backpressure,
         RedisRuntime redis,
         TransactionCounts transactions,
+        LoadCounter load,
         Map<Integer, Revision> horizons) {
 
     /** @param lastSequence the sequence number of the last record in the shared log */
@@ -34,6 +35,7 @@ public record WorkerResources(
                 new Backpressure(log, context.settings.maxBacklogBytes()),
                 new RedisRuntime(new Keyspace(), new RedisScheduler(context), new RedisScheduler(context)),
                 new TransactionCounts(),
+                new LoadCounter(),
                 new LinkedHashMap<>());
     }
 }

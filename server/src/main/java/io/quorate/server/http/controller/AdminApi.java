@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.quorate.api.Partitioner;
 import io.quorate.core.cluster.RedisEndpoints;
+import io.quorate.core.message.HealthReport;
 import io.quorate.core.port.ControllerService.ReplicaView;
 import io.quorate.core.port.ControllerService.SettingsProgress.InForce;
 import java.util.List;
@@ -96,7 +97,9 @@ public final class AdminApi {
             Optional<String> version,
             Optional<Integer> level,
             Optional<Boolean> certified,
-            Optional<RedisEndpoints> redis)
+            Optional<RedisEndpoints> redis,
+            Optional<String> degraded,
+            Optional<List<HealthReport.PartitionLoad>> busy)
             implements Node {
         public boolean up() {
             return status.equals("up");

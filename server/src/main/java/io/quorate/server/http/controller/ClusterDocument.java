@@ -1,5 +1,6 @@
 package io.quorate.server.http.controller;
 
+import io.quorate.core.message.HealthReport;
 import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.ControllerService.ClusterView;
 import io.quorate.core.port.ControllerService.ControllerStatus;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
@@ -88,6 +90,19 @@ final class ClusterDocument {
         json.writeNumberProperty(
                 "heartbeatSecondsAgo", TimeUnit.MILLISECONDS.toSeconds(worker.lastHeartbeatMillisAgo()));
         json.writeNumberProperty("clockSkewMillis", worker.clockSkewMillis() / SKEW_STEP_MILLIS * SKEW_STEP_MILLIS);
+        worker.degraded().ifPresent(cause -> json.writeStringProperty("degraded", cause));
+        List<List<Integer>> sharing = worker.busy().stream()
+                .map(HealthReport.PartitionLoad::databases)
+                .filter(databases -> databases.size() > 1)
+                .toList();
+        if (!sharing.isEmpty()) {
+            json.writeStringProperty(
+                    "sharing",
+                    sharing.stream()
+                            .map(databases ->
+                                    databases.stream().map(String::valueOf).collect(Collectors.joining(" and ")))
+                            .collect(Collectors.joining(", ")));
+        }
         json.writeNumberProperty("leads", worker.leads());
         json.writeNumberProperty("holds", worker.holds());
         json.writeName("redis");

@@ -98,7 +98,9 @@ final class ClusterHandler {
                 Optional.of(view.software().version()),
                 Optional.of(view.software().level()),
                 Optional.of(view.software().certified()),
-                Optional.of(view.address().redis()));
+                Optional.of(view.address().redis()),
+                view.degraded(),
+                Optional.of(view.busy()).filter(busy -> !busy.isEmpty()));
     }
 
     void partitions(Exchange exchange) {

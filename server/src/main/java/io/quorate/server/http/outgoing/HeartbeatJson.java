@@ -46,6 +46,8 @@ public final class HeartbeatJson {
             .put("loops", 1)
             .putNull("levelProblem")
             .putNull("partitioner")
+            .putNull("health")
+            .put("degraded", false)
             .set("watermark", MAPPER.valueToTree(Watermark.NONE))
             .set("software", MAPPER.valueToTree(Software.FIRST_RELEASE));
 
@@ -75,6 +77,9 @@ public final class HeartbeatJson {
 
     public static Bytes write(Heartbeat heartbeat) {
         ObjectNode members = MAPPER.valueToTree(heartbeat);
+        if (heartbeat.health().isEmpty()) {
+            members.remove("health");
+        }
         if (heartbeat.partitioner().isEmpty()) {
             members.remove("partitioner");
         }
@@ -90,7 +95,14 @@ public final class HeartbeatJson {
     }
 
     public static Bytes write(HeartbeatResponse response) {
-        return versioned(MAPPER.valueToTree(response));
+        return versioned(members(response));
+    }
+
+    private static ObjectNode members(HeartbeatResponse response) {
+        ObjectNode members = MAPPER.valueToTree(response);
+        return response instanceof HeartbeatResponse.Accepted accepted && !accepted.degraded()
+                ? members.without("degraded")
+                : members;
     }
 
     /** Returns empty unless the body contains a valid reply of this version. */
@@ -105,7 +117,7 @@ public final class HeartbeatJson {
      */
     public static void writeMembers(HeartbeatResponse response, JsonGenerator json, List<String> present) {
         json.writeNumberProperty("version", VERSION);
-        MAPPER.valueToTree(response).properties().stream()
+        members(response).properties().stream()
                 .filter(member -> !present.contains(member.getKey()))
                 .forEach(member -> {
                     json.writeName(member.getKey());

@@ -43,6 +43,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -54,7 +55,7 @@ import tools.jackson.core.JsonGenerator;
 public final class WorkerHttp {
     private static final String PATHS =
             "/kv, /kv/{key}, /collections/{key}, /batch, /sessions, /watch, /keys, /replicate/{key}, /scan-position,"
-                    + " /pull, /stats, /activity, /map, /health, /livez, /readyz, /rolloutz, /metrics, /openapi.json";
+                    + " /pull, /stats, /activity, /map, /health, /livez, /readyz, /rolloutz, /trafficz, /metrics, /openapi.json";
 
     private final WorkerService service;
     private final AccessService access;
@@ -130,7 +131,7 @@ public final class WorkerHttp {
             return Permission.AUTHENTICATED;
         }
         return switch (path) {
-            case "/map", "/health", "/livez", "/readyz", "/rolloutz", "/openapi.json" -> Permission.NONE;
+            case "/map", "/health", "/livez", "/readyz", "/rolloutz", "/trafficz", "/openapi.json" -> Permission.NONE;
             case "/scan-position", "/stats" -> Permission.NODE;
             case "/kv", "/batch", "/sessions", "/watch", "/keys" -> Permission.AUTHENTICATED;
             case "/metrics", "/activity" -> Permission.MONITOR;
@@ -170,10 +171,8 @@ public final class WorkerHttp {
                 Routes.get(
                         exchange,
                         get -> status(get, WorkerService::status, status -> probes.ready(get, status.checks())));
-            case "/rolloutz" ->
-                Routes.get(
-                        exchange,
-                        get -> status(get, WorkerHttp::rolloutStatus, status -> probes.ready(get, status.checks())));
+            case "/rolloutz" -> Routes.get(exchange, get -> probe(get, WorkerService::rolloutChecks));
+            case "/trafficz" -> Routes.get(exchange, get -> probe(get, WorkerService::trafficChecks));
             case "/metrics" -> Routes.get(exchange, probes::metrics);
             case "/openapi.json" -> Routes.get(exchange, openApi::handle);
             default -> Routes.notFound(exchange, PATHS);
@@ -199,8 +198,14 @@ public final class WorkerHttp {
                 all -> callback.accept(loops.combine(all, service.map())));
     }
 
-    private static WorkerStatus rolloutStatus(WorkerService loop) {
-        WorkerStatus status = loop.status();
+    private void probe(Exchange exchange, Function<WorkerService, SequencedMap<String, Boolean>> checks) {
+        status(
+                exchange,
+                loop -> withChecks(loop.status(), checks.apply(loop)),
+                status -> probes.ready(exchange, status.checks()));
+    }
+
+    private static WorkerStatus withChecks(WorkerStatus status, SequencedMap<String, Boolean> checks) {
         return new WorkerStatus(
                 status.worker(),
                 status.cluster(),
@@ -208,7 +213,7 @@ public final class WorkerHttp {
                 status.partitionsHeld(),
                 status.partitionsLed(),
                 status.draining(),
-                loop.rolloutChecks(),
+                checks,
                 status.software());
     }
 

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** A worker's current {@link Topology} for each kind of port, and its changes. Confined to the event loop. */
@@ -41,12 +42,24 @@ public final class Discovery {
 
         /** The worker has lost most of the cluster, or has regained it. */
         void cutOff(boolean isCutOff);
+
+        /** The worker has become unfit, and its clients should ask for their master again. */
+        void demoted();
+    }
+
+    /** What a worker says of itself. */
+    public enum Fitness {
+        FIT,
+        DEGRADED,
+        /** It has no controller, and others have a newer map. */
+        STALE
     }
 
     private final DiscoverySettings settings;
     private final Supplier<ClusterMap> maps;
     private final PeerQueries peers;
     private final ProcessId self;
+    private final Function<ProcessId, Fitness> fitness;
     private final Reachability reachability;
     private final Map<ServerMode, Topology> topologies = new EnumMap<>(ServerMode.class);
     private final Deque<Topology> recentSlots = new ArrayDeque<>();
@@ -56,9 +69,15 @@ public final class Discovery {
     private final LongAdder switches = new LongAdder();
     private ClusterMap map = ClusterMap.EMPTY;
     private long mapTicks;
+    private boolean isDemoted;
     private volatile boolean isCutOff;
 
-    public Discovery(DiscoverySettings settings, Supplier<ClusterMap> maps, PeerQueries peers) {
+    public Discovery(
+            DiscoverySettings settings,
+            Supplier<ClusterMap> maps,
+            PeerQueries peers,
+            Function<ProcessId, Fitness> fitness) {
+        this.fitness = fitness;
         this.settings = settings;
         this.maps = maps;
         this.peers = peers;
@@ -90,12 +109,24 @@ public final class Discovery {
     }
 
     public boolean isDown(Node node) {
-        return reachability.isSilent(node.process());
+        return reachability.isSilent(node.process()) || isDemoted(node.process());
+    }
+
+    /** A degraded worker keeps its roles while it leads a partition, because clients have no alternative. */
+    private boolean isDemoted(ProcessId process) {
+        return switch (fitness.apply(process)) {
+            case FIT -> false;
+            case STALE -> true;
+            case DEGRADED ->
+                topology(ServerMode.STANDALONE).owners().stream()
+                        .map(Node::process)
+                        .noneMatch(process::equals);
+        };
     }
 
     /** Whether a port takes connections. Clients try another worker after a closed connection, but not after an error. */
     public boolean accepts(ServerMode mode) {
-        return !isCutOff && (mode == ServerMode.STANDALONE || self(mode).isPresent());
+        return !isCutOff && (mode == ServerMode.STANDALONE || (self(mode).isPresent() && !isDemoted));
     }
 
     /** Resolves a master name. That of the sharded database is hashed like a key. */
@@ -192,6 +223,11 @@ public final class Discovery {
         }
         if (settings.ports().containsKey(ServerMode.SENTINEL)) {
             masters().forEach((name, master) -> announce(name, master, listener));
+        }
+        boolean wasDemoted = isDemoted;
+        isDemoted = isDemoted(self);
+        if (isDemoted && !wasDemoted) {
+            listener.demoted();
         }
     }
 

@@ -3,6 +3,9 @@ package io.quorate.server.wiring.controller;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
+import io.quorate.core.cluster.LoopId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -14,21 +17,32 @@ import java.util.function.ToDoubleFunction;
 public final class ControllerMeters {
     private final MeterRegistry registry;
     private final List<Meter> clusterMeters = new ArrayList<>();
+    private final MultiGauge degraded;
     private ControllerMetrics latest = ControllerMetrics.STANDBY;
 
     public ControllerMeters(MeterRegistry registry) {
         this.registry = registry;
+        this.degraded = MultiGauge.builder("quorate.worker.degraded")
+                .description("1 for each degraded worker; the cause is its disk or its network.")
+                .register(registry);
         gauge("quorate.controller.active", "1 if this controller is the active one.", now -> now.active() ? 1 : 0);
     }
 
     /** Sets the values for the next scrape. */
     public synchronized void update(ControllerMetrics metrics) {
         latest = metrics;
+        degraded.register(metrics.workers().stream()
+                .filter(worker -> worker.degraded().isPresent()
+                        && LoopId.of(worker.worker()).isFirst())
+                .map(worker -> MultiGauge.Row.of(
+                        Tags.of("worker", worker.worker(), "cause", worker.diskIsSlow() ? "disk" : "network"), 1))
+                .toList());
         if (!metrics.active()) {
             clusterMeters.forEach(registry::remove);
             clusterMeters.clear();
         } else if (clusterMeters.isEmpty()) {
             addClusterMeters();
+            addMaintenanceMeters();
         }
     }
 
@@ -44,7 +58,16 @@ public final class ControllerMeters {
                 "Partitions with too few healthy replicas.",
                 ControllerMetrics::underReplicated);
         add("quorate.partitions.leaderless", "Partitions without a serving leader.", ControllerMetrics::leaderless);
+        add(
+                "quorate.partitions.busy",
+                "Partitions with far more than their share of the commands.",
+                now -> now.workers().stream()
+                        .mapToInt(worker -> worker.busy().size())
+                        .sum());
         add("quorate.partitions.moving", "Partitions whose replicas are being moved.", ControllerMetrics::moving);
+    }
+
+    private void addMaintenanceMeters() {
         add(
                 "quorate.backup.running",
                 "1 while continuous backup is running.",

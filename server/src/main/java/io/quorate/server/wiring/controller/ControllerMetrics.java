@@ -6,6 +6,7 @@ import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.ControllerService.ClusterView;
 import io.quorate.core.port.ControllerService.ControllerStatus;
 import java.util.Collections;
+import java.util.List;
 
 /**
  * A snapshot of the cluster's metrics. On a standby, all values are zero.
@@ -26,9 +27,10 @@ public record ControllerMetrics(
         int controllersUp,
         long clockSkewMillis,
         ControllerService.Maintenance maintenance,
-        BackupService.Status backup) {
+        BackupService.Status backup,
+        List<ControllerService.WorkerView> workers) {
     public static final ControllerMetrics STANDBY = new ControllerMetrics(
-            false, 0, 0, 0, 0, 0, 0, 0, 0, 0, ControllerService.Maintenance.NONE, BackupService.Status.NONE);
+            false, 0, 0, 0, 0, 0, 0, 0, 0, 0, ControllerService.Maintenance.NONE, BackupService.Status.NONE, List.of());
 
     /** Must be called on the controller's event loop. */
     static ControllerMetrics of(ControllerService controller, BackupService backups) {
@@ -36,6 +38,7 @@ public record ControllerMetrics(
         if (!status.active()) {
             return STANDBY;
         }
+        List<ControllerService.WorkerView> workers = controller.workers();
         ClusterView view = controller.partitions();
         return new ControllerMetrics(
                 true,
@@ -48,12 +51,13 @@ public record ControllerMetrics(
                 status.controllers().size(),
                 status.controllers().size()
                         - Collections.frequency(status.controllers().values(), Software.UNKNOWN),
-                controller.workers().stream()
+                workers.stream()
                         .filter(worker -> worker.status() == ControllerService.WorkerView.Status.UP)
                         .mapToLong(worker -> Math.abs(worker.clockSkewMillis()))
                         .max()
                         .orElse(0),
                 controller.maintenance(),
-                backups.status());
+                backups.status(),
+                workers);
     }
 }

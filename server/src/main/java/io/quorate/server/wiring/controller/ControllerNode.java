@@ -110,7 +110,8 @@ public final class ControllerNode {
                 options.settings().millis(Setting.CHECK_INTERVAL),
                 MAX_CONCURRENT_MOVES,
                 options.settings().text(Setting.LEADER_REGION),
-                options.settings().given(Setting.PARTITIONER).flatMap(Partitioner::parse));
+                options.settings().given(Setting.PARTITIONER).flatMap(Partitioner::parse),
+                options.settings().isTrue(Setting.DETECT_DEGRADED));
         this.loop = new ControllerLoop(
                 vertx,
                 context,

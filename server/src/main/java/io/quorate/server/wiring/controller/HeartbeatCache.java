@@ -22,8 +22,8 @@ public final class HeartbeatCache {
         void heartbeat(Heartbeat heartbeat, Consumer<HeartbeatResponse> callback);
     }
 
-    /** A full heartbeat and what its response said about the feature level. */
-    private record LastHeartbeat(Heartbeat heartbeat, int level, Optional<String> levelProblem) {}
+    /** A full heartbeat and what its response said about the feature level and the worker. */
+    private record LastHeartbeat(Heartbeat heartbeat, int level, Optional<String> levelProblem, boolean degraded) {}
 
     private final Listener listener;
     private final BiConsumer<String, Message> link;
@@ -42,7 +42,9 @@ public final class HeartbeatCache {
      */
     public void record(Heartbeat heartbeat, HeartbeatResponse response) {
         if (response instanceof HeartbeatResponse.Accepted accepted) {
-            last.put(heartbeat.worker(), new LastHeartbeat(heartbeat, accepted.level(), accepted.levelProblem()));
+            last.put(
+                    heartbeat.worker(),
+                    new LastHeartbeat(heartbeat, accepted.level(), accepted.levelProblem(), accepted.degraded()));
 
             link.accept(heartbeat.worker(), new Message.HeartbeatAck(heartbeat.sequence(), true));
         } else {
@@ -65,7 +67,7 @@ public final class HeartbeatCache {
             return;
         }
         Heartbeat expanded = expand(before.heartbeat(), idle, message.durableSequence());
-        last.put(worker.id(), new LastHeartbeat(expanded, before.level(), before.levelProblem()));
+        last.put(worker.id(), new LastHeartbeat(expanded, before.level(), before.levelProblem(), before.degraded()));
         listener.heartbeat(
                 expanded,
                 response -> link.accept(
@@ -77,6 +79,7 @@ public final class HeartbeatCache {
                 && !accepted.fullReportWanted()
                 && accepted.level() == before.level()
                 && accepted.levelProblem().equals(before.levelProblem())
+                && accepted.degraded() == before.degraded()
                 && accepted.map().isEmpty()
                 && accepted.access().isEmpty();
     }
@@ -105,6 +108,7 @@ public final class HeartbeatCache {
                 before.accessVersion(),
                 before.watermark().max(new Watermark(0, durableSequence)),
                 before.loops(),
-                before.partitioner());
+                before.partitioner(),
+                Optional.empty());
     }
 }

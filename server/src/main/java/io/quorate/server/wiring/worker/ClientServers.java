@@ -2,7 +2,6 @@ package io.quorate.server.wiring.worker;
 
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.ClientMemory;
-import io.quorate.core.port.WorkerService;
 import io.quorate.core.replica.rules.WorkerSettings;
 import io.quorate.server.config.Setting;
 import io.quorate.server.http.exchange.HttpSettings;
@@ -89,7 +88,7 @@ final class ClientServers {
     private Optional<WorkerRedis> redis(
             Vertx vertx,
             Context context,
-            WorkerService service,
+            LocalWorkerService service,
             WorkerOptions options,
             SecureLinks secure,
             WorkerInstrumentation instrumentation,
@@ -118,7 +117,7 @@ final class ClientServers {
                 secure::userAt,
                 shared,
                 ServerMode.STANDALONE,
-                new Discovery(discovery(options), service::map, shared.peers()));
+                new Discovery(discovery(options), service::map, shared.peers(), service::fitness));
         PositionSource source = (address, cursor, callback) -> positions.fetch(
                 address,
                 cursor,

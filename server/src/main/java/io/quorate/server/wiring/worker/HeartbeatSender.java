@@ -214,7 +214,8 @@ final class HeartbeatSender {
                 authenticator.rules().version(),
                 new Watermark(self.confirmed(), loop.core().durableSequence()),
                 options.process().loops(),
-                options.settings().given(Setting.PARTITIONER).flatMap(Partitioner::parse));
+                options.settings().given(Setting.PARTITIONER).flatMap(Partitioner::parse),
+                health.monitor().takeReport(!reports.isEmpty()));
     }
 
     private void handleResponse(HeartbeatClient.Reply reply) {
@@ -225,6 +226,7 @@ final class HeartbeatSender {
         if (!(reply instanceof HeartbeatClient.Reply.Responded(String _, HeartbeatResponse.Accepted _))) {
             loop.core().reportsLost();
             compact.lost();
+            health.monitor().heartbeatFailed();
         }
         if (reply instanceof HeartbeatClient.Reply.Responded(String _, HeartbeatResponse.NotReady(String reason))
                 && !reason.equals(loggedReason)) {
@@ -280,6 +282,7 @@ final class HeartbeatSender {
 
     private void acknowledged(String controller, HeartbeatResponse.Accepted ack) {
         full = ack.fullReportWanted();
+        health.monitor().heartbeatAccepted(ack.degraded());
         health.markControllerResponded();
         duplicateSinceNanos = 0;
         if (warned || ack.sequence() == 1) {

@@ -9,14 +9,17 @@ import io.quorate.core.port.AccessService;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.core.wire.MessageCodecV1;
 import io.quorate.core.wire.TransferPacketV1;
+import io.quorate.core.worker.PeerProbes;
 import io.quorate.server.peer.LinkState;
 import io.quorate.server.peer.PeerEvents;
 import io.quorate.server.peer.PeerIdentity;
 import io.quorate.server.peer.PeerLinks;
 import io.quorate.server.peer.PeerRole;
 import io.quorate.server.redis.peers.PeerQueries;
+import io.quorate.server.wiring.HealthProbes;
 import io.quorate.server.wiring.LargeMessages;
 import io.vertx.core.Context;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,11 +30,14 @@ final class LinkEvents implements PeerEvents, LargeMessages.Host {
 
     private final WorkerLoop loop;
     private final AccessService access;
+    private final PeerProbes peers;
+    private @Nullable HealthProbes probes;
     private @Nullable HeartbeatSender heartbeats;
     private @Nullable PeerQueries queries;
     private @Nullable LargeMessages large;
 
-    LinkEvents(WorkerLoop loop, AccessService access) {
+    LinkEvents(WorkerLoop loop, AccessService access, PeerProbes peers) {
+        this.peers = peers;
         this.loop = loop;
         this.access = access;
     }
@@ -47,12 +53,20 @@ final class LinkEvents implements PeerEvents, LargeMessages.Host {
         return large;
     }
 
-    void start(HeartbeatSender sender) {
+    void start(HeartbeatSender sender, HealthProbes started) {
         heartbeats = sender;
+        probes = started;
+    }
+
+    void stop() {
+        Optional.ofNullable(probes).ifPresent(HealthProbes::stop);
     }
 
     @Override
     public void received(PeerIdentity from, boolean isReply, Bytes payload) {
+        if (isReply) {
+            peers.replied(from.id());
+        }
         Message message;
         try {
             if (TransferPacketV1.isPacket(payload) && large != null) {
@@ -81,6 +95,10 @@ final class LinkEvents implements PeerEvents, LargeMessages.Host {
     public void deliver(PeerIdentity from, Message message) {
         if (!maySend(from.role(), message)) {
             LOG.warn("Ignoring a message from worker {} that only controllers may send.", from.id());
+            return;
+        }
+        if (probes != null
+                && probes.handle(from.id(), message, loop.core().map().version())) {
             return;
         }
         switch (message) {
@@ -128,6 +146,9 @@ final class LinkEvents implements PeerEvents, LargeMessages.Host {
     public void linkChanged(String peerId, LinkState state) {
         if (queries != null) {
             queries.linkChanged(peerId, state instanceof LinkState.Connected);
+        }
+        if (!(state instanceof LinkState.Connected)) {
+            peers.linkDown(peerId);
         }
         switch (state) {
             case LinkState.Connected _ -> {

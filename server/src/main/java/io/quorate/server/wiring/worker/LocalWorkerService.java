@@ -12,7 +12,9 @@ import io.quorate.core.access.Caller;
 import io.quorate.core.access.Denial;
 import io.quorate.core.activity.WorkerSample;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.ProcessId;
 import io.quorate.core.controller.MetadataLog.Activity;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
@@ -26,6 +28,8 @@ import io.quorate.core.port.WorkerService.WorkerStatus;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.delivery.DeliveryCommands;
+import io.quorate.core.worker.HealthMonitor;
+import io.quorate.server.redis.discovery.Discovery;
 import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.wiring.KeyListing;
 import io.quorate.server.wiring.SecureLinks;
@@ -268,5 +272,23 @@ final class LocalWorkerService implements WorkerService {
         checks.put("replicas have caught up", health.catchUp().isComplete(self, loop.core(), loop.now()));
         checks.put("not draining", !health.draining());
         return checks;
+    }
+
+    @Override
+    public SequencedMap<String, Boolean> trafficChecks() {
+        SequencedMap<String, Boolean> checks = rolloutChecks();
+        checks.put("not degraded", !health.monitor().isDegraded());
+        checks.put("map is current", !health.monitor().hasStaleMap());
+        return checks;
+    }
+
+    Discovery.Fitness fitness(ProcessId process) {
+        HealthMonitor monitor = health.monitor();
+        if (!LoopId.shareProcess(process.id(), identity.get().worker())) {
+            return monitor.peers.isFit(process.id()) ? Discovery.Fitness.FIT : Discovery.Fitness.DEGRADED;
+        }
+        return monitor.hasStaleMap()
+                ? Discovery.Fitness.STALE
+                : monitor.isDegraded() ? Discovery.Fitness.DEGRADED : Discovery.Fitness.FIT;
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.server.wiring.worker;
 
+import io.quorate.core.worker.HealthMonitor;
 import io.quorate.core.worker.InitialCatchUp;
 
 /** The flags behind a worker's readiness checks and heartbeats. Confined to the event loop. */
@@ -8,6 +9,16 @@ final class WorkerHealth {
     private boolean draining;
     private boolean diskLow;
     private final InitialCatchUp catchUp = new InitialCatchUp();
+
+    private final HealthMonitor monitor;
+
+    WorkerHealth(HealthMonitor monitor) {
+        this.monitor = monitor;
+    }
+
+    HealthMonitor monitor() {
+        return monitor;
+    }
 
     InitialCatchUp catchUp() {
         return catchUp;

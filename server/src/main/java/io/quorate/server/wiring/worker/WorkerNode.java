@@ -12,6 +12,7 @@ import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.rules.WorkerSettings;
 import io.quorate.core.wire.MessageCodecV1;
+import io.quorate.core.worker.HealthMonitor;
 import io.quorate.core.worker.WorkerCore;
 import io.quorate.lua.LuaEngine;
 import io.quorate.server.access.AuditLog;
@@ -30,6 +31,7 @@ import io.quorate.server.tls.Subject;
 import io.quorate.server.wiring.BoundedWait;
 import io.quorate.server.wiring.Clock;
 import io.quorate.server.wiring.DataDirectory;
+import io.quorate.server.wiring.HealthProbes;
 import io.quorate.server.wiring.SecureLinks;
 import io.quorate.server.wiring.StartupException;
 import io.vertx.core.Context;
@@ -68,7 +70,7 @@ public final class WorkerNode {
     private final Context context;
     private final WorkerOptions options;
     private final Consumer<WorkerFailure> onFailure;
-    private final WorkerHealth health = new WorkerHealth();
+    private final WorkerHealth health;
     private final LuaEngine scripts = new LuaEngine();
     private final WorkerRedisEnvironment.Counters redisCounters = new WorkerRedisEnvironment.Counters();
     private final WorkerDisk disk;
@@ -105,6 +107,7 @@ public final class WorkerNode {
                 disk.lastSequence(),
                 disk.recovery(),
                 Clock.SYSTEM.now());
+        this.health = new WorkerHealth(new HealthMonitor(loopId.toString(), core, Clock.SYSTEM.now()));
         this.loop = new WorkerLoop(vertx, context, core, disk, Clock.SYSTEM, this::fatal);
         this.store = new StoreExecutor(
                 disk.identity().worker(),
@@ -115,7 +118,7 @@ public final class WorkerNode {
         this.monitor = new ResourceMonitor(vertx, loop, disk, options, health);
         this.audit = new AuditLog(disk.internal(DataDirectory.AUDIT), options.audit());
         this.authenticator = Authenticator.on(vertx, context, audit, options.host());
-        this.events = new LinkEvents(loop, authenticator);
+        this.events = new LinkEvents(loop, authenticator, health.monitor().peers);
         relay.attach(loop);
         this.secure = secureLinks();
         this.activity = new WorkerActivity(
@@ -253,10 +256,12 @@ public final class WorkerNode {
                 secure::software,
                 new Membership());
         heartbeats = sender;
-        events.start(sender);
+        HealthProbes probes = new HealthProbes(vertx, health.monitor(), opened, disk.log(), sender::sendNow);
+        events.start(sender, probes);
         loop.afterIteration(() -> {
             sender.checkForChanges();
             monitor.checkGrowth();
+            probes.schedule();
         });
         MessageBatcher batcher =
                 new MessageBatcher(opened, requestId -> loop.post(core -> core.forwardDropped(requestId, loop.now())));
@@ -421,6 +426,7 @@ public final class WorkerNode {
                 sender.stop();
             }
             monitor.stop();
+            events.stop();
             ClientServers current = servers;
             Future<Void> serversClosed = current == null ? Future.succeededFuture() : current.close(CLIENT_GRACE);
             serversClosed

@@ -31,7 +31,8 @@ class ControllerMetersTest {
                     1_500,
                     new ControllerService.Maintenance(
                             List.of("w1", "w2"), List.of(), true, List.of(), List.of(), List.of("a warning")),
-                    BackupService.Status.NONE));
+                    BackupService.Status.NONE,
+                    List.of()));
             assertThat(telemetry.scrape())
                     .contains(
                             "quorate_controller_active 1.0",

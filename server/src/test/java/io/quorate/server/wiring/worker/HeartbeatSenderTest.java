@@ -7,6 +7,7 @@ import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.rules.WorkerSettings;
+import io.quorate.core.worker.HealthMonitor;
 import io.quorate.core.worker.WorkerCore;
 import io.quorate.server.access.AuditLog;
 import io.quorate.server.access.Authenticator;
@@ -86,7 +87,7 @@ class HeartbeatSenderTest {
                         whileBuilding.run();
                         return disk.identity();
                     },
-                    new WorkerHealth(),
+                    new WorkerHealth(new HealthMonitor("w1", core, Clock.SYSTEM.now())),
                     Authenticator.on(vertx, context, audit, options.host()),
                     () -> Release.SOFTWARE,
                     new Unheard());

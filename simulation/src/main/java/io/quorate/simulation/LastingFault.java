@@ -1,0 +1,131 @@
+package io.quorate.simulation;
+
+import io.quorate.core.cluster.LoopId;
+import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.ProcessId;
+import io.quorate.core.controller.liveness.Link;
+import io.quorate.simulation.client.Clients;
+import io.quorate.simulation.cluster.SimulatedCluster;
+import io.quorate.simulation.cluster.SimulatedController;
+import io.quorate.simulation.cluster.SimulatedWorker;
+import io.quorate.simulation.fault.LinkFaults;
+import io.quorate.simulation.machine.Event;
+import io.quorate.simulation.machine.Invariant;
+import io.quorate.simulation.machine.Violation;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/** Gives a healthy cluster one slow disk or broken link, and checks that service recovers while the fault lasts. */
+final class LastingFault {
+    private static final long SLOW_SYNC_NANOS = 400 * Now.NANOS_PER_MILLI;
+
+    /** In each round, all fit workers must complete their writes in this time, which is less than a slow sync. */
+    private static final long ROUND_NANOS = 390 * Now.NANOS_PER_MILLI;
+
+    private static final long RECOVERY_NANOS = 10_000 * Now.NANOS_PER_MILLI;
+
+    /** From then on, so many rounds must succeed. A few may fail, because the balancer goes on moving leaders. */
+    private static final int GOOD_ROUNDS = 10;
+
+    private static final int MAX_BAD_ROUNDS = 3;
+
+    /** How long the controller takes to find that its connection is dead. */
+    private static final long KEEPALIVE_NANOS = 7_000 * Now.NANOS_PER_MILLI;
+
+    private enum Kind {
+        SLOW_DISK,
+        STALLED_DISK,
+        WORKER_LINK,
+        CONTROLLER_LINK
+    }
+
+    private final SimulatedCluster cluster;
+    private final Clients clients;
+    private final RandomGenerator random;
+
+    LastingFault(SimulatedCluster cluster, Clients clients) {
+        this.cluster = cluster;
+        this.clients = clients;
+        this.random = cluster.time.random();
+    }
+
+    void check() {
+        List<SimulatedWorker> fitBefore = fit();
+        SimulatedWorker worker =
+                cluster.workers().get(random.nextInt(cluster.workers().size()));
+        Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
+        inject(kind, worker);
+        cluster.time.publish(new Event.FaultInjected(-1, "lasting " + kind, Optional.of(worker.id)));
+        long deadlineNanos = cluster.time.nanos() + RECOVERY_NANOS;
+        while (cluster.time.nanos() < deadlineNanos) {
+            clients.allWriteWithin(fit(), 2 * ROUND_NANOS);
+        }
+        for (int good = 0, bad = 0; good < GOOD_ROUNDS; ) {
+            List<SimulatedWorker> fit = fit();
+            List<ProcessId> unfit = fitBefore.stream()
+                    .filter(each -> !fit.contains(each))
+                    .map(each -> each.member().process())
+                    .distinct()
+                    .toList();
+            if (unfit.size() <= 1 && clients.allWriteWithin(fit, ROUND_NANOS)) {
+                good++;
+            } else if (++bad > MAX_BAD_ROUNDS) {
+                throw new Violation(
+                        Invariant.SERVES_DURING_FAULT,
+                        "%s of %s, cut links %s, unfit %s, leaders %s"
+                                .formatted(
+                                        kind,
+                                        worker.id,
+                                        cluster.network.cuts(),
+                                        unfit,
+                                        cluster.controllers().committedState().partitions().values().stream()
+                                                .map(each -> each.leader()
+                                                        .map(Member::worker)
+                                                        .orElse("none"))
+                                                .toList()));
+            }
+        }
+        worker.delaySyncs(0);
+        cluster.network.healAll();
+        new LinkFaults(cluster).notifyLinksUp();
+        cluster.controllers().all().forEach(controller -> controller.link(worker.id, Link.CONNECTED));
+        cluster.time.runUntil(cluster.time.nanos() + RECOVERY_NANOS / 2);
+    }
+
+    private List<SimulatedWorker> fit() {
+        return cluster.workers().stream()
+                .filter(worker -> worker.health().isFit())
+                .toList();
+    }
+
+    private void inject(Kind kind, SimulatedWorker worker) {
+        switch (kind) {
+            case SLOW_DISK -> worker.delaySyncs(SLOW_SYNC_NANOS);
+            case STALLED_DISK -> worker.delaySyncs(Long.MAX_VALUE);
+            case WORKER_LINK -> {
+                List<SimulatedWorker> others = cluster.workers().stream()
+                        .filter(other -> !LoopId.shareProcess(other.id, worker.id))
+                        .toList();
+                cut(worker.id, others.get(random.nextInt(others.size())).id);
+            }
+            case CONTROLLER_LINK -> {
+                SimulatedController controller = cluster.controllers().active().orElseThrow();
+                cut(worker.id, controller.id);
+                cluster.time.after(KEEPALIVE_NANOS, () -> controller.link(worker.id, Link.DISCONNECTED));
+            }
+        }
+    }
+
+    /** Cuts either direction, or both. */
+    private void cut(String one, String other) {
+        int direction = random.nextInt(3);
+        if (direction != 0) {
+            cluster.network.cut(one, other);
+        }
+        if (direction != 1) {
+            cluster.network.cut(other, one);
+        }
+    }
+}
