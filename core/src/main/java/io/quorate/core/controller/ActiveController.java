@@ -321,9 +321,7 @@ final class ActiveController {
                                 .toList(),
                         state.partitions().size());
         for (String process : workers.diagnose(now)) {
-            Optional<String> cause = workers.degraded().cause(process, now);
-            effects.accept(events.workerEvent(
-                    process, cause.isPresent() ? Kind.DEGRADED : Kind.RECOVERED, cause.orElse(""), now));
+            effects.accept(events.degradedEvent(process, workers.degraded().cause(process, now), now));
             partitions.markAllDirty();
         }
         if (!workers.degraded().isEmpty()) {

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -74,8 +75,19 @@ final class RecentEvents {
 
     /** Records a worker event, and returns its log line. */
     Log workerEvent(String worker, Kind kind, String why, Now now) {
-        String what = "worker " + worker + (kind == Kind.RECOVERED ? " has " : " is ")
-                + (kind == Kind.BACK ? "up again" : kind.name().toLowerCase(Locale.ROOT));
+        return workerEvent(
+                worker, kind, kind == Kind.BACK ? "up again" : kind.name().toLowerCase(Locale.ROOT), why, now);
+    }
+
+    /** These have no kinds of their own, because programs rely on the released set. */
+    Log degradedEvent(String worker, Optional<String> cause, Now now) {
+        return cause.isPresent()
+                ? workerEvent(worker, Kind.SUSPECTED, "degraded", cause.get(), now)
+                : workerEvent(worker, Kind.BACK, "no longer degraded", "", now);
+    }
+
+    private Log workerEvent(String worker, Kind kind, String condition, String why, Now now) {
+        String what = "worker " + worker + " is " + condition;
         mergeable.clear();
         add(new Subject(kind, worker, what, why), now);
         return why.isEmpty() ? new Log(Log.Severity.INFO, what) : new Log(Log.Severity.WARNING, what + ": " + why);

@@ -27,10 +27,6 @@ public record ClusterEvent(long atMillis, Kind kind, String who, int partitions,
         /** The controller's wall clock was stepped. */
         STEPPED,
         /** A worker's wall clock differs from the controller's. */
-        SKEWED,
-        /** A worker has a slow disk or a faulty link. */
-        DEGRADED,
-        /** It is no longer degraded. */
-        RECOVERED
+        SKEWED
     }
 }

@@ -2,7 +2,6 @@ package io.quorate.core.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.port.ClusterEvent;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -138,7 +137,7 @@ class DegradedScenarioTest {
 
     private long episodes() {
         return cluster.controller.events().stream()
-                .filter(event -> event.kind() == ClusterEvent.Kind.DEGRADED)
+                .filter(event -> event.what().endsWith(" is degraded"))
                 .count();
     }
 

@@ -4,6 +4,7 @@ import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.controller.ControllerCore;
+import io.quorate.core.port.ControllerService.WorkerView;
 import io.quorate.simulation.cluster.Coverage;
 import io.quorate.simulation.cluster.Releases;
 import io.quorate.simulation.cluster.SimulatedCluster;
@@ -122,7 +123,10 @@ public final class Operator {
             active().filter(ControllerCore::awaitsSalvage)
                     .ifPresent(core -> core.salvagePlan(cluster.time.now())
                             .filter(plan -> plan.losses().isEmpty()
-                                    || core.workersUp() == cluster.workers().size())
+                                    || core.workers(cluster.time.now()).stream()
+                                                    .filter(Operator::isUp)
+                                                    .count()
+                                            == cluster.workers().size())
                             .ifPresent(
                                     plan -> controllers.active().orElseThrow().salvage(plan.gone())));
             return !controllers.isStale();
@@ -140,6 +144,10 @@ public final class Operator {
                     && controllers.committedState().workers().size()
                             == cluster.workers().size();
         });
+    }
+
+    private static boolean isUp(WorkerView worker) {
+        return worker.status() == WorkerView.Status.UP || worker.status() == WorkerView.Status.DRAINING;
     }
 
     private Optional<ControllerCore> active() {
