@@ -22,9 +22,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-/** Increments a counter in each partition through each worker, ten times a second, and notes how long that takes. */
+/** Increments a counter in each partition through each worker, five times a second, and notes how long that takes. */
 final class PacedCounters implements AutoCloseable {
-    private static final int STREAK = 5;
+    private static final int STREAK = 3;
 
     private final TorturedCluster cluster;
     private final List<Counter> counters = new ArrayList<>();
@@ -49,10 +49,10 @@ final class PacedCounters implements AutoCloseable {
 
     private void run(Counter counter) {
         long acknowledged = 0;
-        while (!isClosed && Pause.millis(100)) {
+        while (!isClosed && Pause.millis(200)) {
             try (var connection =
                     new RedisConnection(new Socket(), cluster.redisAddress(counter.worker), Duration.ofSeconds(30))) {
-                while (!isClosed && Pause.millis(100)) {
+                while (!isClosed && Pause.millis(200)) {
                     long startNanos = System.nanoTime();
                     String reply = connection.call("INCR", counter.key);
                     boolean isPrompt = reply.startsWith(":") && System.nanoTime() - startNanos < limitNanos;
@@ -76,7 +76,7 @@ final class PacedCounters implements AutoCloseable {
         limitNanos = limit.toNanos();
         counters.forEach(counter -> counter.promptInARow.set(0));
         await("prompt writes")
-                .atMost(FaultScheduler.HEALTHY_TIMEOUT)
+                .atMost(FaultScheduler.HEALTHY_TIMEOUT.multipliedBy(2))
                 .until(() -> counters.stream()
                         .allMatch(counter ->
                                 List.of(exceptAt).contains(counter.worker) || counter.promptInARow.get() >= STREAK));

@@ -102,7 +102,7 @@ class SickMachinesIT {
     }
 
     @Test
-    @Tag("long")
+    @Tag("recovery")
     void soAreAStalledDiskAMildlySlowOneAndPacketLoss() throws Exception {
         try (var _ = cluster.node("w1").delaySyncs(SlowSyncs.FOREVER)) {
             assertAvoided("w1", PROMPT, "syncs take over \\d+ s");

@@ -99,7 +99,7 @@ public final class HealthMonitor {
         return new HealthReport(
                 Math.ceilDiv(Math.max(meanNanos, runningNanos), 1_000),
                 bytes,
-                peers.silent(),
+                peers.silent(connections),
                 peers.takeLossy(connections),
                 loads.stream().mapToLong(PartitionLoad::commands).sum(),
                 loads.stream()

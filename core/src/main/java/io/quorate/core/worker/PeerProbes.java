@@ -25,9 +25,13 @@ public final class PeerProbes {
 
     private static final int MAX_REPORTED = 64;
 
-    /** The totals of a TCP connection. */
-    public record Segments(long sent, long retransmitted) {
-        public static final Segments UNKNOWN = new Segments(0, 0);
+    /**
+     * The totals of a TCP connection.
+     *
+     * @param areAcknowledged whether the peer's machine evidently receives them, even if its process is too busy to reply
+     */
+    public record Segments(long sent, int lost, boolean areAcknowledged) {
+        public static final Segments UNKNOWN = new Segments(0, 0, false);
     }
 
     private static final class Peer {
@@ -112,24 +116,25 @@ public final class PeerProbes {
         return peer == null || peer.isFit;
     }
 
-    List<String> silent() {
+    List<String> silent(Function<String, Segments> connections) {
         return peers.entrySet().stream()
                 .filter(each -> each.getValue().unansweredTicks == SILENT_TICKS)
                 .map(Map.Entry::getKey)
+                .filter(worker -> !connections.apply(worker).areAcknowledged())
                 .limit(MAX_REPORTED)
                 .toList();
     }
 
-    /** A busy or distant peer answers late too, so TCP must also have retransmitted. */
+    /** A busy or distant peer answers late too, so TCP must also have lost segments. */
     List<String> takeLossy(Function<String, Segments> connections) {
         List<String> lossy = new ArrayList<>();
         peers.forEach((worker, peer) -> {
             if (peer.wasLate && peer.hasReplied) {
                 Segments before = peer.segments;
                 peer.segments = connections.apply(worker);
-                long lost = peer.segments.retransmitted() - before.retransmitted();
+                int lost = peer.segments.lost() - before.lost();
                 if (lost > 0
-                        && 100 * lost >= LOSSY_PERCENT * (peer.segments.sent() - before.sent())
+                        && 100L * lost >= LOSSY_PERCENT * (peer.segments.sent() - before.sent())
                         && lossy.size() < MAX_REPORTED) {
                     lossy.add(worker);
                 }

@@ -13,24 +13,25 @@ class PeerProbesTest {
 
     @Test
     void aPeerIsSilentOnlyIfNothingArrivesFromIt() {
-        probes.retain(List.of("busy", "cut"));
+        probes.retain(List.of("busy", "cut", "starved"));
         for (int tick = 0; tick < 10; tick++) {
             probes.tick();
             probes.replied("busy");
         }
 
-        assertThat(probes.silent()).containsExactly("cut");
+        assertThat(probes.silent(worker -> new PeerProbes.Segments(9, 0, worker.equals("starved"))))
+                .containsExactly("cut");
     }
 
     @Test
-    void aLatePeerIsLossyOnlyIfManyPacketsAreRetransmitted() {
+    void aLatePeerIsLossyOnlyIfManyPacketsAreLost() {
         List<String> all = List.of("distant", "lossy");
         probes.retain(all);
         probes.tick();
         probes.tick();
         all.forEach(worker -> probes.answered(worker, true));
 
-        assertThat(probes.takeLossy(worker -> new PeerProbes.Segments(1_000, worker.equals("lossy") ? 200 : 10)))
+        assertThat(probes.takeLossy(worker -> new PeerProbes.Segments(1_000, worker.equals("lossy") ? 200 : 10, true)))
                 .containsExactly("lossy");
     }
 

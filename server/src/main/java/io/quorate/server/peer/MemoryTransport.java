@@ -1,5 +1,6 @@
 package io.quorate.server.peer;
 
+import io.quorate.core.worker.PeerProbes.Segments;
 import io.quorate.server.peer.frame.Frame;
 import io.quorate.server.peer.frame.FrameCodec;
 import io.vertx.core.Context;
@@ -92,5 +93,10 @@ final class MemoryTransport implements Transport {
     @Override
     public String remote() {
         return "this process";
+    }
+
+    @Override
+    public Segments segments() {
+        return new Segments(0, 0, true);
     }
 }

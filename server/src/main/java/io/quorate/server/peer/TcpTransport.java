@@ -3,7 +3,6 @@ package io.quorate.server.peer;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelPipeline;
-import io.netty.channel.epoll.EpollSocketChannel;
 import io.quorate.core.worker.PeerProbes.Segments;
 import io.quorate.server.fault.InjectedFaults;
 import io.quorate.server.peer.frame.Frame;
@@ -19,15 +18,11 @@ import java.util.Optional;
 
 /** Sends and receives encoded frames on a socket. */
 final class TcpTransport implements Transport {
-    /** That of Ethernet. Netty does not expose how many segments Linux has sent, so they are estimated. */
-    private static final int SEGMENT_BYTES = 1_448;
-
     private final NetSocketInternal socket;
     private final PeerTls tls;
     private final FrameDecoder decoder = new FrameDecoder(PeerLimits.MAX_HANDSHAKE_BYTES);
     private int version = FrameCodec.HANDSHAKE_VERSION;
     private boolean open = true;
-    private long sentSegments;
     private String closeReason = PeerConnection.CLOSED_BY_PEER;
 
     TcpTransport(NetSocket socket, PeerTls tls) {
@@ -94,15 +89,7 @@ final class TcpTransport implements Transport {
         }
         ByteBuf out = socket.channelHandlerContext().alloc().directBuffer(FrameCodec.sizeBytes(frames));
         frames.forEach(frame -> FrameCodec.encode(frame, version, out));
-        sentSegments += Math.ceilDiv(out.readableBytes(), SEGMENT_BYTES);
         return socket.writeMessage(out);
-    }
-
-    @Override
-    public Segments segments() {
-        return pipeline().channel() instanceof EpollSocketChannel channel && channel.isOpen()
-                ? new Segments(sentSegments, channel.tcpInfo().totalRetrans())
-                : Segments.UNKNOWN;
     }
 
     @Override
@@ -120,5 +107,10 @@ final class TcpTransport implements Transport {
     @Override
     public String remote() {
         return String.valueOf(socket.remoteAddress());
+    }
+
+    @Override
+    public Segments segments() {
+        return TcpInfo.of(pipeline().channel());
     }
 }

@@ -7,9 +7,9 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -45,17 +45,17 @@ public final class DegradedWorkers {
     private record Recovery(long nanos, long probationMillis) {}
 
     private final Map<List<String>, Evidence> evidence = new LinkedHashMap<>();
-    private final SortedMap<String, Episode> episodes = new TreeMap<>();
+    private final NavigableMap<String, Episode> episodes = new TreeMap<>();
     private final Map<String, Recovery> recoveries = new TreeMap<>();
 
     /** The degraded processes that are not on probation. */
     private Set<String> faulty = Set.of();
 
     /** Returns the processes that have become degraded or have recovered. */
-    SortedSet<String> update(SortedMap<String, Observed> workers, Now now) {
+    SortedSet<String> update(NavigableMap<String, Observed> workers, Now now) {
         weigh(workers);
-        SortedSet<String> before = new TreeSet<>(episodes.keySet());
-        SortedMap<String, List<Symptom>> blamed =
+        Set<String> before = new TreeSet<>(episodes.keySet());
+        NavigableMap<String, List<Symptom>> blamed =
                 Diagnosis.blame(symptoms(CONFIRMED_POINTS), symptoms(0), before::contains);
         long limit = Math.max(
                         0,
@@ -84,7 +84,7 @@ public final class DegradedWorkers {
         return changed;
     }
 
-    private void weigh(SortedMap<String, Observed> workers) {
+    private void weigh(NavigableMap<String, Observed> workers) {
         Map<List<String>, List<Symptom>> present = Diagnosis.symptoms(workers).stream()
                 .collect(Collectors.groupingBy(Symptom::part, LinkedHashMap::new, Collectors.toList()));
         present.keySet().forEach(part -> evidence.putIfAbsent(part, new Evidence(0, List.of())));

@@ -7,9 +7,9 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -44,7 +44,7 @@ final class Diagnosis {
     private Diagnosis() {}
 
     /** @param workers by ID */
-    static List<Symptom> symptoms(SortedMap<String, Observed> workers) {
+    static List<Symptom> symptoms(NavigableMap<String, Observed> workers) {
         List<Symptom> found = new ArrayList<>();
         for (Observed worker : workers.values()) {
             slowDisk(worker, workers.values()).ifPresent(found::add);
@@ -104,7 +104,7 @@ final class Diagnosis {
      *
      * @param recent also has the symptoms that are not confirmed yet
      */
-    static SortedMap<String, List<Symptom>> blame(
+    static NavigableMap<String, List<Symptom>> blame(
             List<Symptom> confirmed, List<Symptom> recent, Predicate<String> isDegraded) {
         Map<String, Integer> parts = new TreeMap<>();
         recent.stream()
@@ -112,7 +112,7 @@ final class Diagnosis {
                 .distinct()
                 .flatMap(List::stream)
                 .forEach(process -> parts.merge(process, 1, Integer::sum));
-        SortedMap<String, List<Symptom>> blamed = new TreeMap<>();
+        NavigableMap<String, List<Symptom>> blamed = new TreeMap<>();
         Comparator<String> likelihood = Comparator.<String, Boolean>comparing(
                         process -> !process.equals(Symptom.CONTROLLER))
                 .thenComparing(blamed::containsKey)

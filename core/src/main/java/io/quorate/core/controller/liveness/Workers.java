@@ -17,6 +17,7 @@ import io.quorate.core.controller.state.RegisteredWorker;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -119,7 +120,7 @@ public final class Workers {
 
     /** Compares the workers' health reports; returns the processes that have become degraded or have recovered. */
     public SortedSet<String> diagnose(Now now) {
-        SortedMap<String, Diagnosis.Observed> observed = new TreeMap<>();
+        NavigableMap<String, Diagnosis.Observed> observed = new TreeMap<>();
         state.workers().forEach((id, worker) -> {
             if (settings.detectDegraded() && !tracker(id, now).down()) {
                 observed.put(id, tracker(id, now).observed(worker.address().peer(), now));
