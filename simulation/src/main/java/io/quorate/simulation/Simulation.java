@@ -130,12 +130,7 @@ final class Simulation implements Observer {
     public void onMetadataCommitted(StateChanges changes) {
         changes.partitions().stream().forEach(durability::check);
         changes.partitions().stream().forEach(redundancy::check);
-        cluster.controllers().committedState().partitions(changes.partitions()).forEach(partition -> {
-            List<Member> members = partition.configuration().members();
-            if (members.stream().map(Member::process).distinct().count() < members.size()) {
-                throw new Violation(Invariant.ONE_REPLICA_PER_PROCESS, partition.toString());
-            }
-        });
+
         if (faults != null) {
             faults.afterMetadataCommit();
         }

@@ -16,6 +16,8 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.cluster.Configuration;
+import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
@@ -26,6 +28,7 @@ import io.quorate.core.log.SystemKeys;
 import io.quorate.core.wire.SessionStateCodecV1;
 import io.quorate.simulation.check.CommittedLog;
 import io.quorate.simulation.check.DurabilityCheck;
+import io.quorate.simulation.check.RedundancyCheck;
 import io.quorate.simulation.client.CallRecorder;
 import io.quorate.simulation.client.PendingCall;
 import io.quorate.simulation.client.ReadCalls;
@@ -38,6 +41,7 @@ import io.quorate.simulation.machine.SimulatedDisk;
 import io.quorate.simulation.machine.Violation;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
@@ -367,5 +371,13 @@ class BadStateTest {
         assertViolates(
                 Invariant.CORE_CHECK,
                 () -> new SimulatedDisk().append(5, new io.quorate.core.log.LogRecord.TermRaised(0, 1)));
+    }
+
+    @Test
+    void twoLoopsOfOneProcessAreMembers() {
+        List<Member> loops = List.of(new Member("w1", new UUID(1, 1)), new Member("w1~2", new UUID(1, 2)));
+
+        assertViolates(
+                Invariant.ONE_REPLICA_PER_PROCESS, () -> RedundancyCheck.checkProcesses(new Configuration(loops, 2)));
     }
 }

@@ -29,6 +29,7 @@ class InjectedBugTest {
      * Invariants that need not be the first to detect an injected bug. {@link BadStateTest} shows that each can fail.
      */
     private static final Set<Invariant> COVERED_BY_BAD_STATE_TEST = EnumSet.of(
+            Invariant.ONE_REPLICA_PER_PROCESS,
             Invariant.REFUSED_IS_NOT_APPLIED,
             Invariant.READ_IS_FRESH,
             Invariant.READ_SEES_ITS_MINIMUM,

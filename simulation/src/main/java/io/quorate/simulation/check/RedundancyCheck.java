@@ -1,5 +1,6 @@
 package io.quorate.simulation.check;
 
+import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.PartitionState;
@@ -8,10 +9,11 @@ import io.quorate.simulation.cluster.SimulatedWorker;
 import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Violation;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Checks after each metadata commit that a drain never reduces the number of up-to-date replicas. */
+/** Checks after each metadata commit that a drain never reduces the number of up-to-date replicas, and that they are in different processes. */
 public final class RedundancyCheck {
     private record Seen(PartitionState state, long committedIndex, Set<String> drained) {}
 
@@ -27,6 +29,7 @@ public final class RedundancyCheck {
     public void check(int partition) {
         ClusterState metadata = cluster.controllers().committedState();
         PartitionState now = metadata.partition(partition).orElseThrow();
+        checkProcesses(now.configuration());
         Seen before = seen.get(partition);
         long committedIndex = before != null && before.state.learners().equals(now.learners())
                 ? before.committedIndex
@@ -50,6 +53,13 @@ public final class RedundancyCheck {
                         "partition %d: %s replaces a drained replica at %s, but %d was committed"
                                 .formatted(partition, worker.id, worker.lastOnDisk(partition), before.committedIndex));
             }
+        }
+    }
+
+    public static void checkProcesses(Configuration configuration) {
+        List<Member> members = configuration.members();
+        if (members.stream().map(Member::process).distinct().count() < members.size()) {
+            throw new Violation(Invariant.ONE_REPLICA_PER_PROCESS, configuration.toString());
         }
     }
 }

@@ -58,7 +58,8 @@ final class LoadSpread {
         transfers.sort(Comparator.<Transfer, Boolean>comparing(
                         each -> !each.partition.configuration().contains(each.to))
                 .thenComparing(each -> targets.getOrDefault(each.to, 0.0))
-                .thenComparing(each -> each.partition.configuration().members().indexOf(each.to)));
+                .thenComparingInt(
+                        each -> each.partition.configuration().members().indexOf(each.to)));
         return transfers;
     }
 
