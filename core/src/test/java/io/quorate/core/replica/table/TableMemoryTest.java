@@ -127,14 +127,16 @@ class TableMemoryTest {
     }
 
     @Test
-    void aLargeCacheAdmitsFewKeysAlthoughItHasRoom() {
+    void aLargeCacheAdmitsEveryKeyUntilItLosesOne() {
         memory.limit(1L << 30, 0);
         IntStream.range(0, 20_000).forEach(number -> read(leader, key(number), Map.of()));
-        long before = leader.bytes();
+        assertThat(IntStream.range(0, 20_000)).allMatch(this::isCached);
 
-        IntStream.range(20_000, 28_000).forEach(number -> read(leader, key(number), Map.of()));
+        memory.caches.evict(1);
+        memory.caches.evict(1);
+        IntStream.range(20_000, 20_100).forEach(number -> read(leader, key(number), Map.of()));
 
-        assertThat(leader.bytes() - before).isBetween(250_000L, 300_000L);
+        assertThat(IntStream.range(20_000, 20_100).filter(this::isCached)).hasSize(100 - 2 * 7);
     }
 
     @Test
@@ -148,6 +150,10 @@ class TableMemoryTest {
         leader.close();
         memory.caches.evict(1_000);
         assertThat(leader.bytes()).isZero();
+    }
+
+    private boolean isCached(int number) {
+        return leader.lookup(Space.KEYS, key(number)) instanceof Lookup.Absent;
     }
 
     private void flush(Map<Bytes, Optional<Record>> store) {
