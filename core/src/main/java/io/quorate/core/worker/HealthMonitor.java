@@ -21,6 +21,9 @@ public final class HealthMonitor {
     /** A worker goes on measuring for this long after a request, a write or a new map. */
     private static final int ACTIVE_TICKS = 15;
 
+    /** A new active controller reaches every worker within this time. */
+    private static final int STALE_TICKS = 10;
+
     private static final int MAX_BUSIEST = 16;
     private static final long MIN_REPORTED_COMMANDS = 50;
 
@@ -48,6 +51,8 @@ public final class HealthMonitor {
 
     /** The newest map that a peer has had since a controller last answered. */
     private long peerMapVersion;
+
+    private int behindTicks;
 
     public HealthMonitor(String self, WorkerCore core, Now now) {
         this.self = self;
@@ -77,6 +82,7 @@ public final class HealthMonitor {
                     .filter(worker -> !LoopId.shareProcess(worker, self))
                     .toList());
         }
+        behindTicks = mapVersion < peerMapVersion ? Math.min(STALE_TICKS, behindTicks + 1) : 0;
         List<String> probed = peers.tick();
         if (++ticks % TICKS_PER_REPORT == 0) {
             HealthReport next = measure(log, connections, now);
@@ -132,6 +138,7 @@ public final class HealthMonitor {
     public void heartbeatAccepted(boolean degraded) {
         isDegraded = degraded;
         lacksController = false;
+        behindTicks = 0;
         peerMapVersion = 0;
     }
 
@@ -146,7 +153,7 @@ public final class HealthMonitor {
 
     /** Whether the cluster has changed without this worker. That is false if no worker has a controller. */
     public boolean hasStaleMap() {
-        return core.map().version() < peerMapVersion;
+        return behindTicks == STALE_TICKS;
     }
 
     public boolean isFit() {
