@@ -139,7 +139,7 @@ class LabPageIT {
                     .ifPresent(choice -> PageBrowser.button(guide, choice).click());
             praise = stop.right() < 0 ? "" : "Correct. ";
         }
-        verdictsAre("✓", List.of("healing", "transaction").contains(name) ? "✓" : "✗");
+        verdictsAre("✓", List.of("healing", "transaction", "slow-disk").contains(name) ? "✓" : "✗");
     }
 
     @Test

@@ -24,6 +24,9 @@ public final class HealthMonitor {
     /** A new active controller reaches every worker within this time. */
     private static final int STALE_TICKS = 10;
 
+    /** After this long without a controller, a worker does not wait for that. An election takes less. */
+    private static final int ELECTION_TICKS = 25;
+
     private static final int MAX_BUSIEST = 16;
     private static final long MIN_REPORTED_COMMANDS = 50;
 
@@ -53,6 +56,7 @@ public final class HealthMonitor {
     private long peerMapVersion;
 
     private int behindTicks;
+    private long failedAtTick;
 
     public HealthMonitor(String self, WorkerCore core, Now now) {
         this.self = self;
@@ -143,6 +147,7 @@ public final class HealthMonitor {
     }
 
     public void heartbeatFailed() {
+        failedAtTick = lacksController ? failedAtTick : ticks;
         lacksController = true;
     }
 
@@ -153,7 +158,7 @@ public final class HealthMonitor {
 
     /** Whether the cluster has changed without this worker. That is false if no worker has a controller. */
     public boolean hasStaleMap() {
-        return behindTicks == STALE_TICKS;
+        return behindTicks >= (ticks - failedAtTick < ELECTION_TICKS ? STALE_TICKS : 1);
     }
 
     public boolean isFit() {

@@ -29,7 +29,7 @@ class HealthMonitorTest {
     void aWorkerWithoutAControllerIsUnfitOnlyIfItStaysBehindItsPeers() {
         monitor.heartbeatFailed();
         monitor.probeAnswered("w2", 0, true);
-        assertThat(isFitAfter(50)).isTrue();
+        assertThat(isFitAfter(10)).isTrue();
 
         monitor.probeAnswered("w2", 1, true);
         assertThat(isFitAfter(5)).isTrue();
@@ -38,6 +38,15 @@ class HealthMonitorTest {
         monitor.heartbeatAccepted(false);
         assertThat(monitor.isFit()).isTrue();
         assertThat(monitor.isActive()).isFalse();
+    }
+
+    @Test
+    void afterALongTimeWithoutAControllerANewerMapCountsAtOnce() {
+        monitor.heartbeatFailed();
+        assertThat(isFitAfter(50)).isTrue();
+
+        monitor.probeAnswered("w2", 1, true);
+        assertThat(isFitAfter(1)).isFalse();
     }
 
     private boolean isFitAfter(int ticks) {
