@@ -41,6 +41,7 @@ class LargeRequestsIT {
     void theCallsSucceedAndDeposeNoLeader(String program, String worker) throws Exception {
         CLUSTER.awaitPreferredLeaders();
         JsonNode before = CLUSTER.partitions().path("partitions");
+        int electionsBefore = electionReasons().size();
         int port = CLUSTER.redisPort(worker);
         Process calls = ExternalPrograms.program(program, List.of("redis://127.0.0.1:" + port + "/1", DIVISOR))
                 .redirectErrorStream(true)
@@ -54,12 +55,26 @@ class LargeRequestsIT {
             Files.writeString(Path.of("target", program + ".txt"), printed);
 
             assertThat(calls.waitFor()).as(printed).isZero();
-            assertThat(CLUSTER.partitions().path("partitions").findValuesAsString("term"))
-                    .hasSize(PARTITIONS)
-                    .isEqualTo(before.findValuesAsString("term"));
+            // The probe makes its database busy too, so the controller may separate the two.
+            assertThat(electionReasons().stream().skip(electionsBefore))
+                    .isSubsetOf(
+                            "busy partitions are being spread",
+                            "leaders are being rebalanced",
+                            "leadership returns to the preferred leader",
+                            "the leader of a busy partition becomes the preferred one");
         } finally {
             calls.destroyForcibly();
         }
+    }
+
+    private static List<String> electionReasons() {
+        return CLUSTER.get(CLUSTER.activeController(), "/ui/api/events")
+                .json()
+                .required("events")
+                .valueStream()
+                .filter(event -> event.required("kind").asString().equals("election"))
+                .map(event -> event.required("why").asString())
+                .toList();
     }
 
     /** Returns a database that shares its leader with database 1, but not its partition. */
