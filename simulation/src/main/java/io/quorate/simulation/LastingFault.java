@@ -26,7 +26,7 @@ final class LastingFault {
 
     private static final long RECOVERY_NANOS = 10_000 * Now.NANOS_PER_MILLI;
 
-    /** From then on, so many rounds must succeed. A few may fail, because the balancer goes on moving leaders. */
+    /** After that, this many rounds must succeed. A few may fail, because the balancer still moves leaders. */
     private static final int GOOD_ROUNDS = 10;
 
     private static final int MAX_BAD_ROUNDS = 3;

@@ -18,7 +18,7 @@ public final class HealthMonitor {
 
     private static final int TICKS_PER_REPORT = 5;
 
-    /** A worker goes on measuring for this long after a request, a write or a new map. */
+    /** A worker keeps measuring for this long after a request, a write or a new map. */
     private static final int ACTIVE_TICKS = 15;
 
     /** A new active controller reaches every worker within this time. */
