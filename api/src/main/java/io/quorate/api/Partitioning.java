@@ -25,8 +25,8 @@ public final class Partitioning {
     private final Partitioner partitioner;
     private final MessageDigest sha256;
     private final ByteBuffer digest;
-    /** A one-entry cache, because a request looks up its key several times in a row. */
-    private Bytes lastKey = Bytes.EMPTY;
+    /** A one-entry cache, because a request looks up its key several times in a row, and related keys share a hash tag. */
+    private Bytes lastInput = Bytes.EMPTY;
 
     private int lastPartition;
 
@@ -50,7 +50,7 @@ public final class Partitioning {
         this.partitioner = Objects.requireNonNull(partitioner);
         this.sha256 = Sha256.digest();
         this.digest = ByteBuffer.allocate(sha256.getDigestLength());
-        this.lastPartition = hash(lastKey);
+        this.lastPartition = hash(lastInput);
     }
 
     /** Whether this is a valid number of partitions. */
@@ -73,7 +73,10 @@ public final class Partitioning {
      * modulo {@link #SLOTS}. Thread-safe.
      */
     public static int slot(Bytes key) {
-        Bytes input = hashInput(key);
+        return slotOfInput(hashInput(key));
+    }
+
+    private static int slotOfInput(Bytes input) {
         int crc = 0;
         for (int i = 0; i < input.length(); i++) {
             crc = (crc << 8) ^ CRC16_OF_BYTE[((crc >> 8) ^ input.at(i)) & 0xFF];
@@ -91,18 +94,19 @@ public final class Partitioning {
 
     /** Returns the key's partition, from 0. */
     public int of(Bytes key) {
-        if (!key.equals(lastKey)) {
-            lastPartition = hash(key);
-            lastKey = key;
+        Bytes input = hashInput(key);
+        if (!input.equals(lastInput)) {
+            lastPartition = hash(input);
+            lastInput = input;
         }
         return lastPartition;
     }
 
-    private int hash(Bytes key) {
+    private int hash(Bytes input) {
         if (partitioner == Partitioner.CRC16) {
-            return slot(key) * partitions / SLOTS;
+            return slotOfInput(input) * partitions / SLOTS;
         }
-        hashInput(key).addTo(sha256);
+        input.addTo(sha256);
         try {
             sha256.digest(digest.array(), 0, digest.capacity());
         } catch (DigestException e) {

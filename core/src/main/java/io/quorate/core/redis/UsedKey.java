@@ -54,6 +54,11 @@ public final class UsedKey {
         return storedKey;
     }
 
+    /** Whether the key has been found, and is not written. */
+    public boolean isOnlyRead() {
+        return existed && !isChanged;
+    }
+
     /** Whether the key must be written. A key that was created and deleted again need not. */
     public boolean isChanged() {
         return isChanged && (value != null || !isRead || existed);

@@ -174,11 +174,12 @@ public final class Interpreter implements Keyspace.Guard {
         }
     }
 
-    /** Whether all keys that the atomic command has used are in its scope. */
+    /** Whether all keys that the atomic command has used are in its scope. One that it has found there needs no hash. */
     public boolean hasStayedInPartition() {
         List<UsedKey> used = keyspace.changes().usedKeys();
         for (int index = 0; index < used.size(); index++) {
-            if (!scope.isInPartition().test(used.get(index).storedKey())) {
+            UsedKey key = used.get(index);
+            if (!key.isOnlyRead() && !scope.isInPartition().test(key.storedKey())) {
                 return false;
             }
             if (database > 0) {

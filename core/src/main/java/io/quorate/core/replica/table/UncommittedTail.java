@@ -107,7 +107,7 @@ public final class UncommittedTail {
     }
 
     public Lookup lookup(Space space, Bytes key) {
-        Version version = versions(space).get(key);
+        Version version = versions(space).isEmpty() ? null : versions(space).get(key);
         if (version == null) {
             return space.isClientData() && isCleared(key) ? Lookup.Absent.ABSENT : Lookup.NotInMemory.NOT_IN_MEMORY;
         }
