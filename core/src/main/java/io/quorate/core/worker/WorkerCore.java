@@ -400,7 +400,9 @@ public final class WorkerCore {
     /** Runs the timers. */
     public void tick(Now now) {
         context.at(now);
-        context.clearWakeUp();
+        if (!context.wakeUp()) {
+            return;
+        }
         for (ReplicaRoles replica : replicas.all()) {
             replica.leader().ifPresent(Leader::tick);
             replica.fencing().poll();

@@ -110,7 +110,7 @@ class GatewayTest {
 
     private void tickAt(long nanos) {
         context.at(new Now(nanos, 0));
-        context.clearWakeUp();
+        context.wakeUp();
         gateway.tick();
     }
 }

@@ -75,7 +75,11 @@ public final class Replicator implements LeaderComponent {
     }
 
     private void abortOverflowed() {
-        term.peers().stream().filter(retention::pinOverflowed).forEach(this::abortTransfer);
+        for (Progress progress : term.peers()) {
+            if (retention.pinOverflowed(progress)) {
+                abortTransfer(progress);
+            }
+        }
     }
 
     /**
@@ -96,11 +100,12 @@ public final class Replicator implements LeaderComponent {
             return;
         }
         if (progress.next <= last && isDeferred(progress)) {
-            context.wakeBy(progress.deferredUntilNanos);
+            context.touchBy(replica.partition, progress.deferredUntilNanos);
             return;
         }
         while (progress.mode == Progress.Mode.REPLICATE && progress.next <= last && windowIsOpen(progress)) {
-            progress.deferredUntilNanos = context.nanos() + MAX_DEFERRAL_NANOS;
+            // All partitions have the same deadlines, so that they share a timer, a message and a sync.
+            progress.deferredUntilNanos = (Math.floorDiv(context.nanos(), MAX_DEFERRAL_NANOS) + 1) * MAX_DEFERRAL_NANOS;
             if (!sendOne(progress)) {
                 return;
             }

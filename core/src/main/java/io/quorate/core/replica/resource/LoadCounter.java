@@ -22,7 +22,9 @@ public final class LoadCounter {
         Count count = counts.computeIfAbsent(partition, _ -> new Count());
         if (request instanceof ClientRequest.Redis(RedisBatch batch)) {
             count.commands += batch.atomicCommands().size();
-            count.databases.set(batch.database(), batch.database() > 0);
+            if (batch.database() > 0) {
+                count.databases.set(batch.database());
+            }
         } else {
             count.commands++;
         }

@@ -73,10 +73,20 @@ public final class MutableContext extends WorkerContext {
     }
 
     public long wakeAtNanos() {
-        return wakeAtNanos;
+        return Math.min(wakeAtNanos, touchAtNanos);
     }
 
-    public void clearWakeUp() {
+    /** Touches the partitions that are due. Returns whether the timers must run, and be set again. */
+    public boolean wakeUp() {
+        if (touchAtNanos <= nanos()) {
+            touched.or(touchedLater);
+            touchedLater.clear();
+            touchAtNanos = Long.MAX_VALUE;
+            if (nanos() < wakeAtNanos) {
+                return false;
+            }
+        }
         wakeAtNanos = Long.MAX_VALUE;
+        return true;
     }
 }

@@ -33,6 +33,8 @@ public abstract sealed class WorkerContext permits MutableContext {
     final SteadyClock steady = new SteadyClock(LogClock.MAX_FOLLOWED_STEP_MILLIS);
     final List<Effect> effects = new ArrayList<>();
     BitSet touched = new BitSet();
+    final BitSet touchedLater = new BitSet();
+    long touchAtNanos = Long.MAX_VALUE;
     long wakeAtNanos = Long.MAX_VALUE;
     Now now = new Now(0, 0);
     int level = FeatureLevel.FIRST;
@@ -118,6 +120,12 @@ public abstract sealed class WorkerContext permits MutableContext {
     /** Schedules a flush of the partition's leader for the end of this event loop iteration. */
     public void touch(int partition) {
         touched.set(partition);
+    }
+
+    /** Schedules such a flush for no later than that time. Unlike a tick, it costs the other partitions nothing. */
+    public void touchBy(int partition, long nanos) {
+        touchedLater.set(partition);
+        touchAtNanos = Math.min(touchAtNanos, nanos);
     }
 
     /** Requests a tick no later than that time. */
