@@ -20,7 +20,7 @@ public final class ForegroundThread {
     static final long HOLD_NANOS = 4 * SAMPLE_NANOS;
 
     /** So many requests end a sample early. If they took at most half of a sample, and kept the thread half busy, it is saturated. */
-    static final long BURST_REQUESTS = 1_000;
+    static final long BURST_REQUESTS = 750;
 
     private static final AtomicLong PROCESS_SATURATED_UNTIL = new AtomicLong(System.nanoTime());
 
@@ -51,7 +51,9 @@ public final class ForegroundThread {
             return;
         }
         long nowNanos = System.nanoTime();
-        if (nowNanos - sampledNanos >= SAMPLE_NANOS || requests - sampledRequests >= BURST_REQUESTS) {
+        // A sample reads a file, which is not worth it for a burst that has just been noticed.
+        boolean mayBeBurst = requests - sampledRequests >= BURST_REQUESTS && !isSaturated(nowNanos + HOLD_NANOS / 2);
+        if (nowNanos - sampledNanos >= SAMPLE_NANOS || mayBeBurst) {
             sampledRequests = requests;
             sample(nowNanos, LinuxScheduler.runnableNanos());
         }
