@@ -69,10 +69,6 @@ import java.util.function.Consumer;
  * </ul>
  */
 final class ActiveController {
-    /** On an idle cluster, balancing runs every CHECK_INTERVAL, plus one interval for each this many partitions. */
-    private static final int PARTITIONS_PER_BALANCE_INTERVAL = 4_096;
-
-    private static final long MIN_BALANCE_INTERVAL_MILLIS = 200;
 
     private final ControllerSettings settings;
     private final ClusterState state;
@@ -105,9 +101,8 @@ final class ActiveController {
     private boolean tookEffect;
 
     private long lastCheckNanos;
-    private long lastBalanceNanos;
+
     private long lastRoundNanos;
-    private boolean balanceNeeded = true;
 
     ActiveController(
             ControllerSettings settings,
@@ -149,16 +144,11 @@ final class ActiveController {
         this.initialPlacement =
                 new InitialPlacement(state, workers, partitions.replacement(), settings.expectedWorkers(), now);
         this.balancer = new Balancer(
-                state,
-                workers,
-                partitions.index(),
-                partitions.replacement(),
-                partitions::tracker,
-                settings.maxConcurrentMoves());
+                state, workers, partitions.index(), partitions.replacement(), partitions::tracker, settings, now);
         this.mapSender = new MapSender(state, workers, maps);
         this.events = new RecentEvents(settings.id(), state, now);
         this.lastCheckNanos = now.monotonicNanos();
-        this.lastBalanceNanos = now.monotonicNanos();
+
         this.lastRoundNanos = now.monotonicNanos();
     }
 
@@ -264,7 +254,7 @@ final class ActiveController {
             effects.accept(events.workerEvent(tracker.id, Kind.BACK, "", now));
         }
         registrations.accepted(heartbeat);
-        balanceNeeded |= !heartbeat.reports().isEmpty();
+        balancer.runSoonIf(!heartbeat.reports().isEmpty());
         effects.accept(new HeartbeatReply(
                 requestId,
                 new Accepted(
@@ -314,12 +304,7 @@ final class ActiveController {
 
     private void compareWorkers(Now now, Consumer<ControllerEffect> effects) {
         lastRoundNanos = now.monotonicNanos();
-        balancer.busy()
-                .update(
-                        workers.all().stream()
-                                .map(tracker -> tracker.health(now))
-                                .toList(),
-                        state.partitions().size());
+        balancer.measureLoad(now);
         for (String process : workers.diagnose(now)) {
             effects.accept(events.degradedEvent(process, workers.degraded().cause(process, now), now));
             partitions.markAllDirty();
@@ -344,7 +329,7 @@ final class ActiveController {
                 partitions.markWorkerDirty(tracker.id);
             }
         }
-        balanceNeeded |= !changed.isEmpty();
+        balancer.runSoonIf(!changed.isEmpty());
     }
 
     /** Whether there is nothing to propose, send or wait for. */
@@ -405,7 +390,7 @@ final class ActiveController {
             effects.accept(new ControllerEffect.RequestHeartbeats(
                     List.copyOf(state.workers().keySet())));
         }
-        balanceNeeded |= !changes.isEmpty();
+        balancer.runSoonIf(!changes.isEmpty());
         tookEffect |= !changes.isEmpty() || changes.watermarksChanged();
     }
 
@@ -459,7 +444,7 @@ final class ActiveController {
             initialPlacement.propose(now, batch);
             if (!state.backup().isFencing()) {
                 partitions.propose(now, batch);
-                balance(now, batch);
+                balancer.propose(now, batch);
             }
             registrations.proposeEndpoints(batch);
             watermarks.propose(now, batch);
@@ -474,16 +459,6 @@ final class ActiveController {
             tookEffect = false;
             effects.accept(
                     new ControllerEffect.Propose(proposal, MetadataCodec.encode(new MetadataCommand(epoch, records))));
-        }
-    }
-
-    private void balance(Now now, MetadataBatch batch) {
-        boolean soon = balanceNeeded && now.hasElapsed(lastBalanceNanos, MIN_BALANCE_INTERVAL_MILLIS);
-        long pause = settings.checkIntervalMillis() * (1 + state.partitions().size() / PARTITIONS_PER_BALANCE_INTERVAL);
-        if (batch.isEmpty() && (soon || now.hasElapsed(lastBalanceNanos, pause))) {
-            lastBalanceNanos = now.monotonicNanos();
-            balanceNeeded = false;
-            balancer.propose(now, batch);
         }
     }
 

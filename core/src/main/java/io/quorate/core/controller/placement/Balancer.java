@@ -4,17 +4,14 @@ import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Incarnation;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
-import io.quorate.core.cluster.ProcessId;
-import io.quorate.core.cluster.Zones;
 import io.quorate.core.controller.leadership.PartitionTracker;
 import io.quorate.core.controller.liveness.WorkerTracker;
 import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.state.ClusterState;
+import io.quorate.core.controller.state.ControllerSettings;
 import io.quorate.core.controller.state.MetadataBatch;
-import io.quorate.core.controller.state.Move;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.controller.state.RegisteredWorker;
-import io.quorate.core.message.PartitionReport.PeerProgress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -24,11 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.function.ToIntFunction;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Rebalances a healthy cluster. Leadership returns to each partition's preferred leader, the first member of its
@@ -50,11 +43,10 @@ public final class Balancer {
     /** At most one in this many workers receives its full number of moves, so that the others keep serving clients. */
     private static final int WORKERS_PER_RECEIVER = 5;
 
-    private static final int TOLERATED_DIFFERENCE = 1;
-    private static final int MAX_PAIRS = 16;
+    /** On an idle cluster, it runs every CHECK_INTERVAL, plus one interval for each this many partitions. */
+    private static final int PARTITIONS_PER_INTERVAL = 4_096;
 
-    /** No replica is removed before its successor exists until this long after a restart, since the next may follow. */
-    private static final long RESTART_PAUSE_MILLIS = 300_000;
+    private static final long MIN_INTERVAL_MILLIS = 200;
 
     private final ClusterState state;
     private final Workers workers;
@@ -62,8 +54,11 @@ public final class Balancer {
     private final Replacement replacement;
     private final IntFunction<PartitionTracker> trackers;
     private final int maxConcurrentMoves;
-    private final PlacementPenalty penalty;
+    private final ReplicaBalancer replicas;
     private final BusyPartitions busy = new BusyPartitions();
+    private final long intervalMillis;
+    private long lastRunNanos;
+    private boolean runsSoon = true;
 
     public Balancer(
             ClusterState state,
@@ -71,22 +66,46 @@ public final class Balancer {
             PartitionIndex index,
             Replacement replacement,
             IntFunction<PartitionTracker> trackers,
-            int maxConcurrentMoves) {
+            ControllerSettings settings,
+            Now now) {
         this.state = state;
         this.workers = workers;
         this.index = index;
         this.replacement = replacement;
         this.trackers = trackers;
-        this.maxConcurrentMoves = maxConcurrentMoves;
-        this.penalty = new PlacementPenalty(workers.leaderRegion());
+        this.maxConcurrentMoves = settings.maxConcurrentMoves();
+        this.intervalMillis = settings.checkIntervalMillis();
+        this.lastRunNanos = now.monotonicNanos();
+        this.replicas = new ReplicaBalancer(state, workers, index, replacement, trackers, maxConcurrentMoves, busy);
     }
 
     public BusyPartitions busy() {
         return busy;
     }
 
+    public void measureLoad(Now now) {
+        busy.update(
+                workers.all().stream().map(tracker -> tracker.health(now)).toList(),
+                state.partitions().size());
+    }
+
+    public void runSoonIf(boolean hasClusterChanged) {
+        runsSoon |= hasClusterChanged;
+    }
+
+    /** Adds a step if one is due, and the batch has nothing else. */
     public void propose(Now now, MetadataBatch batch) {
-        if (!clusterIsStable() || !hasCapacity(batch, maxConcurrentMoves * receivers())) {
+        long pauseMillis = intervalMillis * (1 + state.partitions().size() / PARTITIONS_PER_INTERVAL);
+        if (batch.isEmpty()
+                && now.hasElapsed(lastRunNanos, runsSoon ? Math.min(MIN_INTERVAL_MILLIS, pauseMillis) : pauseMillis)) {
+            lastRunNanos = now.monotonicNanos();
+            runsSoon = false;
+            balance(now, batch);
+        }
+    }
+
+    private void balance(Now now, MetadataBatch batch) {
+        if (!clusterIsStable() || !replicas.hasCapacity(batch, maxConcurrentMoves * receivers())) {
             return;
         }
         List<RegisteredWorker> stable = workers.healthyWorkers().stream()
@@ -109,17 +128,8 @@ public final class Balancer {
         if (batch.isEmpty()) {
             balanceLeaders(leading, now, batch);
         }
-        if (!workers.degraded().isEmpty()) {
-            return;
-        }
-        if (batch.isEmpty()) {
-            balanceZones(stable, batch);
-        }
-        if (batch.isEmpty()) {
-            balanceReplicas(stable, batch);
-        }
-        if (batch.isEmpty() && index.balances().isEmpty()) {
-            balanceLoops(stable, now, batch);
+        if (batch.isEmpty() && workers.degraded().isEmpty()) {
+            replicas.propose(stable, now, batch);
         }
     }
 
@@ -137,13 +147,9 @@ public final class Balancer {
         IntSummaryStatistics loads =
                 state.workers().keySet().stream().mapToInt(index::replicas).summaryStatistics();
         long underloaded = state.workers().keySet().stream()
-                .filter(worker -> index.replicas(worker) + TOLERATED_DIFFERENCE < loads.getAverage())
+                .filter(worker -> index.replicas(worker) + ReplicaBalancer.TOLERATED_DIFFERENCE < loads.getAverage())
                 .count();
         return (int) Math.max(1, Math.min(underloaded, loads.getCount() / WORKERS_PER_RECEIVER));
-    }
-
-    private boolean hasCapacity(MetadataBatch batch, int limit) {
-        return index.balances().cardinality() + batch.balances() + batch.starts() < limit;
     }
 
     /** Under load a remote log never equals the leader's, so a nearly caught-up member suffices. */
@@ -153,10 +159,11 @@ public final class Balancer {
             List<Member> members = partition.configuration().members();
             Optional<Member> remoteLeader = partition.leader().filter(leader -> !workers.inLeaderRegion(leader));
             if ((remoteLeader.isPresent() || !workers.inLeaderRegion(members.getFirst()))
-                    && hasCapacity(batch, maxConcurrentTransfers())
+                    && replicas.hasCapacity(batch, maxConcurrentTransfers())
                     && isSettled(partition, now)) {
                 members.stream()
-                        .filter(member -> contains(inRegion, member) && isNearlyCaughtUp(partition, member, tracker))
+                        .filter(member -> contains(inRegion, member)
+                                && ReplicaBalancer.isNearlyCaughtUp(partition, member, tracker))
                         .findFirst()
                         .ifPresent(successor -> {
                             remoteLeader.ifPresent(tracker::avoidNext);
@@ -168,14 +175,6 @@ public final class Balancer {
                         });
             }
         }
-    }
-
-    private static boolean isNearlyCaughtUp(PartitionState partition, Member member, PartitionTracker tracker) {
-        return !tracker.isCorrupted(member)
-                && (partition.isLedBy(member)
-                        || tracker.peer(partition, member)
-                                .filter(PeerProgress::hasCaughtUp)
-                                .isPresent());
     }
 
     private int maxConcurrentTransfers() {
@@ -196,12 +195,9 @@ public final class Balancer {
                 continue;
             }
             if (needsReplica) {
-                partition.configuration().members().reversed().stream()
-                        .filter(member -> movable(partition, member, transfer.to()))
-                        .findFirst()
-                        .ifPresent(member -> move(partition, member, transfer.to(), batch));
+                replicas.moveFollower(partition, transfer.to(), batch);
             } else if (partition.configuration().contains(transfer.to())
-                    && isNearlyCaughtUp(partition, transfer.to(), tracker)) {
+                    && ReplicaBalancer.isNearlyCaughtUp(partition, transfer.to(), tracker)) {
                 partition.leader().ifPresent(tracker::avoidNext);
                 makePreferred(partition, transfer.to(), "busy partitions are being spread", batch);
             }
@@ -234,7 +230,7 @@ public final class Balancer {
         Map<Member, Integer> missing = new TreeMap<>();
         displaced.forEach(partition -> missing.merge(preferredLeader(partition), 1, Integer::sum));
         for (PartitionState partition : displaced) {
-            if (!hasCapacity(batch, maxConcurrentTransfers())) {
+            if (!replicas.hasCapacity(batch, maxConcurrentTransfers())) {
                 return;
             }
             Member preferred = preferredLeader(partition);
@@ -287,21 +283,21 @@ public final class Balancer {
 
     /** Changes one preferred leader at a time, so that each step sees the previous one and nothing oscillates. */
     private void balanceLeaders(List<RegisteredWorker> stable, Now now, MetadataBatch batch) {
-        List<Member> ascending = byLoad(stable, worker -> index.preferredLeaders(worker.id())).stream()
+        List<Member> ascending = ReplicaBalancer.byLoad(stable, worker -> index.preferredLeaders(worker.id())).stream()
                 .map(RegisteredWorker::member)
                 .toList();
         Map<Member, Integer> ranks = new LinkedHashMap<>();
         ascending.forEach(member -> ranks.put(member, ranks.size()));
         for (Member overloaded : ascending.reversed()) {
-            int maxLoad = index.preferredLeaders(overloaded.worker()) - TOLERATED_DIFFERENCE - 1;
+            int maxLoad = index.preferredLeaders(overloaded.worker()) - ReplicaBalancer.TOLERATED_DIFFERENCE - 1;
             if (index.preferredLeaders(ascending.getFirst().worker()) > maxLoad) {
                 return;
             }
-            Optional<Map.Entry<PartitionState, Member>> found = partitionsOf(overloaded)
+            Optional<Map.Entry<PartitionState, Member>> found = replicas.partitionsOf(overloaded)
                     .flatMap(partition -> partition.configuration().members().stream()
                             .filter(member -> index.preferredLeaders(member.worker()) <= maxLoad
                                     && ranks.containsKey(member)
-                                    && canBecomePreferred(partition, new Pair(overloaded, member), now))
+                                    && canBecomePreferred(partition, overloaded, member, now))
                             .map(member -> Map.entry(partition, member)))
                     .min(Comparator.comparing(each -> ranks.getOrDefault(each.getValue(), 0)));
             if (found.isPresent()) {
@@ -311,24 +307,13 @@ public final class Balancer {
         }
     }
 
-    /** Returns those that may be moved to even out the counts. */
-    private Stream<PartitionState> partitionsOf(Member member) {
-        return state.partitions(index.of(member.worker())).filter(partition -> !busy.contains(partition));
-    }
-
-    private static List<RegisteredWorker> byLoad(List<RegisteredWorker> workers, ToIntFunction<RegisteredWorker> load) {
-        return workers.stream()
-                .sorted(Comparator.comparingInt(load).thenComparing(RegisteredWorker::id))
-                .toList();
-    }
-
-    private boolean canBecomePreferred(PartitionState partition, Pair pair, Now now) {
+    private boolean canBecomePreferred(PartitionState partition, Member from, Member to, Now now) {
         List<Member> members = partition.configuration().members();
         PartitionTracker tracker = trackers.apply(partition.partition());
-        return members.getFirst().equals(pair.overloaded)
-                && members.contains(pair.underloaded)
+        return members.getFirst().equals(from)
+                && members.contains(to)
                 && partition.move().isEmpty()
-                && (partition.isLedBy(pair.underloaded) || mayLead(partition, pair.underloaded, tracker, now));
+                && (partition.isLedBy(to) || mayLead(partition, to, tracker, now));
     }
 
     private void makePreferred(PartitionState partition, Member first, String reason, MetadataBatch batch) {
@@ -338,163 +323,5 @@ public final class Balancer {
                 new Configuration(members, partition.configuration().writeQuorum());
         long termOnDisk = trackers.apply(partition.partition()).termOnDisk;
         batch.startTerm(partition, termOnDisk, next, reason);
-    }
-
-    /** A more loaded and a less loaded worker. */
-    private record Pair(Member overloaded, Member underloaded) {}
-
-    /** Returns the pairs whose loads differ by more than the tolerance, most loaded first. */
-    private static List<Pair> pairs(List<RegisteredWorker> stable, ToIntFunction<RegisteredWorker> load) {
-        List<RegisteredWorker> ascending = byLoad(stable, load);
-        return ascending.reversed().stream()
-                .flatMap(overloaded -> ascending.stream()
-                        .takeWhile(underloaded ->
-                                load.applyAsInt(overloaded) - load.applyAsInt(underloaded) > TOLERATED_DIFFERENCE)
-                        .map(underloaded -> new Pair(overloaded.member(), underloaded.member())))
-                .limit(MAX_PAIRS)
-                .toList();
-    }
-
-    private void balanceZones(List<RegisteredWorker> stable, MetadataBatch batch) {
-        List<String> zones =
-                stable.stream().map(RegisteredWorker::zone).distinct().toList();
-        if (zones.size() < 2) {
-            return;
-        }
-        for (PartitionState partition : state.partitions().values()) {
-            if (!hasCapacity(batch, maxConcurrentMoves)) {
-                return;
-            }
-            if (partition.move().isEmpty()) {
-                partition.configuration().members().reversed().stream()
-                        .filter(member -> !partition.isLedBy(member) && hasBetterZone(partition, member, zones))
-                        .flatMap(member -> betterPlacement(partition, member).stream())
-                        .findFirst()
-                        .ifPresent(pair -> move(partition, pair.overloaded, pair.underloaded, batch));
-            }
-        }
-    }
-
-    private boolean hasBetterZone(PartitionState partition, Member member, List<String> zones) {
-        List<String> others = otherZones(partition, member);
-        int present = penalty.of(workers.zone(member), others);
-        return present > 0 && zones.stream().anyMatch(zone -> penalty.of(zone, others) < present);
-    }
-
-    private Optional<Pair> betterPlacement(PartitionState partition, Member member) {
-        List<Member> others = partition.configuration().without(member);
-        return replacement
-                .placement()
-                .pickWorker(partition.partition(), others, worker -> index.replicas(worker.id()), _ -> true)
-                .filter(target -> gain(partition, member, target) > 0)
-                .map(target -> new Pair(member, target));
-    }
-
-    /** Returns by how much a move would reduce the placement penalty. */
-    private int gain(PartitionState partition, Member from, Member to) {
-        List<String> others = otherZones(partition, from);
-        return penalty.of(workers.zone(from), others) - penalty.of(workers.zone(to), others);
-    }
-
-    private List<String> otherZones(PartitionState partition, Member member) {
-        return partition.configuration().without(member).stream()
-                .map(workers::zone)
-                .toList();
-    }
-
-    /**
-     * Also balances each region and each zone separately, because the largest differences may be between them and
-     * unavoidable.
-     */
-    private void balanceReplicas(List<RegisteredWorker> stable, MetadataBatch batch) {
-        List<Pair> uneven = Stream.<Function<RegisteredWorker, String>>of(
-                        _ -> "", worker -> Zones.region(worker.zone()), RegisteredWorker::zone)
-                .flatMap(
-                        group -> stable.stream()
-                                .collect(Collectors.groupingBy(group, TreeMap::new, Collectors.toList()))
-                                .values()
-                                .stream())
-                .distinct()
-                .flatMap(some -> pairs(some, worker -> index.replicas(worker.id())).stream())
-                .toList();
-        for (Pair pair : uneven) {
-            Optional<PartitionState> found = partitionsOf(pair.overloaded)
-                    .filter(partition -> movable(partition, pair.overloaded, pair.underloaded))
-                    .findFirst();
-            if (found.isPresent()) {
-                move(found.get(), pair.overloaded, pair.underloaded, batch);
-                return;
-            }
-        }
-    }
-
-    /**
-     * Evens out the loops of each process, one replica at a time. They must not hold two replicas of a partition, so the
-     * replica leaves the process first, and rebalancing or repair then brings one to the least loaded loop.
-     */
-    private void balanceLoops(List<RegisteredWorker> stable, Now now, MetadataBatch batch) {
-        Map<ProcessId, List<RegisteredWorker>> processes = stable.stream()
-                .filter(worker -> !workers.siblings(worker.id()).isEmpty())
-                .collect(Collectors.groupingBy(worker -> worker.loop().process(), TreeMap::new, Collectors.toList()));
-        List<Member> overloaded = processes.values().stream()
-                .flatMap(loops -> pairs(loops, worker -> index.replicas(worker.id())).stream())
-                .map(Pair::overloaded)
-                .distinct()
-                .sorted(Comparator.comparingInt(loop -> -index.replicas(loop.worker())))
-                .toList();
-        for (Member from : overloaded) {
-            if (batch.isEmpty()) {
-                partitionsOf(from)
-                        .filter(partition -> !partition.isLedBy(from))
-                        .findFirst()
-                        .ifPresent(partition -> moveOutOfProcess(partition, from, now, batch));
-            }
-        }
-    }
-
-    /** Moves the replica to another process in an equally good zone. Without one, removes it if the others suffice. */
-    private void moveOutOfProcess(PartitionState partition, Member from, Now now, MetadataBatch batch) {
-        Configuration current = partition.configuration();
-        PartitionTracker tracker = trackers.apply(partition.partition());
-        List<Member> others = current.without(from);
-        Optional<Member> spare = replacement.pickWorker(
-                partition.partition(), current.members(), batch, worker -> gain(partition, from, worker.member()) >= 0);
-        if (spare.isPresent()) {
-            move(partition, from, spare.get(), batch);
-        } else if (others.size() >= Math.max(2, current.writeQuorum())
-                && others.stream()
-                        .allMatch(member -> workers.healthy(member) && isNearlyCaughtUp(partition, member, tracker))
-                && workers.all().stream()
-                        .allMatch(worker -> worker.down() || worker.hasBeenUpFor(RESTART_PAUSE_MILLIS, now))) {
-            batch.startMove(
-                    partition,
-                    List.of(),
-                    new Move(Move.Kind.BALANCE, new Configuration(others, current.writeQuorum())),
-                    "a replica moves to another loop of " + from.process());
-        }
-    }
-
-    private boolean movable(PartitionState partition, Member from, Member to) {
-        Configuration configuration = partition.configuration();
-        return partition.move().isEmpty()
-                && index.balances(to.worker()) < maxConcurrentMoves
-                && configuration.contains(from)
-                && !partition.isLedBy(from)
-                && configuration.members().stream().map(Member::process).noneMatch(to.process()::equals)
-                && !workers.siblingMayHold(to.worker(), partition)
-                && gain(partition, from, to) >= 0;
-    }
-
-    private void move(PartitionState partition, Member from, Member to, MetadataBatch batch) {
-        List<Member> members = new ArrayList<>(partition.configuration().members());
-        members.set(members.indexOf(from), to);
-        Configuration target =
-                new Configuration(members, partition.configuration().writeQuorum());
-        replacement.startMove(
-                partition,
-                trackers.apply(partition.partition()),
-                new Move(Move.Kind.BALANCE, target),
-                "replicas are being rebalanced",
-                batch);
     }
 }
