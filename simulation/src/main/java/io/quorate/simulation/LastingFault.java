@@ -1,6 +1,8 @@
 package io.quorate.simulation;
 
+import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.LoopId;
+import io.quorate.core.cluster.Masters;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.ProcessId;
@@ -14,7 +16,11 @@ import io.quorate.simulation.machine.Event;
 import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Violation;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /** Gives a healthy cluster one slow disk or broken link, and checks that service recovers while the fault lasts. */
@@ -45,6 +51,9 @@ final class LastingFault {
     private final Clients clients;
     private final RandomGenerator random;
 
+    /** Where each worker has last sent Sentinel and cluster clients. */
+    private final Map<String, List<ProcessId>> masters = new TreeMap<>();
+
     LastingFault(SimulatedCluster cluster, Clients clients) {
         this.cluster = cluster;
         this.clients = clients;
@@ -60,26 +69,29 @@ final class LastingFault {
         cluster.time.publish(new Event.FaultInjected(-1, "lasting " + kind, Optional.of(worker.id)));
         long deadlineNanos = cluster.time.nanos() + RECOVERY_NANOS;
         while (cluster.time.nanos() < deadlineNanos) {
+            chooseMasters();
             clients.allWriteWithin(fit(), 2 * ROUND_NANOS);
         }
         for (int good = 0, bad = 0; good < GOOD_ROUNDS; ) {
+            chooseMasters();
             List<SimulatedWorker> fit = fit();
             List<ProcessId> unfit = fitBefore.stream()
                     .filter(each -> !fit.contains(each))
                     .map(each -> each.member().process())
                     .distinct()
                     .toList();
-            if (unfit.size() <= 1 && clients.allWriteWithin(fit, ROUND_NANOS)) {
+            if (unfit.size() <= 1 && mastersAreFit(fit) && clients.allWriteWithin(fit, ROUND_NANOS)) {
                 good++;
             } else if (++bad > MAX_BAD_ROUNDS) {
                 throw new Violation(
                         Invariant.SERVES_DURING_FAULT,
-                        "%s of %s, cut links %s, unfit %s, leaders %s"
+                        "%s of %s, cut links %s, unfit %s, masters %s, leaders %s"
                                 .formatted(
                                         kind,
                                         worker.id,
                                         cluster.network.cuts(),
                                         unfit,
+                                        masters,
                                         cluster.controllers().committedState().partitions().values().stream()
                                                 .map(each -> each.leader()
                                                         .map(Member::worker)
@@ -92,6 +104,24 @@ final class LastingFault {
         new LinkFaults(cluster).notifyLinksUp();
         cluster.controllers().all().forEach(controller -> controller.link(worker.id, Link.CONNECTED));
         cluster.time.runUntil(cluster.time.nanos() + RECOVERY_NANOS / 2);
+    }
+
+    private void chooseMasters() {
+        for (SimulatedWorker worker : cluster.workers()) {
+            ClusterMap map = worker.core().orElseThrow().map();
+            SequencedSet<ProcessId> processes = new TreeSet<>();
+            map.workers().keySet().forEach(id -> processes.add(LoopId.processOf(id)));
+            masters.put(worker.id, Masters.choose(map, processes, masters.getOrDefault(worker.id, List.of())));
+        }
+    }
+
+    /** Whether the fit workers send clients only to each other. */
+    private boolean mastersAreFit(List<SimulatedWorker> fit) {
+        List<ProcessId> processes =
+                fit.stream().map(worker -> worker.member().process()).toList();
+        return fit.stream()
+                .map(worker -> masters.getOrDefault(worker.id, List.of()))
+                .allMatch(named -> !named.isEmpty() && processes.containsAll(named));
     }
 
     private List<SimulatedWorker> fit() {

@@ -3,6 +3,7 @@ package io.quorate.server.redis.discovery;
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.LoopId;
+import io.quorate.core.cluster.Masters;
 import io.quorate.core.cluster.PartitionRoute;
 import io.quorate.core.cluster.ProcessId;
 import io.quorate.core.redis.Databases;
@@ -201,7 +202,7 @@ public final class Discovery {
         Topology topology = topology(ServerMode.CLUSTER);
         int partition = topology.partitionOf(slot);
         return topology.owner(partition)
-                .filter(owner -> Topology.leader(map, partition).isPresent()
+                .filter(owner -> Masters.leader(map, partition).isPresent()
                         && peers.isConnected(owner.process().id())
                         && !isDown(owner));
     }

@@ -4,8 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.LoopId;
-import io.quorate.core.cluster.Member;
-import io.quorate.core.cluster.PartitionRoute;
+import io.quorate.core.cluster.Masters;
 import io.quorate.core.cluster.ProcessId;
 import io.quorate.core.cluster.RedisEndpoints;
 import java.util.ArrayList;
@@ -14,14 +13,15 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 
 /**
- * Assigns each partition to a worker that has one kind of port: its leader if possible, or else the owner of a following
- * partition. The slots of Redis Cluster are divided among the partitions in equal ranges. Immutable.
+ * The workers that have one kind of port, and the {@link Masters} among them.
+ * The slots of Redis Cluster are divided among the partitions in equal ranges. Immutable.
  *
  * @param nodes the workers that have the port, by ID
  * @param owners by partition; empty if no worker has the port
@@ -32,29 +32,17 @@ public record Topology(NavigableMap<ProcessId, Node> nodes, List<Node> owners) {
     /** Consecutive slots, including the last. */
     public record SlotRange(int first, int last, Node owner) {}
 
-    /** @param previous keeps the partitions that have no leader, so that an election moves clients at most once */
     static Topology of(ClusterMap map, ServerMode mode, Topology previous) {
         NavigableMap<ProcessId, Node> nodes = nodes(map, mode);
-        if (nodes.isEmpty()) {
-            return EMPTY;
-        }
-        Node[] owners = new Node[map.partitions()];
-        Node following = nodes.firstEntry().getValue();
-        // The second pass carries the first owner around to the last partitions.
-        for (int step = 2 * owners.length - 1; step >= 0; step--) {
-            int partition = step % owners.length;
-            following = leader(map, partition)
-                    .or(() -> previous.owner(partition).map(Node::process))
-                    .map(nodes::get)
-                    .orElse(following);
-            owners[partition] = following;
-        }
-        return new Topology(nodes, List.of(owners));
-    }
-
-    /** Returns the worker process that leads a partition. */
-    static Optional<ProcessId> leader(ClusterMap map, int partition) {
-        return map.route(partition).flatMap(PartitionRoute::leader).map(Member::process);
+        List<ProcessId> masters = Masters.choose(
+                map,
+                nodes.navigableKeySet(),
+                previous.owners.stream().map(Node::process).toList());
+        return new Topology(
+                nodes,
+                masters.stream()
+                        .map(master -> Objects.requireNonNull(nodes.get(master)))
+                        .toList());
     }
 
     private static NavigableMap<ProcessId, Node> nodes(ClusterMap map, ServerMode mode) {
