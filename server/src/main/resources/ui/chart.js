@@ -78,8 +78,8 @@ export function Chart({ title, series, format, logarithmic = false, overview: { 
       onPointerMove=${onPointer} onPointerLeave=${() => choose(null)} onKeyDown=${onKeyDown} onBlur=${() => choose(null)}>
       ${grid.map((value) => html`<span class="grid-line" aria-hidden="true" style=${{ top: `${y(value)}%` }}><span>${format(value)}</span></span>`)}
       ${marks.filter(({ atMillis }) => atMillis >= from).slice(-MAX_MARKS).map(({ atMillis, label }) => html`
-        <span class="failover" role="img" aria-label="${label} failed at ${clockTime(atMillis)}" style=${{ left: `${Math.min(100, x(atMillis))}%` }}>
-          <span>${label} failed</span>
+        <span class="failover" role="img" aria-label="${label} at ${clockTime(atMillis)}" style=${{ left: `${Math.min(100, x(atMillis))}%` }}>
+          <span>${label}</span>
         </span>`)}
       <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
         ${[...series].reverse().map((each) => html`<path class=${each.style} d=${pathOf(each)} />`)}

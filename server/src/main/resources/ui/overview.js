@@ -137,7 +137,7 @@ function Traffic({ polled }) {
   const overview = polled.value;
   /** @type {{ time: string, kind: string, who: string }[]} */
   const recent = usePoll(events, POLL_MILLIS).value ?? [];
-  const marks = recent.filter(({ kind }) => kind === "suspected").map(({ time, who }) => ({ atMillis: Date.parse(time), label: who }));
+  const marks = recent.filter(({ kind }) => kind === "suspected").map(({ time, who, what }) => ({ atMillis: Date.parse(time), label: `${who} ${what.endsWith("degraded") ? "degraded" : "failed"}` }));
   const hint = overview?.points.length === 0 ? "The first point takes a few seconds" : "HTTP and Redis, up to one hour";
   return html`<${Card} title="Traffic" name="traffic" aside=${html`<p class="hint">${hint}</p>`}>
     <${PollStatus} polled=${polled} />
