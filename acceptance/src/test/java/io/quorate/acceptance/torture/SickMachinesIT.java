@@ -29,6 +29,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -120,14 +122,19 @@ class SickMachinesIT {
         load.awaitPrompt(PROMPT);
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
     @Tag("recovery")
-    void aControllersStalledDiskDoesNotPreventAFailover() {
-        try (var _ = cluster.node(view.active().orElseThrow()).delaySyncs(SlowSyncs.FOREVER)) {
+    void aControllersSlowDiskDoesNotPreventAFailover(boolean isStalled) {
+        Duration delay = isStalled ? SlowSyncs.FOREVER : Duration.ofMillis(400);
+        try (var _ = cluster.node(view.active().orElseThrow()).delaySyncs(delay)) {
             long startNanos = System.nanoTime();
             cluster.node("w1").kill();
             load.awaitPrompt(PROMPT, "w1");
-            LOG.warn("A failover with a stalled controller took {} ms", (System.nanoTime() - startNanos) / 1_000_000);
+            LOG.warn(
+                    "A failover with controller syncs of {} took {} ms",
+                    delay,
+                    (System.nanoTime() - startNanos) / 1_000_000);
         }
     }
 
