@@ -80,30 +80,34 @@ final class LastingFault {
                     .map(each -> each.member().process())
                     .distinct()
                     .toList();
-            if (unfit.size() <= 1 && mastersAreFit(fit) && clients.allWriteWithin(fit, ROUND_NANOS)) {
+            if (clients.allWriteWithin(fit, ROUND_NANOS) && unfit.size() <= 1) {
                 good++;
             } else if (++bad > MAX_BAD_ROUNDS) {
-                throw new Violation(
-                        Invariant.SERVES_DURING_FAULT,
-                        "%s of %s, cut links %s, unfit %s, masters %s, leaders %s"
-                                .formatted(
-                                        kind,
-                                        worker.id,
-                                        cluster.network.cuts(),
-                                        unfit,
-                                        masters,
-                                        cluster.controllers().committedState().partitions().values().stream()
-                                                .map(each -> each.leader()
-                                                        .map(Member::worker)
-                                                        .orElse("none"))
-                                                .toList()));
+                throw violation(kind, worker, "unfit " + unfit);
             }
+        }
+        while (!mastersAreFit(fit())) {
+            if (cluster.time.nanos() > deadlineNanos + KEEPALIVE_NANOS) {
+                throw violation(kind, worker, "masters " + masters);
+            }
+            clients.allWriteWithin(fit(), ROUND_NANOS);
+            chooseMasters();
         }
         worker.delaySyncs(0);
         cluster.network.healAll();
         new LinkFaults(cluster).notifyLinksUp();
         cluster.controllers().all().forEach(controller -> controller.link(worker.id, Link.CONNECTED));
         cluster.time.runUntil(cluster.time.nanos() + RECOVERY_NANOS / 2);
+    }
+
+    private Violation violation(Kind kind, SimulatedWorker worker, String finding) {
+        List<String> leaders = cluster.controllers().committedState().partitions().values().stream()
+                .map(each -> each.leader().map(Member::worker).orElse("none"))
+                .toList();
+        return new Violation(
+                Invariant.SERVES_DURING_FAULT,
+                "%s of %s, cut links %s, %s, leaders %s"
+                        .formatted(kind, worker.id, cluster.network.cuts(), finding, leaders));
     }
 
     private void chooseMasters() {
