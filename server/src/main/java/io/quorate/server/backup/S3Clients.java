@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
@@ -55,7 +56,7 @@ final class S3Clients {
                 .defaultsMode(DefaultsMode.STANDARD)
                 .region(Region.of(profile.region().orElse("us-east-1")))
                 .forcePathStyle(profile.pathStyle().orElse(endpoint.isPresent()))
-                .credentialsProvider(() -> profile.reread().credentials())
+                .credentialsProvider(() -> credentials(profile.reread()))
                 // Files have their own checksums, and not every server supports those of the SDK.
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
@@ -81,6 +82,12 @@ final class S3Clients {
         endpoint.ifPresent(server ->
                 client.endpointOverride(server.uri()).fipsEnabled(false).dualstackEnabled(false));
         return client.build();
+    }
+
+    private static AwsCredentials credentials(S3Profile profile) {
+        return profile.webIdentity(System.getenv())
+                .map(identity -> identity.credentials(() -> http(profile)))
+                .orElseGet(profile::credentials);
     }
 
     private static SdkHttpClient http(S3Profile profile) {

@@ -161,12 +161,30 @@ final class S3Profile {
         });
     }
 
+    /** Returns the role to assume if the file has no keys. Amazon EKS names it and its token in the pod's environment. */
+    Optional<WebIdentity> webIdentity(Map<String, String> environment) {
+        Optional<String> role = first("role_arn").or(() -> Optional.ofNullable(environment.get("AWS_ROLE_ARN")));
+        Optional<String> token = first("web_identity_token_file")
+                .or(() -> Optional.ofNullable(environment.get("AWS_WEB_IDENTITY_TOKEN_FILE")));
+        if (settings.containsKey("access_key_id") || role.isEmpty() || token.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<Endpoint> server = first("endpoint_url_sts", "endpoint_url").map(this::parse);
+        if (server.filter(sts -> sts.host().contains("_")).isPresent()) {
+            throw new BackupException(file + " needs an endpoint_url_sts without an underscore in its host name");
+        }
+        return Optional.of(new WebIdentity(
+                role.get(), file.resolveSibling(token.get()), region().orElse("us-east-1"), server.map(Endpoint::uri)));
+    }
+
     AwsCredentials credentials() {
         String id = settings.get("access_key_id");
         String secret = settings.get("secret_access_key");
         String session = settings.get("session_token");
         if (id == null || secret == null) {
-            throw new BackupException(file + " needs the lines aws_access_key_id=… and aws_secret_access_key=…");
+            throw new BackupException(
+                    file
+                            + " needs the lines aws_access_key_id=… and aws_secret_access_key=…, or role_arn=… and web_identity_token_file=…");
         }
         return session == null
                 ? AwsBasicCredentials.create(id, secret)
