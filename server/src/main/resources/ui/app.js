@@ -8,6 +8,7 @@ import { BackupsView } from "./backups.js";
 import { decode, headlineOf, recount } from "./cluster.js";
 import { DataView } from "./data.js";
 import { OverviewView } from "./overview.js";
+import { redisDatabaseOf } from "./redis.js";
 import { hrefOf, useRoute } from "./route.js";
 import { Account, Limits, rightsOf, SignIn, useSession } from "./session.js";
 import { useTitle } from "./status.js";
@@ -101,13 +102,14 @@ function Page({ session, onSession }) {
   const { cluster, workers = [] } = seen;
   const headline = headlineOfPage(cluster, lostSince !== null, rights.monitor);
   useTitle(headline, path && view?.title);
+  const dataPrefix = redisDatabaseOf(workers) && rights.reads.includes("") ? `{redis:${redisDatabaseOf(workers)}}` : "";
   const skip = (event) => {
     event.preventDefault();
     document.getElementById("content").focus();
   };
   return html`
     <a class="skip" href="#content" onClick=${skip}>Skip to the content</a>
-    <${Header} cluster=${cluster} headline=${headline} views=${VIEWS.filter(({ isAllowed }) => isAllowed(rights))} view=${view}>
+    <${Header} cluster=${cluster} dataPrefix=${dataPrefix} headline=${headline} views=${VIEWS.filter(({ isAllowed }) => isAllowed(rights))} view=${view}>
       <${Account} session=${session} onChange=${onSession} />
     <//>
     ${lostSince !== null && html`<${Lost} since=${lostSince} problem=${problem} stale=${cluster !== undefined} />`}
@@ -130,12 +132,12 @@ function headlineOfPage(cluster, lost, monitor) {
   return cluster ? headlineOf(cluster) : monitor ? { tone: "busy", text: "Connecting…" } : null;
 }
 
-function Header({ cluster, headline, views, view, children }) {
+function Header({ cluster, dataPrefix, headline, views, view, children }) {
   return html`<header>
     <img src="/ui/icon.svg" alt="" width="32" height="32" />
     <h1>Quorate</h1>
     <nav class="views" aria-label="Views">
-      ${views.map((each) => html`<a href=${hrefOf(each.path)} aria-current=${each === view ? "page" : null}>${each.title}</a>`)}
+      ${views.map((each) => html`<a href=${hrefOf(each.path, each.path === "data" ? { prefix: dataPrefix } : {})} aria-current=${each === view ? "page" : null}>${each.title}</a>`)}
     </nav>
     ${cluster && html`<p class="muted cluster">
       <span>controller <b>${cluster.controller.id}</b></span>

@@ -110,15 +110,17 @@ function Filters({ prefix, used, workers, worker, isTree, here }) {
     return () => clearTimeout(timer);
   }, [typed]);
   const go = (/** @type {Record<string, Key>} */ changed) => location.assign(here(changed));
-  const databases = [...new Set(["", "{redis:1}", database, ...used])].map((each) => ({ each, number: Number(DATABASE.exec(each)?.[1] ?? 0) }));
   const swapped = redisDatabaseOf(workers);
-  const labels = swapped ? { 0: `HTTP (${swapped} for Redis clients)`, [swapped]: `${swapped} (0 for Redis clients)` } : { 0: "0 and HTTP" };
+  const databases = [...new Set(["", `{redis:${swapped || 1}}`, database, ...used])].map((each) => {
+    const stored = Number(DATABASE.exec(each)?.[1] ?? 0);
+    return { each, number: stored === 0 || stored === swapped ? swapped - stored : stored };
+  });
   // What was typed is shown until the URL changes in another way.
   useEffect(() => setTyped((/** @type {string | null} */ text) => (text === inUrl || document.activeElement?.matches("input[type=search]") ? text : null)), [inUrl, database]);
   return html`<div class="filters" role="search">
     <${Field} label="Redis database">
       ${(/** @type {string} */ id) => html`<select id=${id} value=${database} onChange=${(/** @type {Input} */ { target }) => go({ prefix: target.value, key: "" })}>
-        ${databases.sort((one, other) => one.number - other.number).map(({ each, number }) => html`<option value=${each}>${labels[number] ?? number}</option>`)}
+        ${databases.sort((one, other) => one.number - other.number).map(({ each, number }) => html`<option value=${each}>${each ? number : `${number} and HTTP`}</option>`)}
       </select>`}
     <//>
     <${Field} label="Prefix">

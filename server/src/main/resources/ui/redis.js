@@ -3,9 +3,10 @@
 import { html } from "./vendor/htm-preact-standalone.js";
 import { byteSize } from "./format.js";
 import { Card, Table } from "./parts.js";
-import { PollStatus } from "./poll.js";
+import { getJson, PollStatus, usePoll } from "./poll.js";
 
 const COLUMNS = ["Worker", "URL", "Connections", "Blocked clients", "Subscriptions", "Caching clients", "Cached scripts", "Long requests", "Redelivered", "Client memory"];
+const DATABASE_POLL_MILLIS = 10_000;
 
 /** @typedef {import("./overview.js").Worker} Worker */
 
@@ -26,6 +27,26 @@ export function Redis({ workers, polled }) {
       ${workers.map((worker) => html`<${Row} key=${worker.id} worker=${worker} stats=${statsOf(worker)} />`)}
     <//>
     <p class="hint">In database ${swapped ? 0 : 1}, scripts can use any keys. Database ${swapped} is sharded across all partitions.</p>
+  <//>`;
+}
+
+/** @typedef {{ database: number, partition?: number, keys?: number, bytes?: number, maxBytes: number, policy: string }} Database */
+
+export function RedisDatabases() {
+  /** @type {import("./poll.js").Polled<{ databases: Database[] }>} */
+  const polled = usePoll(() => getJson("/admin/databases"), DATABASE_POLL_MILLIS);
+  return html`<${Card} title="Databases" name="databases" aside=${html`<p class="hint">By the numbers that Redis clients use</p>`}>
+    <${PollStatus} polled=${polled} />
+    <${Table} label="Sizes of the databases" columns=${["Database", "Partition", "Keys", "Size", "Limit", "Policy"]}>
+      ${polled.value?.databases.map(({ database, partition, keys, bytes, maxBytes, policy }) => html`<tr key=${database}>
+        <th scope="row">${database}</th>
+        <td class="numbers">${partition ?? "all"}</td>
+        <td class="numbers">${keys?.toLocaleString() ?? "–"}</td>
+        <td class="numbers">${bytes === undefined ? "–" : byteSize(bytes)}</td>
+        <td class="numbers">${maxBytes ? byteSize(maxBytes) : "none"}</td>
+        <td class="nowrap">${maxBytes ? policy : "–"}</td>
+      </tr>`)}
+    <//>
   <//>`;
 }
 

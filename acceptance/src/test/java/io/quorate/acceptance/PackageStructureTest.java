@@ -34,7 +34,7 @@ class PackageStructureTest {
                             + "redis.delivery redis.command "
                             + "backup transaction message scan activity wire port watch controller.state "
                             + "controller.backup controller.liveness controller.leadership controller.placement controller "
-                            + "replica.rules replica.table replica.state replica.resource replica.lock replica.evaluation "
+                            + "replica.rules replica.table replica.state replica.resource replica.lock replica.limit replica.evaluation "
                             + "replica.follow replica.catchup replica.lease replica.quorum "
                             + "replica.poll replica.lead replica worker"),
             Map.entry("server.http", "exchange kv outgoing watch monitor controller worker"),

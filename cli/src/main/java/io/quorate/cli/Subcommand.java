@@ -6,11 +6,13 @@ import io.quorate.cli.command.access.TokenCommands;
 import io.quorate.cli.command.access.UserCommands;
 import io.quorate.cli.command.access.WhoAmICommand;
 import io.quorate.cli.command.admin.ConfigCommand;
+import io.quorate.cli.command.admin.DatabaseCommands;
 import io.quorate.cli.command.admin.DemoCommand;
 import io.quorate.cli.command.admin.DrainCommand;
 import io.quorate.cli.command.admin.EventsCommand;
 import io.quorate.cli.command.admin.ForgetCommand;
 import io.quorate.cli.command.admin.MapCommand;
+import io.quorate.cli.command.admin.RolloutCommand;
 import io.quorate.cli.command.admin.SalvageCommand;
 import io.quorate.cli.command.admin.StatusCommand;
 import io.quorate.cli.command.admin.TopCommand;
@@ -78,10 +80,12 @@ enum Subcommand {
     EVENTS(EventsCommand.class),
     TOP(TopCommand.class),
     CONFIG(ConfigCommand.class),
+    DATABASE(DatabaseCommands.class),
     DRAIN(DrainCommand.class),
     FORGET(ForgetCommand.class),
     SALVAGE(SalvageCommand.class),
     UPGRADE(UpgradeCommand.class),
+    ROLLOUT(RolloutCommand.class),
     USER(UserCommands.class),
     ROLE(RoleCommands.class),
     TOKEN(TokenCommands.class),

@@ -26,7 +26,7 @@ class HelpTest {
 
         for (Setting setting : Setting.of(role)) {
             assertThat(help)
-                    .contains(setting.flag() + "=VALUE")
+                    .contains(setting.flag() + (setting == Setting.REDIS_PROFILE ? "[=VALUE]" : "=VALUE"))
                     .contains(setting.description())
                     .contains("Variable: " + setting.variable() + ".");
             if (!setting.defaultValue().isEmpty()) {

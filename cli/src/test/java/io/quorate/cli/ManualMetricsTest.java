@@ -28,6 +28,8 @@ import org.junit.jupiter.api.Test;
 class ManualMetricsTest {
     private static final Pattern METRIC = Pattern.compile("quorate_[a-z_]+");
 
+    private static final Pattern FAMILY = Pattern.compile("# HELP (quorate_\\w+) (.*)\n# TYPE \\w+ (\\w+)\n(.*)");
+
     private static final ControllerService.WorkerView DEGRADED = new ControllerService.WorkerView(
             "w1",
             new WorkerAddress("", ""),
@@ -63,6 +65,42 @@ class ManualMetricsTest {
 
     @Test
     void everyMetricOfTheManualIsAnswered() throws IOException {
+        assertThat(metrics(scrape())).containsAll(metrics(manual()));
+    }
+
+    @Test
+    void theReferenceMatchesTheCode() throws IOException {
+        String table = FAMILY.matcher(scrape())
+                .results()
+                .map(family -> "| `%s` | %s | %s | %s |\n"
+                        .formatted(family.group(1), family.group(3), labels(family.group(4)), family.group(2)))
+                .sorted()
+                .collect(Collectors.joining("", "|---|---|---|---|\n", ""));
+        assertThat(table).contains("quorate_workers_up");
+        assertThat(Files.readString(Path.of("../docs/metrics.md")))
+                .withFailMessage("Replace the table in docs/metrics.md with:%n%n%s", table)
+                .endsWith(table);
+    }
+
+    private static String labels(String sample) {
+        return Pattern.compile("[{,](?!le=)(\\w+)=")
+                .matcher(sample)
+                .results()
+                .map(label -> "`" + label.group(1) + "`")
+                .collect(Collectors.joining(", "));
+    }
+
+    @Test
+    void everyAlertHasItsAdvice() throws IOException {
+        assertThat(Files.readString(Path.of("../docs/production.md")))
+                .contains(Pattern.compile("alert: (\\w+)")
+                        .matcher(Files.readString(Path.of("../deploy/prometheus/alerts.yml")))
+                        .results()
+                        .map(alert -> "| `" + alert.group(1) + "` |")
+                        .toList());
+    }
+
+    private static String scrape() {
         try (Telemetry telemetry = new Telemetry(new Software("1.2.3", 1))) {
             new ControllerMeters(telemetry.registry())
                     .update(new ControllerMetrics(
@@ -85,7 +123,7 @@ class ManualMetricsTest {
             telemetry.recordRequest("/kv", "GET", 200, 1);
             telemetry.recordCommand("GET", "OK", 1);
 
-            assertThat(metrics(telemetry.scrape())).containsAll(metrics(manual()));
+            return telemetry.scrape();
         }
     }
 }

@@ -3,7 +3,6 @@ package io.quorate.acceptance.integration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -74,7 +73,7 @@ class KubernetesIT {
     @ValueSource(strings = {"kubernetes", "kubernetes-secure"})
     void theManifestsHaveNoUnknownFields(String directory) throws IOException {
         assertThat(manifests(directory))
-                .hasSize(7)
+                .hasSize(12)
                 .allSatisfy(each -> assertThat(each.toString())
                         .contains("additionalProperties={}")
                         .doesNotContainPattern("additionalProperties=\\{[^}]"));
@@ -88,7 +87,7 @@ class KubernetesIT {
                         .map(each -> readiness((StatefulSet) each)))
                 .hasSize(2)
                 .allSatisfy(probe -> assertThat(probe.getInitialDelaySeconds()).isGreaterThanOrEqualTo(30))
-                .allMatch(probe -> probe.getHttpGet().getPath().equals("/rolloutz"));
+                .allMatch(probe -> probe.getHttpGet().getPath().matches("/rolloutz|/trafficz"));
     }
 
     private void loadSets() throws IOException {
@@ -106,8 +105,8 @@ class KubernetesIT {
         Map<String, String> ports = new HashMap<>();
         container.getPorts().forEach(port -> ports.put(port.getName(), name(pod) + ":" + port.getContainerPort()));
         Map<String, String> variables = environment(pod, "127.0.0.1");
-        Pattern.compile(" (SENTINEL_PORT|CLUSTER_PORT)=(\\d+)")
-                .matcher(Files.readString(Path.of("../docs/install.md")))
+        Pattern.compile("`(SENTINEL_PORT|CLUSTER_PORT)=(\\d+)")
+                .matcher(Files.readString(Path.of("../docs/kubernetes.md")))
                 .results()
                 .forEach(setting -> variables.put(setting.group(1), setting.group(2)));
         Settings settings = Settings.of(Role.WORKER, Map.of(), variables, PropertiesFile.NONE);
@@ -193,30 +192,10 @@ class KubernetesIT {
                         network.inside(place, Programs.words("quorate " + String.join(" ", container.getArgs())))));
     }
 
-    private Map<String, String> environment(String pod, String ip) {
+    private Map<String, String> environment(String pod, String ip) throws IOException {
         var container =
                 set(pod).getSpec().getTemplate().getSpec().getContainers().getFirst();
-        Map<String, String> fields = Map.of(
-                "metadata.name",
-                pod,
-                "metadata.namespace",
-                "test",
-                "status.podIP",
-                ip,
-                "metadata.labels['topology.kubernetes.io/zone']",
-                "zone-" + PODS.indexOf(pod) % 3);
-        Map<String, String> variables = new HashMap<>(Map.of("HOST", "0.0.0.0"));
-        for (EnvVar each : container.getEnv()) {
-            String value = each.getValueFrom() == null
-                    ? each.getValue()
-                    : fields.get(each.getValueFrom().getFieldRef().getFieldPath());
-            variables.put(
-                    each.getName(),
-                    Pattern.compile("\\$\\((\\w+)\\)")
-                            .matcher(Objects.requireNonNull(value))
-                            .replaceAll(name -> Objects.requireNonNull(variables.get(name.group(1)))));
-        }
-        return variables;
+        return LocalPods.environment(container, pod, ip, programs.directory);
     }
 
     /** Probes as the kubelet does: the initial delay is part of the manifest under test. */

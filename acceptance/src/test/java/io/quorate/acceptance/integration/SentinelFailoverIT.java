@@ -53,7 +53,7 @@ class SentinelFailoverIT {
         try (machines;
                 clients) {
             if (!IS_VALKEY) {
-                machines.startController("--partitions 8");
+                machines.startController("--partitions 8 --redis-profile");
             }
             for (String id : Machines.WORKERS) {
                 start(id);
@@ -110,7 +110,7 @@ class SentinelFailoverIT {
 
     private void start(String id) throws IOException {
         if (!IS_VALKEY) {
-            machines.startWorker(id, "--redis-database 16 --redeliver 16");
+            machines.startWorker(id, "");
             return;
         }
         Path directory = machines.programs.directory.resolve(id).toAbsolutePath();

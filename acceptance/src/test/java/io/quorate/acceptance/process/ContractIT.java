@@ -164,7 +164,8 @@ class ContractIT {
                     Watermark.NONE,
                     1,
                     Optional.empty(),
-                    Optional.empty());
+                    Optional.empty(),
+                    false);
             String body = new String(HeartbeatJson.write(heartbeat).toArray(), StandardCharsets.UTF_8);
             return client.sendJson("c1", "POST", "/heartbeat", body).status() == 200;
         });

@@ -27,7 +27,8 @@ public final class ExternalPrograms {
     }
 
     public static ProcessBuilder program(String file, List<String> arguments) throws IOException, InterruptedException {
-        String interpreter = file.endsWith(".py") ? PYTHON : file.endsWith(".rb") ? "ruby" : "node";
+        String interpreter =
+                file.endsWith(".py") ? PYTHON : file.endsWith(".rb") ? "ruby" : file.endsWith(".php") ? "php" : "node";
         ProcessBuilder program =
                 new ProcessBuilder(interpreter, SOURCES.resolve(file).toString());
         program.command().addAll(arguments);

@@ -34,7 +34,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 
 /**
- * Consumers whose connections and workers fail, with the flags and the URL of the README. The properties select a longer
+ * Consumers whose connections and workers fail, with the flags and the URL of the manual. The properties select a longer
  * run.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -49,8 +49,8 @@ class RedeliveryIT {
     private static final Duration WORK = Duration.ofSeconds(1);
 
     private static final String FLAGS =
-            find("README.md", "(?m)^\\./quorate up([^#\\n]*)").strip();
-    private static final URI URL = URI.create(find("README.md", "Sidekiq, Celery.*`(redis://.*?)`"));
+            find("docs/redis-queues.md", "(?m)^\\./quorate up([^#\\n]*)").strip();
+    private static final URI URL = URI.create(find("docs/redis-queues.md", "(redis://\\S+)"));
     private static final int DATABASE = Integer.parseInt(URL.getPath().substring(1));
 
     private static final ClusterUnderTest CLUSTER = ClusterUnderTest.up(
@@ -73,7 +73,7 @@ class RedeliveryIT {
 
     @Test
     @Order(1)
-    void theManualHasTheRecipeOfTheReadme() {
+    void theManualHasOneRecipe() {
         assertThat(find("docs/redis.md", "`quorate up(.*?)`").strip()).isEqualTo(FLAGS);
         assertThat(Stream.of("Sidekiq", "Celery").map(row -> find("docs/redis.md", row + " \\|.*?(redis://[\\w:/]+)")))
                 .containsOnly(URL.toString());

@@ -5,8 +5,10 @@ import io.quorate.cli.node.NodeOptions;
 import io.quorate.server.config.ControllerGroup;
 import io.quorate.server.config.Role;
 import io.quorate.server.config.Setting;
+import io.quorate.server.config.SettingType;
 import io.quorate.server.config.Settings;
 import io.quorate.server.text.Urls;
+import io.quorate.server.wiring.worker.WorkerOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -29,7 +31,7 @@ import java.util.stream.Stream;
  * @param writeQuorum WRITE_QUORUM at creation
  * @param storage STORAGE; fixed at creation
  * @param created whether the cluster has been ready at least once
- * @param settings the other settings of the last startup, by variable name, and any earlier PARTITIONER and
+ * @param settings the other settings of the last startup, by variable name, and any earlier PARTITIONER, REDIS_PROFILE and
  *     REDIS_DATABASE
  * @param secure whether the nodes have certificates and require TLS
  */
@@ -76,8 +78,7 @@ public record ClusterPlan(
 
     /** The first worker uses {@code REDIS_PORT}, and the others use the following ports. */
     private OptionalInt redisPort(int worker) {
-        OptionalInt first =
-                NodeOptions.redisPort(Optional.ofNullable(settings.get(Setting.REDIS_PORT.variable())), port + 1);
+        OptionalInt first = NodeOptions.redisPort(given(Setting.REDIS_PORT), hasProfile(), port + 1);
         return first.isPresent() ? OptionalInt.of(first.getAsInt() + worker - 1) : first;
     }
 
@@ -86,10 +87,20 @@ public record ClusterPlan(
         Map<Setting, Integer> ports = new EnumMap<>(Setting.class);
         if (node.isWorker()) {
             int offset = node.httpPort() - port - 1;
-            NodeOptions.DISCOVERY_PORTS.forEach(
-                    setting -> Settings.port(setting(setting)).ifPresent(first -> ports.put(setting, first + offset)));
+            WorkerOptions.sentinelPort(given(Setting.SENTINEL_PORT), hasProfile(), redisPort(1))
+                    .ifPresent(first -> ports.put(Setting.SENTINEL_PORT, first + offset));
+            Settings.port(setting(Setting.CLUSTER_PORT))
+                    .ifPresent(first -> ports.put(Setting.CLUSTER_PORT, first + offset));
         }
         return ports;
+    }
+
+    public boolean hasProfile() {
+        return SettingType.Bool.isTrue(setting(Setting.REDIS_PROFILE));
+    }
+
+    private Optional<String> given(Setting setting) {
+        return Optional.ofNullable(settings.get(setting.variable()));
     }
 
     /** Returns the value of one of the {@link #settings}, or its default. */

@@ -65,7 +65,11 @@ public record ClusterRequest(
                 settings.given(Setting.PARTITIONER).map(ClusterRequest::lowerCase));
         // Without REDIS_DATABASE, the keys of Redis clients would seem to be lost.
         Map<String, String> retained = new TreeMap<>(existing.settings());
-        retained.keySet().retainAll(Set.of(Setting.PARTITIONER.variable(), Setting.REDIS_DATABASE.variable()));
+        retained.keySet()
+                .retainAll(Set.of(
+                        Setting.PARTITIONER.variable(),
+                        Setting.REDIS_DATABASE.variable(),
+                        Setting.REDIS_PROFILE.variable()));
         retained.putAll(explicitSettings());
         if (!existing.created()) {
             requireUnchanged(directory, "--replicas", existing.replicas(), settings.givenNumber(Setting.REPLICAS));

@@ -15,7 +15,14 @@ final class PortCheck {
     static void check(ClusterPlan plan, List<NodePlan> nodes) throws CommandFailedException {
         for (NodePlan node : nodes) {
             for (Map.Entry<Integer, String> port : node.ports().entrySet()) {
-                check(plan.host(), port.getKey(), port.getValue(), Setting.PORT);
+                check(
+                        plan.host(),
+                        port.getKey(),
+                        port.getValue()
+                                + (plan.hasProfile() && node.redisPort().orElse(0) == port.getKey()
+                                        ? "; a Redis server may be running"
+                                        : ""),
+                        Setting.PORT);
             }
             for (Map.Entry<Setting, Integer> port : plan.discoveryPorts(node).entrySet()) {
                 check(plan.host(), port.getValue(), port.getKey() + " of " + node.id(), port.getKey());

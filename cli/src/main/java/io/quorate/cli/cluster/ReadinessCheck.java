@@ -51,6 +51,13 @@ final class ReadinessCheck {
             addWorkers(active.get(), unmet);
             addPartitions(active.get(), unmet);
         }
+        if (unmet.isEmpty() && plan.hasProfile()) {
+            plan.workerNodes().stream()
+                    .filter(worker -> !(http.get(plan.http(worker), "/rolloutz", REQUEST_TIMEOUT)
+                                    instanceof Http.Reply.Response response
+                            && response.status() == 200))
+                    .forEach(worker -> unmet.add(worker.id() + " awaits its replicas or the Redis profile"));
+        }
         return unmet;
     }
 

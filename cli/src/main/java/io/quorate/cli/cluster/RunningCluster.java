@@ -53,6 +53,9 @@ public final class RunningCluster {
     private final AtomicBoolean stopped = new AtomicBoolean();
     private volatile @Nullable ControlPort control;
 
+    /** The plan to go back to if the cluster refuses the profile, which later startups would otherwise ask for again. */
+    private Optional<ClusterPlan> withoutProfile = Optional.empty();
+
     /** Receives events to show to the user. */
     public interface Events {
         /** A node exited unexpectedly; the others keep running. */
@@ -104,6 +107,7 @@ public final class RunningCluster {
                     plan.secure() ? issueCertificates(directory, existing, plan) : ConnectionSecurity.DEFAULT;
             directory.save(plan);
             cluster = new RunningCluster(directory, lock, plan, security, processes, events);
+            cluster.withoutProfile = existing.filter(before -> plan.hasProfile() && !before.hasProfile());
             return cluster;
         } catch (IOException e) {
             throw unusable(directory, e);
@@ -358,8 +362,11 @@ public final class RunningCluster {
         factory.close();
         try {
             Files.deleteIfExists(directory.controlFile());
+            if (!ready.get() && withoutProfile.isPresent()) {
+                directory.save(withoutProfile.get());
+            }
         } catch (IOException e) {
-            LOG.debug("Could not delete control.json", e);
+            LOG.debug("Could not clean up the cluster's directory", e);
         }
         release(lock);
         shutdown.countDown();

@@ -48,7 +48,9 @@ public final class Compatibility {
         if (!policy.equals("noeviction")
                 && !source.getOrDefault("maxmemory", "0").equals("0")) {
             findings.add(new Finding(
-                    true, "The source evicts keys (" + policy + "), and Quorate never does. Give cached keys a TTL."));
+                    false,
+                    "The source evicts keys, and Quorate does so only with a limit. After the cutover, run 'quorate database limit N "
+                            + source.get("maxmemory") + " --policy " + policy + "' for the database N of the cache."));
         }
         if (source.getOrDefault("lua-replicate-commands", "").equals("no")) {
             findings.add(new Finding(
@@ -122,10 +124,11 @@ public final class Compatibility {
                     new Finding(
                             false,
                             used
-                                    + "in the sharded keyspace needs keys with one hash tag. Start the workers with REDIS_DATABASE=16."));
+                                    + "in the sharded keyspace needs keys with one hash tag. Start the workers with REDIS_PROFILE=yes, or REDIS_DATABASE=16."));
         }
         return command.startsWith("flush")
-                ? Optional.of(new Finding(false, used + "needs ALLOW_FLUSH=yes, and makes a migration start again."))
+                ? Optional.of(new Finding(
+                        false, used + "needs ALLOW_FLUSH=yes or the Redis profile, and makes a migration start again."))
                 : Optional.empty();
     }
 }

@@ -7,6 +7,7 @@ import io.quorate.cli.ExitCode;
 import io.quorate.cli.Printable;
 import io.quorate.cli.source.RedisAddress;
 import io.quorate.cli.source.RedisSockets;
+import io.quorate.core.cluster.RedisConfig;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -145,8 +146,7 @@ final class RespClient implements AutoCloseable {
 
     /** Converts between a stored database number and that of this server's clients, which REDIS_DATABASE may swap. */
     int swapped(int database) {
-        int other = Integer.parseInt(info.getOrDefault("quorate_redis_database", "0"));
-        return database == 0 ? other : database == other ? 0 : database;
+        return RedisConfig.swapped(database, Integer.parseInt(info.getOrDefault("quorate_redis_database", "0")));
     }
 
     /** Selects a database by its stored number. No reply may be outstanding. */

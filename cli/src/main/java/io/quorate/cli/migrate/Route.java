@@ -27,6 +27,8 @@ public record Route(Servers source, Servers target, SortedMap<Integer, Integer> 
                 throw CommandFailedException.usage(
                         worker.address() + " is not the Redis port of a Quorate worker of release 0.4.0 or later.");
             }
+            boolean hasProfile = worker.info("quorate_redis_profile").equals("1");
+            databases.replaceAll((_, number) -> hasProfile ? worker.swapped(number) : number);
             for (int database = 0; chosen.isEmpty() && database < Databases.COUNT; database++) {
                 databases.put(database, isCluster ? database : worker.swapped(database));
             }

@@ -43,7 +43,7 @@ public final class NodeOptions {
     public static final String NO_REDIS = "off";
 
     /** The ports at which Redis clients discover the other workers. */
-    public static final List<Setting> DISCOVERY_PORTS = List.of(Setting.SENTINEL_PORT, Setting.CLUSTER_PORT);
+    private static final List<Setting> DISCOVERY_PORTS = List.of(Setting.SENTINEL_PORT, Setting.CLUSTER_PORT);
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeOptions.class);
 
@@ -54,6 +54,7 @@ public final class NodeOptions {
     private static final int WORKER_PORT = 8_001;
     private static final int PEER_PORT_OFFSET = 1_000;
     private static final int REDIS_PORT_OFFSET = 1_000;
+    private static final int STANDARD_REDIS_PORT = 6_379;
     private static final int MAX_PORT = 65_535;
     private static final Set<String> WILDCARD_HOSTS = Set.of("0.0.0.0", "::", "[::]");
 
@@ -163,7 +164,7 @@ public final class NodeOptions {
                 settings.text(Setting.HOST),
                 port,
                 portOfLoop(peerPort(port), number),
-                redisPort(settings.given(Setting.REDIS_PORT), port),
+                redisPort(settings.given(Setting.REDIS_PORT), settings.isTrue(Setting.REDIS_PROFILE), port),
                 advertisedHttp(),
                 peer,
                 StorageKind.valueOf(settings.lowerCase(Setting.STORAGE).toUpperCase(Locale.ROOT)),
@@ -192,7 +193,7 @@ public final class NodeOptions {
         used.put(options.peerPort(), Setting.PEER_PORT);
         options.redisPort().ifPresent(port -> used.put(port, Setting.REDIS_PORT));
         for (Setting setting : DISCOVERY_PORTS) {
-            OptionalInt port = Settings.port(settings.text(setting));
+            OptionalInt port = setting == Setting.SENTINEL_PORT ? options.sentinelPort() : options.clusterPort();
             if (port.isEmpty()) {
                 continue;
             }
@@ -292,11 +293,12 @@ public final class NodeOptions {
      *
      * @param given REDIS_PORT, if it is set
      */
-    public static OptionalInt redisPort(Optional<String> given, int httpPort) {
+    public static OptionalInt redisPort(Optional<String> given, boolean hasProfile, int httpPort) {
         if (given.isPresent()) {
             return Settings.port(given.get());
         }
-        return httpPort > REDIS_PORT_OFFSET ? OptionalInt.of(httpPort - REDIS_PORT_OFFSET) : OptionalInt.empty();
+        int offset = hasProfile ? WORKER_PORT - STANDARD_REDIS_PORT : REDIS_PORT_OFFSET;
+        return httpPort > offset ? OptionalInt.of(httpPort - offset) : OptionalInt.empty();
     }
 
     private Path dataDir(String defaultName) {

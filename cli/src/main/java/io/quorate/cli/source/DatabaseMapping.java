@@ -2,6 +2,7 @@ package io.quorate.cli.source;
 
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Printable;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.redis.Databases;
 import java.util.List;
 import java.util.Map;
@@ -75,13 +76,22 @@ public record DatabaseMapping(Map<Integer, Integer> targets, boolean includesOth
         return isDefault ? new DatabaseMapping(targets, includesOthers, true, redisDatabase) : this;
     }
 
+    /** Reads the cluster's side of {@code --db} as its clients' numbers. */
+    public DatabaseMapping byClientNumbers(int redisDatabase, boolean isExport) {
+        Map<Integer, Integer> stored = new TreeMap<>();
+        targets.forEach((from, to) -> stored.put(
+                isExport ? RedisConfig.swapped(from, redisDatabase) : from,
+                isExport ? to : RedisConfig.swapped(to, redisDatabase)));
+        return new DatabaseMapping(stored, false, false, 0);
+    }
+
     /** Returns the destination of a database, unless it is omitted. */
     public OptionalInt target(int source) {
         if (!targets.containsKey(source) && !(includesOthers && source < Databases.COUNT)) {
             return OptionalInt.empty();
         }
         int target = targets.getOrDefault(source, source);
-        return OptionalInt.of(target == 0 ? swapped : target == swapped ? 0 : target);
+        return OptionalInt.of(RedisConfig.swapped(target, swapped));
     }
 
     /** Returns the destination of each database to read, given those that have keys. */

@@ -39,6 +39,21 @@ class ClusterPlanTest {
                         new NodePlan("w2", Role.WORKER, 8002, 9002, OptionalInt.of(7002)));
     }
 
+    @ParameterizedTest
+    @CsvSource({"8000, 6380, 26380", "8100, 6480, 26480", "60000, 58380, 38380"})
+    void theProfileIsRememberedAndItsPortsMoveWithTheOthers(int port, String redis, String sentinel) throws Exception {
+        ClusterPlan created = request(1, 2, Map.of("REDIS_PROFILE", "yes")).create();
+        ClusterPlan plan = new ClusterRequest(
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(port),
+                        request(1, 2, Map.of()).settings())
+                .reopen(created, directory);
+        assertThat(plan.flags(plan.workerNodes().getLast(), directory))
+                .containsEntry(Setting.REDIS_PORT, redis)
+                .containsEntry(Setting.SENTINEL_PORT, sentinel);
+    }
+
     @Test
     void redisPortsAreAThousandLowerUnlessConfigured() throws Exception {
         assertThat(redisFlags(request(1, 2, Map.of()).create())).containsExactly("7001", "7002");

@@ -28,7 +28,7 @@ public final class FeatureLevel {
     public static final int V0_4 = 5;
 
     /**
-     * The feature level of release 0.5.0. It adds key counts, detached pages, pages that are logged before their key, and
+     * The feature level of release 0.5.0. It adds Redis settings, key counts, detached pages, pages that are logged before their key, and
      * chunked strings of up to 1 MiB.
      */
     public static final int V0_5 = 6;

@@ -18,6 +18,10 @@ public record RedisEndpoints(
     public static final RedisEndpoints NONE =
             new RedisEndpoints(Optional.empty(), Optional.empty(), Optional.empty(), 0);
 
+    public RedisEndpoints withDatabase(int swapped) {
+        return standalone.isEmpty() ? this : new RedisEndpoints(standalone, sentinel, cluster, swapped);
+    }
+
     public Stream<String> addresses() {
         return Stream.of(standalone, sentinel, cluster).flatMap(Optional::stream);
     }

@@ -265,7 +265,8 @@ final class ActiveController {
                         access(heartbeat),
                         state.level(),
                         upgrades.levelProblem(FeatureLevel.V0_3),
-                        workers.degraded().contains(tracker.id) || !tracker.up())));
+                        workers.degraded().contains(tracker.id) || !tracker.up(),
+                        state.redisConfig())));
     }
 
     /**

@@ -4,6 +4,7 @@ import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Security;
 import io.quorate.core.backup.BackupState;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.MetadataBatch;
 import io.quorate.core.controller.state.MetadataRecord;
@@ -53,6 +54,13 @@ final class AdminRequests {
             case AdminRequest.Salvage(List<String> gone) -> salvage.confirm(id, gone, now, effects);
             case AdminRequest.SetAccess(AccessRules rules) ->
                 enqueue(id, new AccessChanged(rules), problem(rules), () -> rules.equals(state.access()), effects);
+            case AdminRequest.SetRedis(RedisConfig config) ->
+                enqueue(
+                        id,
+                        new MetadataRecord.RedisConfigured(config),
+                        Optional.empty(),
+                        () -> config.equals(state.redisConfig()),
+                        effects);
             case AdminRequest.SetBackup(BackupState next) ->
                 enqueue(id, new BackupChanged(next), Optional.empty(), () -> next.equals(state.backup()), effects);
         }

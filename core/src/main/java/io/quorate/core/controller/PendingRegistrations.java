@@ -89,7 +89,10 @@ final class PendingRegistrations {
 
     /** Notes the Redis endpoints in an accepted heartbeat. */
     void accepted(Heartbeat heartbeat) {
-        if (state.level() >= FeatureLevel.V0_4) {
+        // Until its first response, a worker does not know the cluster's mapping.
+        boolean knowsMapping =
+                state.redisConfig().database() == 0 || heartbeat.watermark().confirmed() == heartbeat.incarnation();
+        if (state.level() >= FeatureLevel.V0_4 && knowsMapping) {
             endpoints.put(heartbeat.worker(), heartbeat.address().redis());
         }
     }

@@ -72,7 +72,9 @@ final class WorkerViews {
                         .filter(_ -> !tracker.down())
                         .map(cause -> cause + leaders(worker, leads.getOrDefault(worker.id(), 0))),
                 active.workers().degraded().isForDisk(worker.id()),
-                busy.getOrDefault(worker.id(), List.of()));
+                busy.getOrDefault(worker.id(), List.of()).stream()
+                        .map(this::shown)
+                        .toList());
     }
 
     private String leaders(RegisteredWorker worker, int led) {
@@ -89,5 +91,15 @@ final class WorkerViews {
             case UNKNOWN, SUSPECTED -> Status.SUSPECTED;
             case DOWN -> Status.DOWN;
         };
+    }
+
+    private HealthReport.PartitionLoad shown(HealthReport.PartitionLoad load) {
+        return new HealthReport.PartitionLoad(
+                load.partition(),
+                load.commands(),
+                load.databases().stream()
+                        .map(state.redisConfig()::shown)
+                        .sorted()
+                        .toList());
     }
 }

@@ -32,6 +32,7 @@ import java.util.UUID;
  * @param loops the number of loops of the worker's process; its disk has no replicas of any further loop
  * @param partitioner PARTITIONER, if it is set on this worker
  * @param health present about once a second, unless the worker is idle
+ * @param awaitsProfile whether it was started with REDIS_PROFILE, and has not yet seen the profile in the cluster
  */
 public record Heartbeat(
         String worker,
@@ -57,7 +58,8 @@ public record Heartbeat(
         Watermark watermark,
         int loops,
         Optional<Partitioner> partitioner,
-        Optional<HealthReport> health) {
+        Optional<HealthReport> health,
+        boolean awaitsProfile) {
     public Heartbeat {
         reports = List.copyOf(reports);
         unreachable = List.copyOf(unreachable);

@@ -2,6 +2,7 @@ package io.quorate.core.message;
 
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.RedisConfig;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -25,7 +26,8 @@ public sealed interface HeartbeatResponse {
             Optional<AccessRules> access,
             int level,
             Optional<String> levelProblem,
-            boolean degraded)
+            boolean degraded,
+            RedisConfig redis)
             implements HeartbeatResponse {}
 
     /** Another controller is active; its address is included if known. */

@@ -2,6 +2,7 @@ package io.quorate.core.port;
 
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.backup.BackupState;
+import io.quorate.core.cluster.RedisConfig;
 import java.util.List;
 
 /**
@@ -53,4 +54,7 @@ public sealed interface AdminRequest {
 
     /** Replaces the backup and restore state with its next version. */
     record SetBackup(BackupState next) implements AdminRequest {}
+
+    /** Replaces the Redis settings. The caller has checked that their mapping hides no keys. */
+    record SetRedis(RedisConfig config) implements AdminRequest {}
 }

@@ -2,6 +2,7 @@ package io.quorate.core.port;
 
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SalvageRecord;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.WorkerAddress;
@@ -63,6 +64,20 @@ public interface ControllerService {
             List<String> warnings) {
         public static final Maintenance NONE =
                 new Maintenance(List.of(), List.of(), false, List.of(), List.of(), List.of());
+    }
+
+    RedisConfig redisConfig();
+
+    /** Whether this controller was started with REDIS_PROFILE. */
+    default boolean wantsProfile() {
+        return false;
+    }
+
+    /** Returns the database that Redis clients see as number 0, by the settings of the cluster or else of its workers. */
+    default int redisDatabase() {
+        return redisConfig().database() > 0
+                ? redisConfig().database()
+                : map().redisDatabases().stream().reduce(0, Math::max);
     }
 
     AccessRules access();

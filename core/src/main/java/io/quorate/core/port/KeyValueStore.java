@@ -114,6 +114,11 @@ public interface KeyValueStore extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** Whether a part of the counts is being summed in the background. Returns at once. */
+    default boolean isCounting(int partition) {
+        return false;
+    }
+
     /** Opens a point-in-time view of the partition. The caller closes it. */
     SnapshotSource openSnapshot(int partition);
 

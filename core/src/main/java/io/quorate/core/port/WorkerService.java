@@ -14,6 +14,7 @@ import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
+import io.quorate.core.message.KeyCounts;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import java.util.List;
@@ -85,6 +86,16 @@ public interface WorkerService {
     /** Returns the cluster's feature level, as far as this worker knows it. */
     default int level() {
         return FeatureLevel.CURRENT;
+    }
+
+    /** Whether Redis commands on keys may run, because the worker knows which database a number stands for. */
+    default boolean knowsRedisConfig() {
+        return true;
+    }
+
+    /** Counts what all Redis databases hold, for a controller; empty if a partition cannot tell now. */
+    default void countDatabases(Consumer<Optional<List<KeyCounts>>> callback) {
+        callback.accept(Optional.empty());
     }
 
     WorkerStatus status();

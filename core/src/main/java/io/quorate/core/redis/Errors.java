@@ -17,8 +17,12 @@ public final class Errors {
     public static final String OFFSET_RANGE = "ERR offset is out of range";
     public static final String NO_SUCH_DATABASE = "ERR DB index is out of range";
     public static final String TOO_LONG = "ERR string exceeds maximum allowed size (proto-max-bulk-len)";
+    public static final String PROFILE_ADVICE = ". With REDIS_PROFILE=yes, any keys go together in database 0";
+    public static final String OVER_LIMIT =
+            "OOM command not allowed when used memory > 'maxmemory'. The database is at its size limit: see 'quorate database list'";
     public static final String CROSS_SLOT =
-            "CROSSSLOT Keys in request don't hash to the same slot: give them a tag in braces, as {user7}:name, or use one of the databases 1 to 255, as in redis://host:7001/1";
+            "CROSSSLOT Keys in request don't hash to the same slot: give them a tag in braces, as {user7}:name, or use one of the databases 1 to 255, as in redis://host:7001/1"
+                    + PROFILE_ADVICE;
     public static final String ABORTED = "EXECABORT Transaction discarded because of previous errors.";
     public static final String NO_FIELD_EXPIRY = "ERR fields cannot expire until every node runs release 0.4.0";
     static final String DEADLINE = "TRYAGAIN the read was not answered in time";
@@ -79,7 +83,8 @@ public final class Errors {
 
     /** The code is NOPERM because phpredis turns ERR into {@code false}, which frameworks report as a success. */
     public static String flushIsOff(String name) {
-        return "NOPERM " + name + " is off: a worker does it when it is started with ALLOW_FLUSH=yes";
+        return "NOPERM " + name
+                + " is off: a worker does it when it is started with ALLOW_FLUSH=yes, which is the default with REDIS_PROFILE=yes";
     }
 
     public static CommandException expireTime(String name) {

@@ -21,6 +21,7 @@ public record KeyspaceEvents(String flags, long version) {
     public static final char GENERIC = 'g';
     public static final char STRING = '$';
     public static final char EXPIRED = 'x';
+    public static final char EVICTED = 'e';
     public static final char NEW = 'n';
 
     /** The classes for which {@code A} stands, and the other flags, in the order in which Redis prints them. */

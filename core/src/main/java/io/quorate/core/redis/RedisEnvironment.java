@@ -4,7 +4,9 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
 import io.quorate.api.Record;
 import io.quorate.core.access.Permissions;
+import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.log.Space;
+import java.util.List;
 import java.util.Optional;
 
 /** What a leader needs from its worker to run Redis commands. Every method returns at once, on the event loop. */
@@ -71,6 +73,18 @@ public interface RedisEnvironment {
 
     /** Counts the expired keys and fields that a leader has removed. */
     default void expired(long keys, long fields) {}
+
+    default void evicted(long keys) {}
+
+    /** The limits of the databases in all partitions. */
+    default List<SizeLimit> sizeLimits() {
+        return List.of();
+    }
+
+    /** Whether the store's counts are incomplete, or still include a collection that was dropped. */
+    default boolean isCounting(int partition) {
+        return false;
+    }
 
     /** Counts the pages and garbage records that a leader has deleted in the background. */
     default void reclaimed(long pages) {}

@@ -12,8 +12,11 @@ import io.quorate.api.Revision;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.RedisEndpoints;
+import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.cluster.WorkerAddress;
+import io.quorate.core.redis.Databases;
 import java.util.List;
 import java.util.UUID;
 
@@ -52,6 +55,18 @@ public final class Codecs {
             (out, member, members) -> members.writeInline(out, member), (in, members) -> members.readInline(in));
     static final Codec<Configuration> CONFIGURATION = configuration(list(Limits.MAX_REPLICAS, MEMBER));
     static final Codec<List<Member>> LEARNERS = list(WireLimits.MAX_LEARNERS, MEMBER);
+
+    private static final Codec<SizeLimit> SIZE_LIMIT = Codec.record(f -> new SizeLimit(
+            f.field(INT, SizeLimit::database),
+            f.field(LONG, SizeLimit::maxBytes),
+            f.field(Codec.enumeration("eviction policy", 0, List.of(SizeLimit.Policy.values())), SizeLimit::policy)));
+
+    public static final Codec<RedisConfig> REDIS_CONFIG = Codec.record(f -> new RedisConfig(
+            f.field(FLAG, RedisConfig::profile),
+            f.field(INT, RedisConfig::database),
+            f.field(FLAG, RedisConfig::redeliver),
+            f.field(FLAG, RedisConfig::allowFlush),
+            f.field(Codec.list(Databases.COUNT, SIZE_LIMIT), RedisConfig::limits)));
 
     private Codecs() {}
 

@@ -51,7 +51,8 @@ class AdmissionTest {
                 Watermark.NONE,
                 1,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                false);
         Workers workers = new Workers(stage.settings, stage.state(), Map.of(), stage.now());
         StaleDisks staleDisks =
                 new StaleDisks(stage.state(), workers, new Watermarks(stage.state()), ControllerRules.STANDARD);

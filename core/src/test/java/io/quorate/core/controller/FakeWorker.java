@@ -151,7 +151,8 @@ final class FakeWorker {
                 watermark,
                 loops,
                 partitioner,
-                Optional.of(health(stage)));
+                Optional.of(health(stage)),
+                false);
     }
 
     private HealthReport health(TestCluster stage) {

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.log.Space;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
@@ -29,6 +30,8 @@ abstract class RedisScenario {
     final ScenarioCluster cluster = new ScenarioCluster();
     final ScenarioScript script = new ScenarioScript(cluster);
     Permissions granted = Permissions.ALL;
+    List<SizeLimit> limits = List.of();
+    long evictedKeys;
     long requestId = 1_000;
     int drawnSeeds;
 
@@ -51,6 +54,16 @@ abstract class RedisScenario {
             @Override
             public Permissions permissions(String user) {
                 return granted;
+            }
+
+            @Override
+            public List<SizeLimit> sizeLimits() {
+                return limits;
+            }
+
+            @Override
+            public void evicted(long keys) {
+                evictedKeys += keys;
             }
 
             @Override

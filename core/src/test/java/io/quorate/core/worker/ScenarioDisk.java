@@ -215,6 +215,11 @@ final class ScenarioDisk {
                         keys.compute(change.key(), (_, _) -> change.record().orElse(null)));
         KeyTally tally = new KeyTally(List.of());
         keys.forEach((key, record) -> tally.add(Space.KEYS, key, RecordCodecV1.encode(record), 1));
+        content(partition).forEach((place, record) -> {
+            if (place.space() == Space.PAGES) {
+                tally.add(Space.PAGES, place.key(), RecordCodecV1.encode(record), 1);
+            }
+        });
         return tally.counts();
     }
 }

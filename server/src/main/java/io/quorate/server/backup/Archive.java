@@ -9,6 +9,7 @@ import io.quorate.core.backup.BackupFile.Increment;
 import io.quorate.core.backup.CatalogPage;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.controller.state.AccessRulesCodec;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
@@ -80,7 +81,7 @@ public final class Archive {
      * @param token the writer ID of the controller that writes the catalog; 0 before the first
      * @param access the latest users and roles, without access tokens
      */
-    public record Label(UUID cluster, long token, AccessRules access) {
+    public record Label(UUID cluster, long token, AccessRules access, RedisConfig redis) {
         public Label {
             access = new AccessRules(0, access.security(), access.roles(), access.users(), new TreeMap<>());
         }
@@ -184,14 +185,32 @@ public final class Archive {
     }
 
     /** The layout of a label. The cluster's UUID is the name of the file. */
-    private static Codec<Label> labelOf(UUID cluster) {
+    private static Codec<Label> labelOf(UUID cluster, int version) {
         return Codec.record(f -> new Label(
-                cluster, f.field(Codecs.FIXED64, Label::token), f.field(AccessRulesCodec.RULES, Label::access)));
+                cluster,
+                f.field(Codecs.FIXED64, Label::token),
+                f.field(AccessRulesCodec.RULES, Label::access),
+                f.fieldIf(
+                        version == BackupFormatV1.VERSION_WITH_REDIS,
+                        Codecs.REDIS_CONFIG,
+                        Label::redis,
+                        RedisConfig.NONE)));
     }
 
     public Label label() {
         UUID cluster = owner();
-        return read(LABELS + "/" + cluster, labelOf(cluster)::read);
+        return readVersioned(
+                LABELS + "/" + cluster,
+                (version, in) -> labelOf(cluster, version).read(in));
+    }
+
+    /** Returns the latest Redis settings; empty if the label is lost, which does not prevent a restore. */
+    public Optional<RedisConfig> redisConfig() {
+        try {
+            return names(LABELS).isEmpty() ? Optional.empty() : Optional.of(label().redis());
+        } catch (BackupException.LostFile corrupt) {
+            return Optional.empty();
+        }
     }
 
     /** Verifies that this is the target that the controller with that token writes to, with the same encryption key. */
@@ -205,8 +224,11 @@ public final class Archive {
 
     void write(Label label) {
         ByteWriter out = new ByteWriter();
-        labelOf(label.cluster()).write(out, label);
-        write(LABELS + "/" + label.cluster(), out.toArray());
+        byte version =
+                label.redis().equals(RedisConfig.NONE) ? BackupFormatV1.VERSION : BackupFormatV1.VERSION_WITH_REDIS;
+        labelOf(label.cluster(), version).write(out, label);
+        String name = LABELS + "/" + label.cluster();
+        storage.put(name, format.seal(name, out.toArray(), version));
     }
 
     /** Returns the size of the stored file. */

@@ -36,6 +36,9 @@ final class BackupFormatV1 {
     /** The same container, for a catalog page with a partitioner. Earlier releases reject it: they would assume SHA-256. */
     static final byte VERSION_WITH_PARTITIONER = 2;
 
+    /** The same container, for a label with Redis settings. */
+    static final byte VERSION_WITH_REDIS = 3;
+
     private static final int MAGIC = 0x5142414B;
 
     private static final int HEADER_BYTES = 10;
@@ -98,10 +101,10 @@ final class BackupFormatV1 {
             throw new BackupException.LostFile(name, "is corrupt: checksum mismatch");
         }
         int version = file.get();
-        if (version != VERSION && version != VERSION_WITH_PARTITIONER) {
+        if (version < VERSION || version > VERSION_WITH_REDIS) {
             throw new BackupException(
                     "the backup has format version " + version + ", but this release reads up to version "
-                            + VERSION_WITH_PARTITIONER + ": use the release that wrote it, or a newer one");
+                            + VERSION_WITH_REDIS + ": use the release that wrote it, or a newer one");
         }
         boolean encrypted = file.get() != 0;
         if (encrypted != key.isPresent()) {

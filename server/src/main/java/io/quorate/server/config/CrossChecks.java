@@ -9,6 +9,11 @@ final class CrossChecks {
     private CrossChecks() {}
 
     static void check(Role role, Settings settings) throws InvalidSettingsException {
+        if (settings.isTrue(Setting.REDIS_PROFILE)
+                && settings.lowerCase(Setting.STORAGE).equals("json")) {
+            throw new InvalidSettingsException(settings.describe(Setting.STORAGE)
+                    + ", which stores only strings. REDIS_PROFILE requires STORAGE=rocksdb.");
+        }
         switch (role) {
             case CONTROLLER -> {
                 checkQuorum(settings);

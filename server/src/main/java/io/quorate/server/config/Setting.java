@@ -44,10 +44,10 @@ public enum Setting {
                     + "id@host:http-port:peer-port. Default: this controller alone.",
             CONTROLLER),
     JOIN(
-            new Bool(),
+            new Either(new Bool(), new Choice(List.of("auto"))),
             "no",
             "Whether a controller with an empty data directory waits for 'quorate controller add' instead of "
-                    + "creating a cluster.",
+                    + "creating a cluster. With 'auto', it creates one only if all of CONTROLLERS have replied that they are empty too.",
             CONTROLLER),
     ID(
             new SettingType.Id(),
@@ -70,6 +70,12 @@ public enum Setting {
             CONTROLLER,
             WORKER),
     PEER_PORT(new IntRange(1, 65_535), "", "Port for traffic between nodes. Default: PORT + 1000.", CONTROLLER, WORKER),
+    REDIS_PROFILE(
+            new Bool(),
+            "no",
+            "Whether to behave as Redis users expect: any keys go together in database 0, flushing and redelivery are on, and "
+                    + "the ports are 6379 and 26379. The cluster stores all of this but the ports.",
+            Role.values()),
     REDIS_PORT(
             new Either(new IntRange(1, 65_535), new Choice(List.of("off"))),
             "",
@@ -81,7 +87,7 @@ public enum Setting {
             new IntRange(0, 255),
             "0",
             "Database that the clients of REDIS_PORT see as their database 0, and vice versa, so that their scripts need no "
-                    + "hash tags. Must be the same on all workers.",
+                    + "hash tags. Must be the same on all workers. Overrides the cluster's setting.",
             WORKER,
             CLUSTER),
 
@@ -168,7 +174,7 @@ public enum Setting {
     REDELIVER(
             new ListOf(new IntRange(1, 255), 255),
             "",
-            "Comma-separated Redis databases, from 1 to 255, in which a popped element is put back if its client may not have received it.",
+            "Comma-separated Redis databases, from 1 to 255, in which a popped element is put back if its client may not have received it. Overrides the cluster's setting.",
             WORKER,
             CLUSTER),
     SCRIPT_STEPS(
@@ -178,7 +184,11 @@ public enum Setting {
             WORKER,
             CLUSTER),
     ALLOW_FLUSH(
-            new Bool(), "no", "Whether Redis clients may delete all keys with FLUSHALL and FLUSHDB.", WORKER, CLUSTER),
+            new Bool(),
+            "no",
+            "Whether Redis clients may delete all keys with FLUSHALL and FLUSHDB. Overrides the cluster's setting.",
+            WORKER,
+            CLUSTER),
     ADVERTISE_PEER(
             new HostAndPort(),
             "",

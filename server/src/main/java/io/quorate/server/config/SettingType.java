@@ -79,7 +79,7 @@ public sealed interface SettingType {
             return isTrue(text) || NO.contains(text.toLowerCase(Locale.ROOT));
         }
 
-        static boolean isTrue(String text) {
+        public static boolean isTrue(String text) {
             return YES.contains(text.toLowerCase(Locale.ROOT));
         }
     }

@@ -14,6 +14,7 @@ import java.util.List;
  * @param snapshotEveryEntries the number of entries between snapshots, which compact the log; at least 1
  * @param electionTimeoutMillis at least 100; the actual timeout is randomized between one and two times this
  * @param joins whether an empty controller waits to be added to a running group instead of bootstrapping one
+ * @param awaitsAll whether bootstrapping needs a reply from every peer, since an unreachable one may have the only log
  */
 public record MetadataLogSettings(
         String controllerId,
@@ -23,7 +24,8 @@ public record MetadataLogSettings(
         String bindHost,
         long snapshotEveryEntries,
         int electionTimeoutMillis,
-        boolean joins) {
+        boolean joins,
+        boolean awaitsAll) {
 
     private static final int MIN_ELECTION_TIMEOUT_MILLIS = 100;
 
@@ -63,7 +65,21 @@ public record MetadataLogSettings(
                 bindHost,
                 MetadataLogLimits.SNAPSHOT_EVERY_ENTRIES,
                 MetadataLogLimits.ELECTION_TIMEOUT_MILLIS,
-                joins);
+                joins,
+                false);
+    }
+
+    public MetadataLogSettings awaitingAll(boolean awaits) {
+        return new MetadataLogSettings(
+                controllerId,
+                peers,
+                groupName,
+                directory,
+                bindHost,
+                snapshotEveryEntries,
+                electionTimeoutMillis,
+                joins,
+                awaits);
     }
 
     ControllerPeer self() {

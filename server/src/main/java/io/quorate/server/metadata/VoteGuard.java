@@ -26,6 +26,7 @@ final class VoteGuard {
 
     private final String id;
     private final MetadataDirectory directory;
+    private final boolean awaitsAll;
 
     /** How many other controllers must have reported a log. Zero for a joining controller, which knows no peers. */
     private final int reportsNeeded;
@@ -41,6 +42,7 @@ final class VoteGuard {
     VoteGuard(MetadataLogSettings settings, MetadataDirectory directory) {
         this.id = settings.controllerId();
         this.directory = directory;
+        this.awaitsAll = settings.awaitsAll();
         this.reportsNeeded = directory.isReconfigured() ? 0 : settings.peers().size() / 2 + 1;
         this.logExists = directory.isReconfigured();
         settings.peers().forEach(peer -> notYetPolled.add(peer.id()));
@@ -83,9 +85,11 @@ final class VoteGuard {
         return reply;
     }
 
-    /** Records a failed vote request: bootstrapping does not wait for unreachable controllers. */
+    /** Records a failed vote request: by default, bootstrapping does not wait for unreachable controllers. */
     synchronized void voteRequestFailed(RequestVoteRequestProto request) {
-        notYetPolled.remove(request.getServerRequest().getReplyId().toStringUtf8());
+        if (!awaitsAll) {
+            notYetPolled.remove(request.getServerRequest().getReplyId().toStringUtf8());
+        }
     }
 
     /** Throws if the leader may have been deposed by a vote that this controller has since lost. */

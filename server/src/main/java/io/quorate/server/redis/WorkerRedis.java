@@ -61,6 +61,7 @@ public final class WorkerRedis {
     private final List<NetServer> servers = new ArrayList<>();
     private long timer = -1;
     private boolean closing;
+    private boolean isSweepScheduled;
 
     /**
      * @param context the worker's event loop
@@ -106,6 +107,7 @@ public final class WorkerRedis {
                 new Redelivery(service, settings, System::nanoTime),
                 new Pipeline.Shared(this::schedule, settings.commitDelayMillis(), meter),
                 ByteBuffer.allocate(RedisConnection.INPUT_BYTES));
+        shared.redelivery().whenActive(this::scheduleSweep);
         ClientCommands.serve(settings.shared().peers(), shared.clients());
     }
 
@@ -186,9 +188,17 @@ public final class WorkerRedis {
         open = connections.size();
     }
 
-    private void sweep() {
-        if (!closing && !settings.redeliver().isEmpty()) {
+    private void scheduleSweep() {
+        if (!isSweepScheduled) {
+            isSweepScheduled = true;
             vertx.setTimer(Redelivery.POLL_MILLIS, _ -> sweep());
+        }
+    }
+
+    private void sweep() {
+        isSweepScheduled = false;
+        if (!closing && shared.redelivery().isActive()) {
+            scheduleSweep();
             shared.redelivery().poll();
         }
     }

@@ -18,6 +18,7 @@ import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.PartitionRoute;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.controller.backup.BackupScheduler;
 import io.quorate.core.log.Change;
@@ -87,7 +88,7 @@ final class BackedUpCluster {
     }
 
     Archive.Label label() {
-        return new Archive.Label(new UUID(7, 7), token, AccessRules.NONE);
+        return new Archive.Label(new UUID(7, 7), token, AccessRules.NONE, RedisConfig.NONE);
     }
 
     void failover() {

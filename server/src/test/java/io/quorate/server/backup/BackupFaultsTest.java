@@ -12,6 +12,7 @@ import io.quorate.api.Value;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.log.Space;
 import io.quorate.core.wire.KeyRecordsV1;
 import io.quorate.server.store.ChunkedSnapshotSource;
@@ -227,7 +228,8 @@ class BackupFaultsTest {
     void aTargetBelongsToOneClusterAndItsController() {
         cluster.run(2).archive.checkToken(cluster.label().token());
         assertThatThrownBy(() -> cluster.archive.checkToken(99)).hasMessageContaining("the same directory");
-        assertThatThrownBy(() -> cluster.archive.claim(new Archive.Label(new UUID(1, 1), 0, AccessRules.NONE)))
+        assertThatThrownBy(() ->
+                        cluster.archive.claim(new Archive.Label(new UUID(1, 1), 0, AccessRules.NONE, RedisConfig.NONE)))
                 .hasMessageContaining("another cluster");
         assertThat(cluster.archive.label()).isEqualTo(cluster.label());
     }

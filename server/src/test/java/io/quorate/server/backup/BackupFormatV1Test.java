@@ -82,9 +82,9 @@ class BackupFormatV1Test {
     @Test
     void aNewerFormatIsNotReportedAsCorruption() {
         assertThatThrownBy(() -> PLAIN.open(
-                        "a", forged(PLAIN.seal("a", CONTENT.toArray(), BackupFormatV1.VERSION_WITH_PARTITIONER), 4)))
+                        "a", forged(PLAIN.seal("a", CONTENT.toArray(), BackupFormatV1.VERSION_WITH_REDIS), 4)))
                 .isExactlyInstanceOf(BackupException.class)
-                .hasMessageContaining("has format version 3");
+                .hasMessageContaining("has format version 4");
     }
 
     @ParameterizedTest

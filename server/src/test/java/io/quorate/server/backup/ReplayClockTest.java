@@ -12,6 +12,7 @@ import io.quorate.core.backup.BackupFile;
 import io.quorate.core.backup.CatalogPage;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
@@ -51,7 +52,7 @@ class ReplayClockTest {
         spool.flush();
         BackupFile increment =
                 spool.upload(spool.names().iterator().next(), archive).orElseThrow();
-        var label = new Archive.Label(new UUID(7, 7), 0, AccessRules.NONE);
+        var label = new Archive.Label(new UUID(7, 7), 0, AccessRules.NONE, RedisConfig.NONE);
         archive.claim(label);
         new CatalogWriter(archive, label)
                 .add(new CatalogPage(List.of(copy, increment), List.of(restorePointAt(1), restorePointAt(2))), label);

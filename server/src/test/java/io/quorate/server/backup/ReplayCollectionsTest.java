@@ -15,6 +15,7 @@ import io.quorate.core.backup.BackupFile;
 import io.quorate.core.backup.CatalogPage;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.Garbage;
 import io.quorate.core.collection.Item;
@@ -167,7 +168,7 @@ class ReplayCollectionsTest {
         }
         spool.flush();
         spool.names().forEach(name -> files.add(spool.upload(name, archive).orElseThrow()));
-        var label = new Archive.Label(new UUID(7, 7), 0, AccessRules.NONE);
+        var label = new Archive.Label(new UUID(7, 7), 0, AccessRules.NONE, RedisConfig.NONE);
         archive.claim(label);
         new CatalogWriter(archive, label).add(new CatalogPage(files, List.of(last())), label);
         return new Catalog(archive, Catalog.Check.CHECKSUMS);

@@ -11,6 +11,7 @@ import io.quorate.core.backup.BackupFile;
 import io.quorate.core.backup.CatalogPage;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.Space;
@@ -92,7 +93,7 @@ class ReplayTransactionsTest {
                 fullBackup(archive, 1, records),
                 spool.upload(spool.names().iterator().next(), archive).orElseThrow());
         var point = new RestorePoint(0, 0, List.of(new LogPosition(1, homeIndex), new LogPosition(1, 5)));
-        var label = new Archive.Label(new UUID(7, 7), 0, AccessRules.NONE);
+        var label = new Archive.Label(new UUID(7, 7), 0, AccessRules.NONE, RedisConfig.NONE);
         archive.claim(label);
         new CatalogWriter(archive, label).add(new CatalogPage(files, List.of(point)), label);
 

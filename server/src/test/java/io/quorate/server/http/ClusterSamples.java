@@ -92,7 +92,8 @@ final class ClusterSamples {
                 new Watermark(2, 700),
                 1,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     static WorkerView worker(String id, String http, WorkerView.Status status) {

@@ -2,6 +2,7 @@ package io.quorate.server.http;
 
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SalvageRecord;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse;
@@ -29,7 +30,15 @@ final class FakeControllerService implements ControllerService {
     final SequencedMap<String, Boolean> checks = new LinkedHashMap<>();
     final List<WorkerView> workers = new ArrayList<>();
     HeartbeatResponse response = new HeartbeatResponse.Accepted(
-            FakeWorkerService.CLUSTER, 1, false, Optional.empty(), Optional.empty(), 0, Optional.empty(), false);
+            FakeWorkerService.CLUSTER,
+            1,
+            false,
+            Optional.empty(),
+            Optional.empty(),
+            0,
+            Optional.empty(),
+            false,
+            RedisConfig.NONE);
     Optional<String> rejection = Optional.empty();
     boolean active = true;
     Optional<String> activeController = Optional.empty();
@@ -144,5 +153,10 @@ final class FakeControllerService implements ControllerService {
     public List<ClusterEvent> events() {
         return List.of(new ClusterEvent(
                 0, ClusterEvent.Kind.ELECTED, "w2", 16, "w2 is elected in 16 partitions", "w1 is suspected"));
+    }
+
+    @Override
+    public RedisConfig redisConfig() {
+        return RedisConfig.NONE;
     }
 }

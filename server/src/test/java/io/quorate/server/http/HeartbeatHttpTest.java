@@ -4,6 +4,7 @@ import static io.quorate.server.http.HttpFixture.sendBody;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse;
@@ -35,7 +36,8 @@ class HeartbeatHttpTest {
             Optional.of(ClusterSamples.access()),
             4,
             Optional.empty(),
-            false);
+            false,
+            RedisConfig.NONE);
 
     private final HttpFixture fixture = new HttpFixture();
     private final FakeControllerService controller = new FakeControllerService();
@@ -151,7 +153,8 @@ class HeartbeatHttpTest {
                         Optional.empty(),
                         0,
                         Optional.of("w2 is missing"),
-                        false),
+                        false,
+                        RedisConfig.NONE),
                 new HeartbeatResponse.NotActive(Optional.empty()),
                 new HeartbeatResponse.NotReady("wait"),
                 new Rejected(Rejected.Kind.OTHER_SETTINGS, "no"))) {

@@ -38,7 +38,8 @@ class MembershipChangeTest {
                     "127.0.0.1",
                     SNAPSHOT_EVERY_ENTRIES,
                     ELECTION_TIMEOUT_MILLIS,
-                    joins);
+                    joins,
+                    false);
             try {
                 return RatisMetadataLog.open(settings, GroupTls.NONE, listener, failure -> ended.put(id, failure));
             } catch (MetadataLogException refused) {

@@ -52,6 +52,7 @@ final class RatisGroups {
                 LOOPBACK,
                 snapshotEveryEntries,
                 SLOW_ELECTION_TIMEOUT_MILLIS,
+                false,
                 false);
     }
 

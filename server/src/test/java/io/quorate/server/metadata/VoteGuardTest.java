@@ -80,7 +80,8 @@ class VoteGuardTest {
                     "127.0.0.1",
                     snapshotEveryEntries,
                     1_500,
-                    joins && Files.exists(lost));
+                    joins && Files.exists(lost),
+                    !joins);
             return RatisGroups.open(settings, listener);
         };
         try (GroupUnderTest group = new GroupUnderTest(3, opener)) {
@@ -146,6 +147,17 @@ class VoteGuardTest {
             counts(guard, "c3", 4);
             assertThat(counts(guard, "c2", 0)).isFalse();
             assertThatIOException().isThrownBy(() -> guard.beforeVoting(vote("c2", "c1", 0, false)));
+        }
+    }
+
+    @Test
+    void withJoinAutoAnUnreachableControllerPreventsBootstrapping() throws Exception {
+        try (MetadataDirectory own = MetadataDirectory.open(settings())) {
+            VoteGuard guard = new VoteGuard(settings().awaitingAll(true), own);
+
+            guard.voteRequestFailed(vote("c1", "c3", 0, true));
+            assertThat(counts(guard, "c2", 0)).isFalse();
+            assertThat(counts(guard, "c3", 0)).isTrue();
         }
     }
 

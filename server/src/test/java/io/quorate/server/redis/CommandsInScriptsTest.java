@@ -98,7 +98,8 @@ class CommandsInScriptsTest {
     void aDisabledFlushIsNoPermissionInScriptsAndTransactions() {
         store("k", 1);
         for (String flush : new String[] {"FLUSHDB", "FLUSHALL"}) {
-            String refusal = "-NOPERM " + flush + " is off: a worker does it when it is started with ALLOW_FLUSH=yes";
+            String refusal = "-NOPERM " + flush
+                    + " is off: a worker does it when it is started with ALLOW_FLUSH=yes, which is the default with REDIS_PROFILE=yes";
             assertThat(eval("return redis.call('" + flush + "')")).startsWith(refusal);
             connection.send("MULTI", "DEL k1000", flush, "EXEC");
             assertThat(connection.replies()).startsWith("+OK +QUEUED " + refusal + " -EXECABORT");

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.ClientMemory;
 import io.quorate.core.redis.Reply;
@@ -73,7 +74,7 @@ final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
             AccessService access,
             SharedState shared,
             ClientMemory memory) {
-        var off = new DiscoverySettings(Map.of(), Map.of(), 0, true, "default");
+        var off = new DiscoverySettings(Map.of(), Map.of(), () -> 0, true, "default");
         return settings(
                 port,
                 strictMultikey,
@@ -102,7 +103,7 @@ final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
                 0,
                 1 << 20,
                 strictMultikey,
-                allowFlush,
+                () -> new RedisConfig(false, 0, false, allowFlush, List.of()),
                 60,
                 redeliver,
                 memory,

@@ -69,7 +69,11 @@ final class FakeWorkers {
         keyspace.partitioning = new Partitioning(FakeKeyspace.PARTITIONS, partitioner);
         this.access = access;
         offered = new DiscoverySettings(
-                Map.of(ServerMode.SENTINEL, 2, ServerMode.CLUSTER, 3), Map.of("mymaster", 0), 16, sentinelAuth, "ann");
+                Map.of(ServerMode.SENTINEL, 2, ServerMode.CLUSTER, 3),
+                Map.of("mymaster", 0),
+                () -> 16,
+                sentinelAuth,
+                "ann");
         for (String id : IDS) {
             String host = id.replace('w', 'h');
             addresses.put(

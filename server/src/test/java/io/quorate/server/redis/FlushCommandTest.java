@@ -46,8 +46,9 @@ class FlushCommandTest {
     void flushIsDisabledByDefault(String line) {
         store("k", 20);
         assertThat(new FakeConnection(cluster).call(line))
-                .isEqualTo("-NOPERM " + line.split(" ", 2)[0]
-                        + " is off: a worker does it when it is started with ALLOW_FLUSH=yes");
+                .isEqualTo(
+                        "-NOPERM " + line.split(" ", 2)[0]
+                                + " is off: a worker does it when it is started with ALLOW_FLUSH=yes, which is the default with REDIS_PROFILE=yes");
         assertThat(cluster.records).hasSize(20);
     }
 

@@ -20,7 +20,9 @@ class SwappedDatabaseTest {
         workers.lead(_ -> "w1");
 
         client.send(
+                "SELECT 0",
                 "SET a 1",
+                "SELECT 16",
                 "SELECT 16",
                 "SET b 2",
                 "SELECT 1",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.Watermark;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.message.Heartbeat;
@@ -54,7 +55,8 @@ class CompactHeartbeatsTest {
                 Optional.empty(),
                 FeatureLevel.V0_2,
                 levelProblem,
-                false);
+                false,
+                RedisConfig.NONE);
     }
 
     private static PeerIdentity identity(long incarnation) {
@@ -86,7 +88,8 @@ class CompactHeartbeatsTest {
                 watermark,
                 1,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     /** Completes an HTTP heartbeat and delivers the controller's acknowledgement on the peer link. */

@@ -191,7 +191,8 @@ final class SimulatedHeartbeats {
                 worker.watermark(core),
                 cluster.loops(worker.id),
                 Optional.empty(),
-                health().takeReport(true));
+                health().takeReport(true),
+                false);
     }
 
     /** With CRC16, every incarnation advertises another address. */

@@ -9,6 +9,7 @@ import io.quorate.cli.command.Table;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Grant;
 import io.quorate.server.http.controller.AdminApi;
+import io.quorate.server.http.controller.DatabaseGrants;
 import io.quorate.server.text.Urls;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,7 @@ public final class RoleCommands extends CommandGroup {
                 arity = "1..*",
                 paramLabel = "GRANT",
                 description = "read:PREFIX or write:PREFIX for the keys with that prefix, or all keys if it is empty;"
+                        + " read-db:N or write-db:N for a Redis database;"
                         + " monitor for metrics and status; admin for settings and users.")
         private List<String> grants = List.of();
 
@@ -64,7 +66,7 @@ public final class RoleCommands extends CommandGroup {
                     "A role can have at most " + AccessRules.MAX_LIST_LENGTH + " grants.");
             for (String grant : grants) {
                 require(
-                        Grant.parse(grant).isPresent(),
+                        Grant.parse(grant).isPresent() || DatabaseGrants.matches(grant),
                         "Invalid grant '" + grant + "'. Use read:PREFIX, write:PREFIX (which includes read), monitor or"
                                 + " admin. Example: quorate role set " + name + " write:app/ monitor");
             }

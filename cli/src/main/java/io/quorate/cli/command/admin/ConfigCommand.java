@@ -7,12 +7,15 @@ import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.Output;
+import io.quorate.server.config.Setting;
+import io.quorate.server.config.SettingType;
 import io.quorate.server.http.controller.AdminApi;
 import io.quorate.server.http.controller.AdminApi.SettingsUpdate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -27,35 +30,52 @@ public final class ConfigCommand extends AdminCommand {
 
     private static void print(AdminApi.Settings settings, Output out) {
         out.print(
-                "PARTITIONS=%s%nREPLICAS=%s%nWRITE_QUORUM=%s%nSECURITY=%s%nPARTITIONER=%s"
+                "PARTITIONS=%s%nREPLICAS=%s%nWRITE_QUORUM=%s%nSECURITY=%s%nPARTITIONER=%s%s"
                         .formatted(
                                 settings.partitions(),
                                 settings.replicas(),
                                 settings.writeQuorum(),
                                 settings.security().orElse("off"),
-                                settings.partitioner().orElse("sha256")),
+                                settings.partitioner().orElse("sha256"),
+                                settings.redis().map(ConfigCommand::lines).orElse("")),
                 settings);
         if (!out.isJson()) {
             SettingsRollout.describe(settings).ifPresent(out::note);
         }
     }
 
+    private static String lines(AdminApi.RedisSettings redis) {
+        return "%nREDIS_PROFILE=%s%nREDIS_DATABASE=%s%nREDELIVER=%s%nALLOW_FLUSH=%s"
+                .formatted(
+                        word(redis.profile()),
+                        redis.database().orElse(0),
+                        word(redis.redeliver()),
+                        word(redis.allowFlush()));
+    }
+
+    private static String word(Optional<Boolean> isOn) {
+        return isOn.orElse(false) ? "yes" : "no";
+    }
+
     /** Changes one setting, and waits until every partition that can adopt it has done so. */
-    @Command(name = "set", description = "Changes a cluster-wide setting: REPLICAS, WRITE_QUORUM or SECURITY.")
+    @Command(name = "set", description = "Changes a cluster-wide setting.")
     public static final class Set extends AdminCommand {
         /** After this time the command exits, and the rollout continues in the background. */
         private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
+        private static final String NAMES =
+                "REPLICAS, WRITE_QUORUM or SECURITY, or for Redis clients REDIS_PROFILE, REDIS_DATABASE, REDELIVER or ALLOW_FLUSH";
         private static final long POLL_MILLIS = 100;
         private static final List<String> MODES = List.of("off", "optional", "required");
 
-        @Parameters(index = "0", paramLabel = "NAME", description = "REPLICAS, WRITE_QUORUM or SECURITY.")
+        @Parameters(index = "0", paramLabel = "NAME", description = NAMES + ".")
         private String name = "";
 
         @Parameters(
                 index = "1",
                 paramLabel = "VALUE",
-                description = "An integer from 1 to 7; for SECURITY, off, optional or required.")
+                description =
+                        "An integer from 1 to 7; for SECURITY, off, optional or required; for REDIS_DATABASE, 0 to 255; for the other Redis settings, yes or no.")
         private String value = "";
 
         @Option(names = "--plan", description = "Only shows which replicas would move and which writes would block.")
@@ -63,10 +83,17 @@ public final class ConfigCommand extends AdminCommand {
 
         @Override
         protected void run(AdminClient admin, Output out) throws RequestFailedException, CommandFailedException {
+            Optional<AdminApi.RedisSettings> redis = redisUpdate();
+            if (redis.isPresent()) {
+                rejectPlan();
+                admin.post("/admin/redis", redis.get(), AdminApi.RedisSettings.class);
+                print(admin.settings(), out);
+                return;
+            }
             SettingsUpdate update = update();
             if (plan) {
                 if (update.security().isPresent()) {
-                    throw CommandFailedException.usage("--plan applies only to REPLICAS and WRITE_QUORUM.");
+                    rejectPlan();
                 }
                 PlanText.print(admin.plan(update.replicas().isPresent() ? "replicas" : "writeQuorum", value), out);
                 return;
@@ -80,8 +107,45 @@ public final class ConfigCommand extends AdminCommand {
             print(settings, out);
         }
 
+        private void rejectPlan() throws CommandFailedException {
+            if (plan) {
+                throw CommandFailedException.usage("--plan applies only to REPLICAS and WRITE_QUORUM.");
+            }
+        }
+
+        private String variable() {
+            return name.toUpperCase(Locale.ROOT).replace('-', '_');
+        }
+
+        private Optional<AdminApi.RedisSettings> redisUpdate() throws CommandFailedException {
+            var update = new AdminApi.RedisSettings(
+                    flag(Setting.REDIS_PROFILE),
+                    given(Setting.REDIS_DATABASE, Setting.REDIS_DATABASE.type()).map(Integer::valueOf),
+                    flag(Setting.REDELIVER),
+                    flag(Setting.ALLOW_FLUSH));
+            return Stream.of(update.profile(), update.database(), update.redeliver(), update.allowFlush())
+                            .anyMatch(Optional::isPresent)
+                    ? Optional.of(update)
+                    : Optional.empty();
+        }
+
+        /** Takes no digits, because a worker's REDELIVER=1 names a database. */
+        private Optional<Boolean> flag(Setting setting) throws CommandFailedException {
+            return given(setting, new SettingType.Choice(List.of("yes", "no"))).map(SettingType.Bool::isTrue);
+        }
+
+        private Optional<String> given(Setting setting, SettingType type) throws CommandFailedException {
+            if (!variable().equals(setting.variable())) {
+                return Optional.empty();
+            }
+            if (!type.accepts(value)) {
+                throw invalidValue(type.expected());
+            }
+            return Optional.of(value);
+        }
+
         private SettingsUpdate update() throws CommandFailedException {
-            return switch (name.toUpperCase(Locale.ROOT).replace('-', '_')) {
+            return switch (variable()) {
                 case "REPLICAS" -> new SettingsUpdate(Optional.of(number()), Optional.empty(), Optional.empty());
                 case "WRITE_QUORUM" -> new SettingsUpdate(Optional.empty(), Optional.of(number()), Optional.empty());
                 case "SECURITY" -> new SettingsUpdate(Optional.empty(), Optional.empty(), Optional.of(mode()));
@@ -89,9 +153,8 @@ public final class ConfigCommand extends AdminCommand {
                     throw CommandFailedException.usage(
                             name.toUpperCase(Locale.ROOT) + " is fixed when a cluster is created.");
                 default ->
-                    throw CommandFailedException.usage(
-                            "'" + name
-                                    + "' is not a cluster-wide setting. Use REPLICAS, WRITE_QUORUM or SECURITY; other settings are passed to each node at startup.");
+                    throw CommandFailedException.usage("'" + name + "' is not a cluster-wide setting. Use " + NAMES
+                            + "; other settings are passed to each node at startup.");
             };
         }
 

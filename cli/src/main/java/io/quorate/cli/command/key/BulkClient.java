@@ -98,26 +98,48 @@ public final class BulkClient {
     /** Applies the workers' REDIS_DATABASE to a default mapping. */
     static DatabaseMapping swapped(DatabaseMapping mapping, ControllerOption cluster, Output out)
             throws RequestFailedException {
-        if (!mapping.isDefault()) {
-            return mapping;
-        }
+        return mapping.isDefault() ? mapping.swapping(redisDatabase(cluster, out, false)) : mapping;
+    }
+
+    /** Returns the mapping of {@code --db}, which has the clients' numbers in a cluster with the Redis profile. */
+    static DatabaseMapping chosen(DatabaseMapping mapping, boolean isExport, ControllerOption cluster, Output out)
+            throws RequestFailedException {
+        return mapping.byClientNumbers(redisDatabase(cluster, out, true), isExport);
+    }
+
+    /** @param needsProfile whether the result is 0 in a cluster without the Redis profile */
+    private static int redisDatabase(ControllerOption cluster, Output out, boolean needsProfile)
+            throws RequestFailedException {
         try (QuorateClient client = open(cluster, out);
                 AdminClient controllers = cluster.client()) {
             // Unlike a request to a controller, this waits for a cluster that is starting.
-            new DatabaseMarker(client, 1).find();
-            List<Integer> numbers = redisEndpoints(controllers.json("/map"))
-                    .map(redis -> redis.path("database").asInt(0))
-                    .distinct()
-                    .sorted()
-                    .toList();
-            if (numbers.size() > 1) {
-                throw RequestFailedException.badRequest(
-                        "The workers differ in REDIS_DATABASE: " + numbers + ". Choose the databases with --db.");
+            if (!needsProfile
+                    || clusterInfo(cluster).id().isEmpty()
+                    || controllers.json("/map").path("workers").isEmpty()) {
+                new DatabaseMarker(client, 1).find();
             }
-            return mapping.swapping(numbers.isEmpty() ? 0 : numbers.getFirst());
+            if (!needsProfile) {
+                return redisDatabase(controllers, " Choose the databases with --db.");
+            }
+            boolean isMapped = redisEndpoints(controllers.json("/map"))
+                    .anyMatch(redis -> redis.path("database").asInt(0) > 0);
+            return isMapped && controllers.health().redisProfile().orElse(false) ? redisDatabase(controllers, "") : 0;
         } catch (CommandFailedException invalid) {
             throw RequestFailedException.badRequest(String.valueOf(invalid.getMessage()));
         }
+    }
+
+    /** Returns the database that the clients of all workers see as number 0. */
+    static int redisDatabase(AdminClient controllers, String advice) throws RequestFailedException {
+        List<Integer> numbers = redisEndpoints(controllers.json("/map"))
+                .map(redis -> redis.path("database").asInt(0))
+                .distinct()
+                .sorted()
+                .toList();
+        if (numbers.size() > 1) {
+            throw RequestFailedException.badRequest("The workers differ in REDIS_DATABASE: " + numbers + "." + advice);
+        }
+        return numbers.isEmpty() ? 0 : numbers.getFirst();
     }
 
     private static Stream<JsonNode> redisEndpoints(JsonNode map) {

@@ -1,6 +1,5 @@
 package io.quorate.cli.command.key;
 
-import io.quorate.api.Bytes;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Sentence;
 import io.quorate.cli.client.AdminClient;
@@ -15,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -34,6 +34,9 @@ public final class DeletePrefixCommand extends RemoteCommand {
     @Option(names = "--yes", description = "Confirms the deletion.")
     private boolean yes;
 
+    @Mixin
+    private DatabaseOption database = new DatabaseOption();
+
     @Override
     protected void execute(ControllerOption cluster, Output out) throws RequestFailedException, CommandFailedException {
         if (!yes) {
@@ -41,11 +44,15 @@ public final class DeletePrefixCommand extends RemoteCommand {
                     + "'. Add --yes to confirm; 'quorate scan --count' shows how many there are.");
         }
         requireReachable(cluster);
+        database.resolve(cluster);
+        if (database.isGiven() && prefix.isEmpty()) {
+            throw CommandFailedException.usage("To empty a Redis database, use FLUSHDB.");
+        }
         long deleted = 0;
         try (QuorateClient client = BulkClient.open(cluster, out)) {
             Optional<String> cursor = Optional.empty();
             do {
-                switch (client.deletePrefix(Bytes.utf8(prefix), cursor)) {
+                switch (client.deletePrefix(database.storedKey(prefix), cursor)) {
                     case DeletePrefixResult.Deleted(long count, Optional<String> next) -> {
                         deleted += count;
                         cursor = next;

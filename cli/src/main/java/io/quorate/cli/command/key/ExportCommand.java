@@ -82,7 +82,9 @@ public final class ExportCommand extends RemoteCommand {
                         : new RdbTarget(
                                 location.path(),
                                 rdb.get(),
-                                BulkClient.swapped(mapping(), cluster, out),
+                                databases.isEmpty()
+                                        ? BulkClient.swapped(mapping(), cluster, out)
+                                        : BulkClient.chosen(mapping(), true, cluster, out),
                                 client,
                                 new PayloadPipeline(() -> BulkClient.redisPorts(cluster), out::note),
                                 out::note)) {

@@ -243,7 +243,11 @@ public final class ImportCommand extends RemoteCommand {
         DatabaseMapping given = databases.isEmpty()
                 ? DatabaseMapping.of(selected, asJson || !keyPrefix.isEmpty())
                 : DatabaseMapping.parse(selected, databases);
-        AdminClient.Call<DatabaseMapping> mapping = () -> dryRun ? given : BulkClient.swapped(given, cluster, out);
+        AdminClient.Call<DatabaseMapping> mapping = () -> dryRun
+                ? given
+                : databases.isEmpty()
+                        ? BulkClient.swapped(given, cluster, out)
+                        : BulkClient.chosen(given, false, cluster, out);
         if (redis.isPresent()) {
             return new ImportInput.Redis(sockets(redis.get()), asJson, mapping);
         }

@@ -21,6 +21,9 @@ abstract class KeyClientCommand extends RemoteCommand {
     @Mixin
     private WorkerOption worker = new WorkerOption();
 
+    @Mixin
+    DatabaseOption database = new DatabaseOption();
+
     /** Sends the requests and prints the result. */
     abstract void run(KeyClient client, Output out) throws RequestFailedException, CommandFailedException;
 
@@ -48,6 +51,7 @@ abstract class KeyClientCommand extends RemoteCommand {
     protected void execute(ControllerOption controller, Output out)
             throws RequestFailedException, CommandFailedException {
         try {
+            database.resolve(controller);
             run(controller, out);
         } catch (RequestFailedException failure) {
             throw worker.withAdvice(failure);

@@ -1,8 +1,8 @@
 package io.quorate.cli.command.key;
 
-import io.quorate.api.Bytes;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Pause;
+import io.quorate.cli.client.DatabaseMarker;
 import io.quorate.cli.client.KeyClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.ControllerOption;
@@ -84,7 +84,10 @@ public final class ScanCommand extends KeyClientCommand {
                 QuorateClient probe = client(controller, _ -> {})) {
             Thread reports = Thread.ofVirtual().start(() -> report(probe, out));
             try {
-                long keys = counter.count(Bytes.utf8(prefix));
+                boolean includesMarker = prefix.isEmpty()
+                        && database.stored() > 0
+                        && new DatabaseMarker(probe, database.stored()).find().isPresent();
+                long keys = counter.count(database.storedKey(prefix)) - (includesMarker ? 1 : 0);
                 out.print(Long.toString(keys), Map.of("count", keys));
             } finally {
                 reports.interrupt();
@@ -97,7 +100,7 @@ public final class ScanCommand extends KeyClientCommand {
      * needs the same partitions, so requesting one distinguishes a slow count from a blocked one.
      */
     private void report(QuorateClient probe, Output out) {
-        ListOptions oneKey = new ListOptions(Bytes.utf8(prefix), 1, Optional.empty(), false);
+        ListOptions oneKey = new ListOptions(database.storedKey(prefix), 1, Optional.empty(), false);
         String before = "";
         while (Pause.millis(REPORT_MILLIS)) {
             out.note("Still counting.");
@@ -116,8 +119,11 @@ public final class ScanCommand extends KeyClientCommand {
         long printed = 0;
         try {
             int pageSize = limit == null ? ListOptions.PAGE_SIZE : (int) Math.min(limit, ListOptions.PAGE_SIZE);
-            for (ListedKey each :
-                    client.list(new ListOptions(Bytes.utf8(prefix), pageSize, Optional.ofNullable(from), values))) {
+            for (ListedKey each : client.list(
+                    new ListOptions(database.storedKey(prefix), pageSize, Optional.ofNullable(from), values))) {
+                if (database.clientKey(each.key()).isEmpty()) {
+                    continue;
+                }
                 out.print(line(each), json(each));
                 printed++;
                 if ((limit != null && printed == limit) || out.isClosed()) {
@@ -138,16 +144,16 @@ public final class ScanCommand extends KeyClientCommand {
 
     /** Without {@code --values}, a pipe receives no summaries of collections, because scripts expect only keys. */
     private String line(ListedKey each) {
-        String key = KeyText.onOneLine(each.key());
+        String key = KeyText.onOneLine(database.clientKey(each.key()));
         return each.value()
                 .filter(_ -> values || Terminal.isStdout())
                 .map(value -> key + "\t" + KeyText.onOneLine(value.bytes()))
                 .orElse(key);
     }
 
-    private static Map<String, Object> json(ListedKey each) {
+    private Map<String, Object> json(ListedKey each) {
         Map<String, Object> json = new LinkedHashMap<>();
-        KeyText.putBytes(json, "key", each.key());
+        KeyText.putBytes(json, "key", database.clientKey(each.key()));
         each.value().ifPresent(value -> KeyText.putValue(json, value));
         json.put("revision", each.revision().toString());
         each.expiresMillis().ifPresent(millis -> json.put("expiresMillis", millis));

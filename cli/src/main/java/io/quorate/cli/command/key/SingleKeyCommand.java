@@ -9,6 +9,6 @@ abstract class SingleKeyCommand extends KeyClientCommand {
     String key = "";
 
     Bytes keyBytes() {
-        return Bytes.utf8(key);
+        return key.isEmpty() ? Bytes.EMPTY : database.storedKey(key);
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.cli.command.key;
 
-import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.client.RequestFailedException;
@@ -41,6 +40,9 @@ public final class WatchCommand extends RemoteCommand {
     @Mixin
     private WorkerOption worker = new WorkerOption();
 
+    @Mixin
+    private DatabaseOption database = new DatabaseOption();
+
     @Parameters(index = "0", arity = "0..1", paramLabel = "PREFIX", description = "The key prefix. Default: all keys.")
     private String prefix = "";
 
@@ -65,7 +67,8 @@ public final class WatchCommand extends RemoteCommand {
     @Override
     protected void execute(ControllerOption controller, Output out)
             throws RequestFailedException, CommandFailedException {
-        WatchOptions options = new WatchOptions(Bytes.utf8(prefix), Optional.ofNullable(from), !withoutValues);
+        database.resolve(controller);
+        WatchOptions options = new WatchOptions(database.storedKey(prefix), Optional.ofNullable(from), !withoutValues);
         try (QuorateClient client = worker.client(controller, _ -> {})) {
             ShutdownHook end = ShutdownHook.graceful(() -> stopOnSignal(out));
             try (Watch watch = client.watch(options)) {

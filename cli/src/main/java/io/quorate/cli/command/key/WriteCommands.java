@@ -4,9 +4,12 @@ import io.quorate.api.Command;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Value;
 import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.client.DatabaseMarker;
 import io.quorate.cli.client.KeyClient;
 import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
+import io.quorate.client.QuorateClient;
 import io.quorate.client.WriteResult.Applied;
 import io.quorate.client.WriteResult.Copies;
 import java.util.LinkedHashMap;
@@ -27,6 +30,20 @@ public final class WriteCommands {
     abstract static class WriteCommand extends SingleKeyCommand {
         @Mixin
         WriteFlags flags = new WriteFlags();
+
+        /** Marks a Redis database before its first key, as the write of a Redis client does. */
+        @Override
+        void run(ControllerOption controller, Output out) throws RequestFailedException, CommandFailedException {
+            if (database.stored() > 0) {
+                try (QuorateClient client = client(controller, _ -> {})) {
+                    DatabaseMarker marker = new DatabaseMarker(client, database.stored());
+                    if (marker.state() == DatabaseMarker.State.EMPTY) {
+                        marker.write();
+                    }
+                }
+            }
+            super.run(controller, out);
+        }
     }
 
     private static String written(Applied applied) {

@@ -49,7 +49,7 @@ final class RouteOptions {
             paramLabel = "FROM:TO",
             split = ",",
             description =
-                    "Migrates only these databases. TO is 0 for the sharded keyspace, and N for {redis:N}. Default: clients find every database under its old number.")
+                    "Migrates only these databases. TO is 0 for the sharded keyspace, and N for {redis:N}; with the Redis profile, it is the clients' number. Default: clients find every database under its old number.")
     private List<String> databases = new ArrayList<>();
 
     @Option(names = "--redis-ca", paramLabel = "FILE", description = "The CA certificate of the source.")

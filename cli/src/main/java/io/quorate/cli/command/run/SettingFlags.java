@@ -22,11 +22,12 @@ public final class SettingFlags {
     /** Adds a flag for each setting of the role, and {@code --config}. */
     public static void addTo(CommandSpec spec, Role role) {
         for (Setting setting : Setting.of(role)) {
-            spec.addOption(OptionSpec.builder(setting.flag())
+            OptionSpec.Builder option = OptionSpec.builder(setting.flag())
                     .paramLabel("VALUE")
                     .type(String.class)
-                    .description(description(setting))
-                    .build());
+                    .description(description(setting));
+            spec.addOption(
+                    (setting == Setting.REDIS_PROFILE ? option.arity("0..1").fallbackValue("yes") : option).build());
         }
         spec.addOption(OptionSpec.builder(CONFIG)
                 .paramLabel("FILE")

@@ -169,6 +169,10 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
                     .append(plan.redis(node).map(address -> "   " + address).orElse(""))
                     .append(System.lineSeparator());
         }
+        if (plan.hasProfile()) {
+            plan.redis(plan.workerNodes().getFirst())
+                    .ifPresent(url -> text.append("redis          %s%n".formatted(url)));
+        }
         if (!sentinelAddresses.isEmpty()) {
             text.append("sentinel       %s   masters: %s%n"
                     .formatted(String.join(",", sentinelAddresses.values()), plan.setting(Setting.SENTINEL_MASTERS)));

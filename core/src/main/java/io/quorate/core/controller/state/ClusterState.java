@@ -6,6 +6,7 @@ import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Incarnation;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.cluster.SalvageRecord;
 import io.quorate.core.cluster.Watermark;
@@ -60,6 +61,7 @@ public final class ClusterState {
     private final SortedSet<String> drained = new TreeSet<>();
     private List<SalvageRecord> salvages = List.of();
     private BackupState backup = BackupState.NONE;
+    private RedisConfig redisConfig = RedisConfig.NONE;
 
     public ClusterState() {}
 
@@ -79,6 +81,7 @@ public final class ClusterState {
         access = contents.access();
         salvages = contents.salvages();
         backup = contents.backup();
+        redisConfig = contents.redisConfig();
         drained.clear();
         drained.addAll(contents.drained());
         workers.clear();
@@ -107,7 +110,8 @@ public final class ClusterState {
             List<SalvageRecord> salvages,
             BackupState backup,
             SortedMap<Member, Watermark> watermarks,
-            SortedMap<String, RedisEndpoints> redis) {}
+            SortedMap<String, RedisEndpoints> redis,
+            RedisConfig redisConfig) {}
 
     Contents contents() {
         return new Contents(
@@ -123,7 +127,8 @@ public final class ClusterState {
                 salvages,
                 backup,
                 watermarks,
-                redis);
+                redis,
+                redisConfig);
     }
 
     /** Returns the cluster's UUID, or empty before the cluster is created. */
@@ -217,6 +222,10 @@ public final class ClusterState {
         return access;
     }
 
+    public RedisConfig redisConfig() {
+        return redisConfig;
+    }
+
     public BackupState backup() {
         return backup;
     }
@@ -265,6 +274,7 @@ public final class ClusterState {
             case SettingsChanged changed -> change(changed, changes);
             case WorkerRegistered registered -> register(registered.worker(), changes);
             case MetadataRecord.RedisAdvertised advertised -> advertise(advertised, changes);
+            case MetadataRecord.RedisConfigured configured -> configure(configured, changes);
             case TermsStarted started -> started.starts().forEach(start -> start(start, changes));
             case LeadersElected elected -> elected.elections().forEach(election -> elect(election, changes));
             case LeadersEstablished established ->
@@ -360,6 +370,13 @@ public final class ClusterState {
         if (level >= advertised.level() && workers.containsKey(advertised.worker())) {
             redis.put(advertised.worker(), advertised.endpoints());
             changes.redisEndpoints();
+        }
+    }
+
+    private void configure(MetadataRecord.RedisConfigured configured, StateChanges changes) {
+        if (level >= configured.level()) {
+            redisConfig = configured.config();
+            changes.accessOrLevel();
         }
     }
 

@@ -20,7 +20,7 @@ import java.util.function.IntFunction;
  *
  * <p>The version is one more than the {@link FeatureLevel} that the payload needs, so the oldest possible version is
  * written. Version 2 adds the feature level, 3 access rules and drains, 4 salvages and backups, and 5 watermarks.
- * Version 6 adds the partitioner and the Redis endpoints, and version 7 only its feature level. Equal values have equal
+ * Version 6 adds the partitioner and the Redis endpoints, and version 7 the Redis settings. Equal values have equal
  * encodings. Decoding throws {@link MalformedException}.
  */
 public final class MetadataCodec {

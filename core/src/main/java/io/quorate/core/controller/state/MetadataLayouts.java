@@ -13,6 +13,7 @@ import static io.quorate.core.wire.Codecs.INT;
 import static io.quorate.core.wire.Codecs.LONG;
 import static io.quorate.core.wire.Codecs.NAME;
 import static io.quorate.core.wire.Codecs.PARTITIONER;
+import static io.quorate.core.wire.Codecs.REDIS_CONFIG;
 import static io.quorate.core.wire.Codecs.REDIS_ENDPOINTS;
 import static io.quorate.core.wire.Codecs.UUID128;
 import static io.quorate.core.wire.Codecs.configuration;
@@ -24,6 +25,7 @@ import io.quorate.core.backup.BackupState;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.cluster.SalvageRecord;
 import io.quorate.core.cluster.Watermark;
@@ -39,6 +41,7 @@ import io.quorate.core.controller.state.MetadataRecord.LearnersChanged;
 import io.quorate.core.controller.state.MetadataRecord.LearnersChanged.LearnerChange;
 import io.quorate.core.controller.state.MetadataRecord.LevelRaised;
 import io.quorate.core.controller.state.MetadataRecord.RedisAdvertised;
+import io.quorate.core.controller.state.MetadataRecord.RedisConfigured;
 import io.quorate.core.controller.state.MetadataRecord.Salvaged;
 import io.quorate.core.controller.state.MetadataRecord.SettingsChanged;
 import io.quorate.core.controller.state.MetadataRecord.StaleDisksAccepted;
@@ -214,7 +217,11 @@ final class MetadataLayouts {
                     RedisAdvertised.class,
                     f -> new RedisAdvertised(
                             f.field(NAME, RedisAdvertised::worker),
-                            f.field(REDIS_ENDPOINTS, RedisAdvertised::endpoints))));
+                            f.field(REDIS_ENDPOINTS, RedisAdvertised::endpoints))),
+            variant(
+                    25,
+                    RedisConfigured.class,
+                    f -> new RedisConfigured(f.field(REDIS_CONFIG, RedisConfigured::config))));
 
     static final Codec<MetadataCommand> COMMAND = record(f -> new MetadataCommand(
             f.field(LONG, MetadataCommand::epoch),
@@ -250,7 +257,8 @@ final class MetadataLayouts {
                     f.fieldIf(level >= FeatureLevel.V0_2, list(MAX_SALVAGES, SALVAGE), Contents::salvages, List.of()),
                     f.fieldIf(level >= FeatureLevel.V0_2, BackupCodecV1.STATE, Contents::backup, BackupState.NONE),
                     f.fieldIf(level >= FeatureLevel.V0_3, byMember(WATERMARK), Contents::watermarks, new TreeMap<>()),
-                    f.fieldIf(level >= FeatureLevel.V0_4, REDIS_BY_WORKER, Contents::redis, new TreeMap<>()));
+                    f.fieldIf(level >= FeatureLevel.V0_4, REDIS_BY_WORKER, Contents::redis, new TreeMap<>()),
+                    f.fieldIf(level >= FeatureLevel.V0_5, REDIS_CONFIG, Contents::redisConfig, RedisConfig.NONE));
         });
     }
 

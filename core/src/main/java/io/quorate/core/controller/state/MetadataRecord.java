@@ -6,6 +6,7 @@ import io.quorate.core.backup.BackupState;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.cluster.SalvageRecord;
 import io.quorate.core.cluster.Watermark;
@@ -188,6 +189,14 @@ public sealed interface MetadataRecord {
         @Override
         public int level() {
             return FeatureLevel.V0_2;
+        }
+    }
+
+    /** Replaces the cluster's Redis settings. */
+    record RedisConfigured(RedisConfig config) implements MetadataRecord {
+        @Override
+        public int level() {
+            return FeatureLevel.V0_5;
         }
     }
 }

@@ -67,7 +67,7 @@ public final class StateChanges {
         return settings;
     }
 
-    /** Workers learn of both only from the response to a heartbeat. */
+    /** Workers learn of both, and of the Redis settings, only from the response to a heartbeat. */
     public boolean accessOrLevelChanged() {
         return accessOrLevel;
     }

@@ -2,7 +2,9 @@ package io.quorate.core.redis.command;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Lifetime;
+import io.quorate.api.Record;
 import io.quorate.api.Value;
+import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.CommandException;
@@ -10,6 +12,7 @@ import io.quorate.core.redis.CommandFamily;
 import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ReservedKeys;
@@ -28,10 +31,13 @@ public final class InternalCommands {
     private static final CommandSpec<LeaderCommand> FUNCTIONS =
             CommandFamily.KEY.keyless("QUORATE.FUNCTIONS", -2, "", InternalCommands::runFunctions);
 
+    private static final CommandSpec<LeaderCommand> EVICT =
+            CommandFamily.KEY.keyless("QUORATE.EVICT", -4, "", InternalCommands::runEvict);
+
     private InternalCommands() {}
 
     static Optional<CommandSpec<LeaderCommand>> find(Arguments command) {
-        return Stream.of(SWEEP, FUNCTIONS)
+        return Stream.of(SWEEP, FUNCTIONS, EVICT)
                 .filter(spec -> spec.name().equals(command.keyword(0)))
                 .findFirst();
     }
@@ -56,6 +62,30 @@ public final class InternalCommands {
                 selected.save(key, hash.finish(), "hexpired");
             }
             return new Reply.Int(removed);
+        });
+    }
+
+    /** Returns a command that deletes those of the keys that the policy still allows, and replies with their number. */
+    public static AtomicCommand evict(SizeLimit limit, List<Bytes> storedKeys) {
+        Stream<String> head = Stream.of(
+                EVICT.name(), Integer.toString(limit.database()), limit.policy().name());
+        return new Arguments(Stream.concat(
+                        head.map(Bytes::utf8),
+                        storedKeys.stream().map(key -> Databases.clientKey(limit.database(), key)))
+                .toList());
+    }
+
+    private static Reply runEvict(Arguments arguments, Keyspace keyspace) throws CommandException {
+        SizeLimit.Policy policy = SizeLimit.Policy.valueOf(arguments.keyword(2));
+        return keyspace.inDatabase((int) arguments.integer(1), arguments, (_, selected) -> {
+            long evicted = 0;
+            for (Bytes key : arguments.from(3)) {
+                if (policy.mayEvict(selected.expiresMillis(key) != Record.NEVER) && selected.delete(key)) {
+                    selected.notifyKeyspaceEvent(KeyspaceEvents.EVICTED, "evicted", key);
+                    evicted++;
+                }
+            }
+            return new Reply.Int(evicted);
         });
     }
 

@@ -32,6 +32,9 @@ public final class DeliveryTracker {
 
     private static final int MAX_CONFIRMED = 512;
 
+    /** Far more than a lease, so that one command is enough to undo the deliveries of a failed gateway. */
+    static final int IDLE_SWEEPS = 60;
+
     private final long gateway;
     private final int leaseSweeps;
 
@@ -49,6 +52,7 @@ public final class DeliveryTracker {
     private long lastNumber;
     private long sweepAtMillis = Long.MIN_VALUE;
     private boolean hasFailed;
+    private int idleSweeps;
 
     private long redelivered;
 
@@ -60,6 +64,16 @@ public final class DeliveryTracker {
 
     public static boolean isPop(String commandName) {
         return Popped.isPop(commandName);
+    }
+
+    /** A client has sent a command to the database. */
+    public void used() {
+        idleSweeps = 0;
+    }
+
+    /** Whether the database has long been unused, and the sweeps have had nothing to do. */
+    public boolean isIdle() {
+        return idleSweeps >= IDLE_SWEEPS;
     }
 
     /** Returns the number of a new delivery. */
@@ -126,7 +140,9 @@ public final class DeliveryTracker {
                 numbers.forEach(open::remove);
             }
             case Reply.Array(List<Reply> swept) -> {
-                redelivered += ((Reply.Int) swept.getFirst()).number();
+                long undone = ((Reply.Int) swept.getFirst()).number();
+                redelivered += undone;
+                idleSweeps = undone == 0 && open.isEmpty() ? Math.min(IDLE_SWEEPS, idleSweeps + 1) : 0;
                 sequences.add(((Reply.Int) swept.getLast()).number());
             }
             // Confirmations need not wait for a sweep that the leader has refused, such as for lack of memory.

@@ -13,6 +13,7 @@ import io.quorate.core.message.FeedRequest;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.replica.evaluation.AtomicLimit;
+import io.quorate.core.replica.limit.SizeLimits;
 import io.quorate.core.replica.quorum.BarrierQueue;
 import io.quorate.core.replica.quorum.Quorum;
 import io.quorate.core.replica.resource.LoadCounter;
@@ -53,6 +54,7 @@ public final class Leader {
     private final BarrierQueue barrierQueue;
     private final List<LeaderComponent> components;
     private final LoadCounter load;
+    private final SizeLimits sizes;
     private final long barrier;
     private boolean established;
 
@@ -66,7 +68,8 @@ public final class Leader {
         this.barrier = replica.log().last().index() + 1;
         this.quorum = new Quorum(replica, context, worker.memory(), directive, this::advance);
         this.pipeline = LeaderContext.of(replica, context, quorum, worker.transactions());
-        WriteLimits limits = new WriteLimits(replica, context, quorum, worker.backpressure());
+        this.sizes = new SizeLimits(replica, context, pipeline.locks());
+        WriteLimits limits = new WriteLimits(replica, context, quorum, worker.backpressure(), sizes);
         this.transactions = new Transactions(pipeline, limits, worker.transactions(), worker.horizons());
         this.readers = Readers.of(pipeline, worker.memory(), barrier);
         this.writers = Writers.of(
@@ -79,7 +82,7 @@ public final class Leader {
                         transactions.components(),
                         writers.components(),
                         readers.components(),
-                        List.<LeaderComponent>of(barrierQueue))
+                        List.<LeaderComponent>of(barrierQueue, sizes))
                 .flatMap(List::stream)
                 .toList();
         quorum.updateLearners(directive.learners());
@@ -227,6 +230,7 @@ public final class Leader {
         pipeline.openEntry().applied(entry);
         writers.sweeper().applied(entry);
         writers.longRequests().applied(entry);
+        sizes.applied(entry);
         backupStream.emitApplied();
     }
 

@@ -6,6 +6,7 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.message.ClientReply;
+import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
@@ -221,6 +222,14 @@ final class LongRequests implements LeaderComponent {
         run.isWriting = true;
         run.changed = null;
         RedisBatchLog log = run.request.log();
+        if (limits.sizes
+                .of(Databases.prefix(run.request.input().request().database()))
+                .filter(database -> database.refuses(result.spaceUse()))
+                .isPresent()) {
+            log.add(Errors.failure(Errors.OVER_LIMIT));
+            finish(run);
+            return;
+        }
         writes.write(result.parts(), result.spaceUse(), index -> {
             if (index > 0) {
                 log.addLogged(result.reply(), index, result.hasPublished());

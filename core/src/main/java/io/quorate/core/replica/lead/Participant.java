@@ -236,6 +236,11 @@ final class Participant implements LeaderComponent {
         Optional<Outcome.NotApplied> rejection = addsData && limits.diskSpace() != DiskSpace.SUFFICIENT
                 ? Optional.of(limits.diskFull())
                 : limits.backpressure(call.deadlineNanos, addsData);
+        if (rejection.isEmpty() && !limits.sizes.isEmpty()) {
+            rejection = limits.sizeRejection(request.keys().stream()
+                    .filter(use -> use.access() == KeyUse.Access.WRITE)
+                    .map(KeyUse::key));
+        }
         if (rejection.isPresent()) {
             return rejection.map(Next.Reject::new);
         }

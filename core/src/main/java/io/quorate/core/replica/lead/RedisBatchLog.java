@@ -122,6 +122,10 @@ final class RedisBatchLog implements ChangeSink {
         return request.atomicCommands().get(replies.size());
     }
 
+    boolean hasChanges() {
+        return changedBytes > 0;
+    }
+
     /** Adds the reply of an atomic command that has no effect. */
     void add(Reply reply) {
         replies.add(reply);

@@ -8,6 +8,7 @@ import io.quorate.core.message.ClientReply;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Budget;
+import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
@@ -15,6 +16,7 @@ import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ScriptEngine;
+import io.quorate.core.redis.SpaceUse;
 import io.quorate.core.redis.command.BlockingCommand;
 import io.quorate.core.redis.command.Interpreter;
 import io.quorate.core.redis.command.LeaderCommands;
@@ -27,6 +29,7 @@ import io.quorate.core.replica.evaluation.CommandEvaluator.NeedsLoad;
 import io.quorate.core.replica.evaluation.CommandEvaluator.NeedsLocks;
 import io.quorate.core.replica.evaluation.CommandEvaluator.TooLarge;
 import io.quorate.core.replica.evaluation.LongEvaluation;
+import io.quorate.core.replica.limit.LimitedDatabase;
 import io.quorate.core.replica.lock.Claim;
 import io.quorate.core.replica.resource.RedisRuntime;
 import io.quorate.core.replica.resource.RedisScheduler;
@@ -73,6 +76,9 @@ final class RedisEvaluator {
     /** An atomic command that lacks pages may exceed its budget this often, because each round loads one level of a tree. */
     private static final int MAX_PAGE_ROUNDS = 8;
 
+    /** The second count of a database includes every deletion that preceded a request. */
+    private static final int MAX_RECOUNTS = 2;
+
     private final class PendingBatch extends PipelineRequest
             implements CommandEvaluator.Pending, RequestView.BlindKeys {
         final RedisBatch request;
@@ -96,6 +102,9 @@ final class RedisEvaluator {
 
         /** Whether the first atomic command has exceeded a short budget. */
         boolean isLong;
+
+        /** How often it has waited for the count of a database that was full. */
+        int recounts;
 
         PendingBatch(
                 Origin origin,
@@ -227,7 +236,10 @@ final class RedisEvaluator {
 
         @Override
         void reject(Problem problem, String detail) {
-            send(origin, new RedisOutcome.NotServed(problem, detail));
+            boolean isTooWide = transaction != null
+                    && request.database() == 0
+                    && transaction.plan().excess().isPresent();
+            send(origin, new RedisOutcome.NotServed(problem, isTooWide ? detail + Errors.PROFILE_ADVICE : detail));
         }
 
         /** The gateway gets the outcome of a logged request from the next leader. */
@@ -316,7 +328,11 @@ final class RedisEvaluator {
             return Optional.empty();
         }
         RedisScheduler scheduler = mayBeLong(request) ? runtime.complex() : runtime.simple();
-        int waiting = leader.lease().waiting() + leader.commits().size() + held.size() + scheduler.waiting();
+        int waiting = leader.lease().waiting()
+                + leader.commits().size()
+                + held.size()
+                + scheduler.waiting()
+                + limits.sizes.waiting();
         int reading =
                 replica.storeReads().loadsInFlight() + replica.storeReads().scansInFlight();
         if (waiting + reading >= context.settings.maxWaiting()) {
@@ -462,13 +478,7 @@ final class RedisEvaluator {
     private Optional<Next> handle(CommandEvaluator.Result result, PendingBatch batch, RedisBatchLog log) {
         switch (result) {
             case Done done -> {
-                if (!limits.diskSpace().admits(done.spaceUse())) {
-                    log.add(Errors.of(Problem.DISK_FULL, limits.diskFull().detail()));
-                } else if (batch.request.attempt().isPresent()) {
-                    log.add(done.reply(), done.changes(), budget.changedBytes());
-                } else {
-                    log.add(done.reply());
-                }
+                return accept(done, batch, log);
             }
             case Failed(Reply reply) -> log.add(reply);
             case NeedsLoad _ -> {
@@ -491,7 +501,37 @@ final class RedisEvaluator {
         return Optional.empty();
     }
 
+    /** Logs a command that has run, if there is room for it. */
+    private Optional<Next> accept(Done done, PendingBatch batch, RedisBatchLog log) {
+        LimitedDatabase limited = limits.sizes.isEmpty()
+                ? null
+                : limits.sizes.use(done.changes().usedKeys()).orElse(null);
+        boolean isFull = limited != null && limited.refuses(done.spaceUse());
+        if (limited != null
+                && batch.transaction == null
+                && (isFull
+                        ? (limited.hasChanged() || log.hasChanges()) && batch.recounts++ < MAX_RECOUNTS
+                        : limited.delays(done.spaceUse()))) {
+            return Optional.of(new Next.AwaitTurn(limited::await));
+        }
+        if (isFull) {
+            log.add(Errors.failure(Errors.OVER_LIMIT));
+        } else if (!limits.diskSpace().admits(done.spaceUse())) {
+            log.add(Errors.of(Problem.DISK_FULL, limits.diskFull().detail()));
+        } else if (batch.request.attempt().isPresent()) {
+            log.add(done.reply(), done.changes(), budget.changedBytes());
+        } else {
+            log.add(done.reply());
+        }
+        return Optional.empty();
+    }
+
     private Next runLong(PendingBatch batch, RedisBatchLog log, KeyspaceEvents events) {
+        Optional<LimitedDatabase> limited = limits.sizes.of(Databases.prefix(batch.request.database()));
+        if (batch.request.writes() && limited.isPresent() && limited.get().delays(SpaceUse.ADDS)) {
+            return new Next.AwaitTurn(limited.get()::await);
+        }
+
         Interpreter.Scope scope = new Interpreter.Scope(
                 batch.scope.user(), batch.scope.permissions(), batch.scope.programs(), leader.ownsOnAnotherThread());
         var input = new LongEvaluation.Input(

@@ -1,10 +1,14 @@
 package io.quorate.core.replica.lead;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.redis.SpaceUse;
 import io.quorate.core.replica.catchup.LeaderTerm;
+import io.quorate.core.replica.limit.LimitedDatabase;
+import io.quorate.core.replica.limit.SizeLimits;
 import io.quorate.core.replica.quorum.Quorum;
 import io.quorate.core.replica.quorum.StallDetector;
 import io.quorate.core.replica.quorum.WriteResponder;
@@ -13,10 +17,13 @@ import io.quorate.core.replica.state.DiskSpace;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.Responder;
 import io.quorate.core.replica.state.WorkerContext;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Admission control for writes: rejects those that cannot commit in time, and applies backpressure. */
 final class WriteLimits {
+    final SizeLimits sizes;
     private final Replica replica;
     private final WorkerContext context;
     private final Backpressure pressure;
@@ -24,7 +31,8 @@ final class WriteLimits {
     private final StallDetector stall;
     private final WriteResponder responder;
 
-    WriteLimits(Replica replica, WorkerContext context, Quorum quorum, Backpressure pressure) {
+    WriteLimits(Replica replica, WorkerContext context, Quorum quorum, Backpressure pressure, SizeLimits sizes) {
+        this.sizes = sizes;
         this.replica = replica;
         this.context = context;
         this.pressure = pressure;
@@ -40,7 +48,23 @@ final class WriteLimits {
         }
         Optional<Outcome.NotApplied> busy =
                 backpressure(deadlineNanos, pressure.memoryIsLow() && !addsNoData(request, false));
+        if (busy.isEmpty() && !sizes.isEmpty() && !addsNoData(request, true)) {
+            busy = sizeRejection(request.commands().stream().map(Command::key));
+        }
         return busy.isPresent() ? Optional.of(busy.get()) : responder.rejection(request);
+    }
+
+    /** Returns the rejection of a write that adds to these keys, and cannot wait for an eviction. */
+    Optional<Outcome.NotApplied> sizeRejection(Stream<Bytes> keys) {
+        List<LimitedDatabase> databases =
+                keys.flatMap(key -> sizes.of(key).stream()).toList();
+        if (databases.stream().anyMatch(each -> each.refuses(SpaceUse.ADDS))) {
+            return notApplied(
+                    Problem.DISK_FULL, "the Redis database is at its size limit: see 'quorate database list'");
+        }
+        return databases.stream().anyMatch(each -> each.isBehind(SpaceUse.ADDS))
+                ? notApplied(Problem.OVERLOADED, "the Redis database is making room below its size limit")
+                : Optional.empty();
     }
 
     DiskSpace diskSpace() {

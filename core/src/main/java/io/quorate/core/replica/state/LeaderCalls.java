@@ -27,7 +27,7 @@ public final class LeaderCalls {
                 new Call(partition, request, deadlineNanos, reply -> replies.addLast(() -> callback.accept(reply))));
     }
 
-    void send(RedisBatch request, long deadlineNanos, Consumer<RedisOutcome> callback) {
+    public void send(RedisBatch request, long deadlineNanos, Consumer<RedisOutcome> callback) {
         batches.addLast(new Batch(request, deadlineNanos, outcome -> replies.addLast(() -> callback.accept(outcome))));
     }
 

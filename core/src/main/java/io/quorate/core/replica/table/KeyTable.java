@@ -247,6 +247,10 @@ public final class KeyTable {
         return freezes;
     }
 
+    public boolean isFlushed(FrozenTable table) {
+        return !frozen.contains(table);
+    }
+
     public Optional<FrozenTable> newestUnflushed() {
         return Optional.ofNullable(frozen.peekFirst());
     }

@@ -13,8 +13,10 @@ import io.quorate.core.access.Security;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.cluster.SalvageRecord;
+import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.cluster.Watermark;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.controller.state.MetadataRecord.AccessChanged;
@@ -33,6 +35,7 @@ import io.quorate.core.wire.BackupSamples;
 import io.quorate.core.wire.Codec;
 import io.quorate.core.wire.MalformedException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +44,7 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -288,6 +292,31 @@ class MetadataCodecTest {
 
         assertThat(bytes.length()).isLessThan(1 << 20);
         assertThat(MetadataCodec.decodeCommand(bytes)).isEqualTo(command);
+    }
+
+    @Test
+    void theBytesOfRedisSettingsNeverChange() {
+        RedisConfig config = new RedisConfig(
+                true,
+                16,
+                true,
+                false,
+                Stream.of(SizeLimit.Policy.values())
+                        .sorted(Comparator.comparing(SizeLimit.Policy::label))
+                        .map(policy -> new SizeLimit(1, 200, policy))
+                        .toList());
+        MetadataCommand command = new MetadataCommand(
+                8, List.of(new MetadataRecord.LevelRaised(6), new MetadataRecord.RedisConfigured(config)));
+        ClusterState state = new ClusterState();
+        state.apply(command, 8);
+        assertThat(Stream.of(MetadataCodec.encode(command), MetadataCodec.encode(state))
+                        .map(bytes -> HexFormat.of().formatHex(bytes.toArray())))
+                .containsExactly(
+                        "0701000802080619011001000801c8010201c8010101c8010301c8010001c8010501c8010401c8010601c80107fd907514",
+                        "070200010000000000060000010561646d696e030677726974653a076d6f6e69746f720561646d696e00000000000000000000011001000801c8010201c8010101c8010301c8010001c8010501c8010401c8010601c80107791a3f5b");
+        assertThat(MetadataCodec.decodeCommand(MetadataCodec.encode(command))).isEqualTo(command);
+        assertThat(MetadataCodec.decodeState(MetadataCodec.encode(state)).redisConfig())
+                .isEqualTo(config);
     }
 
     @Test

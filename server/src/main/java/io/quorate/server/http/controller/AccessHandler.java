@@ -54,7 +54,7 @@ final class AccessHandler {
         AccessRules rules = service.access();
         Access access = new Access(
                 AdminJson.name(rules.security()),
-                mapValues(rules.roles(), AccessHandler::texts),
+                mapValues(rules.roles(), this::texts),
                 mapValues(
                         rules.users(),
                         user -> new Access.User(user.roles(), !user.password().isEmpty())),
@@ -72,8 +72,10 @@ final class AccessHandler {
         return mapped;
     }
 
-    private static List<String> texts(List<Grant> grants) {
-        return grants.stream().map(Grant::text).toList();
+    private List<String> texts(List<Grant> grants) {
+        return grants.stream()
+                .map(grant -> DatabaseGrants.text(grant, service.redisConfig()))
+                .toList();
     }
 
     void whoAmI(Exchange exchange) {
@@ -84,7 +86,10 @@ final class AccessHandler {
                 ? AccessRules.ALL_GRANTS
                 : user.map(rules::grants).orElse(List.of());
         List<String> roles = user.map(User::roles).orElse(List.of());
-        respond(exchange, new AdminApi.Identity(name, roles, texts(grants), AdminJson.name(rules.security())));
+        respond(
+                exchange,
+                new AdminApi.Identity(
+                        name, roles, grants.stream().map(Grant::text).toList(), AdminJson.name(rules.security())));
     }
 
     void putUser(Exchange exchange) {
@@ -118,7 +123,8 @@ final class AccessHandler {
         ROLE.read(exchange, (update, json) -> {
             ROLE.require(update.grants().size() <= AccessRules.MAX_LIST_LENGTH);
             List<Grant> grants = update.grants().stream()
-                    .map(text -> Grant.parse(text).orElseThrow(ROLE::invalid))
+                    .map(text ->
+                            DatabaseGrants.parse(text, service.redisDatabase()).orElseThrow(ROLE::invalid))
                     .toList();
             exchange.auditDetail(json);
             change(exchange, rules -> rules.withRole(name, grants));

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.quorate.api.Partitioner;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.message.HealthReport;
 import io.quorate.core.port.ControllerService.ReplicaView;
@@ -70,7 +71,8 @@ public final class AdminApi {
             Optional<List<String>> rollbacks,
             Optional<Long> wallMillis,
             Optional<Boolean> open,
-            Optional<List<Release>> controllers) {
+            Optional<List<Release>> controllers,
+            Optional<Boolean> redisProfile) {
         public record Release(String id, Optional<String> version, Optional<Integer> level, boolean certified)
                 implements Node {}
     }
@@ -183,8 +185,42 @@ public final class AdminApi {
             Optional<List<InForce>> inForce,
             Optional<Integer> behind,
             Optional<String> waitsFor,
-            Optional<String> partitioner)
+            Optional<String> partitioner,
+            Optional<RedisSettings> redis)
             implements Rollout {}
+
+    /** The request of {@code POST /admin/redis}, where the other members override the profile, and a part of {@link Settings}. */
+    @JsonInclude(NON_ABSENT)
+    public record RedisSettings(
+            Optional<Boolean> profile,
+            Optional<Integer> database,
+            Optional<Boolean> redeliver,
+            Optional<Boolean> allowFlush) {
+        static RedisSettings of(RedisConfig config) {
+            return new RedisSettings(
+                    Optional.of(config.profile()),
+                    Optional.of(config.database()),
+                    Optional.of(config.redeliver()),
+                    Optional.of(config.allowFlush()));
+        }
+    }
+
+    /** The request of {@code POST /admin/databases}, with the clients' number. An omitted policy stays unchanged. */
+    @JsonInclude(NON_ABSENT)
+    public record LimitUpdate(int database, long maxBytes, Optional<String> policy) {}
+
+    /** The response of {@code /admin/databases}: those that are in use or have a limit. */
+    public record DatabaseList(List<Database> databases) {}
+
+    /** A database by its clients' number. The counts are absent while a partition cannot tell, and the partition if it is sharded. */
+    @JsonInclude(NON_ABSENT)
+    public record Database(
+            int database,
+            Optional<Integer> partition,
+            Optional<Long> keys,
+            Optional<Long> bytes,
+            long maxBytes,
+            String policy) {}
 
     /** The request of {@code POST /admin/drain}. The response is the {@code AdminRequest.Drain} that was committed. */
     @JsonIgnoreProperties(ignoreUnknown = true)

@@ -7,6 +7,7 @@ import io.quorate.api.Limits;
 import io.quorate.api.Problem;
 import io.quorate.core.access.Security;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.port.AdminRequest;
 import io.quorate.core.port.ChangePlan;
 import io.quorate.core.port.ChangePlan.Change;
@@ -70,7 +71,10 @@ final class AdminHandler {
                 Optional.of(rollout.inForce()),
                 Optional.of(rollout.behind()),
                 Optional.of(rollout.waitsFor()),
-                Optional.of(map.partitioner().toString()));
+                Optional.of(map.partitioner().toString()),
+                Optional.of(service.redisConfig())
+                        .filter(config -> !config.equals(RedisConfig.NONE))
+                        .map(AdminApi.RedisSettings::of));
         respond(exchange, settings);
     }
 

@@ -66,7 +66,8 @@ final class ClusterHandler {
                 Optional.of(service.maintenance().rollbacks()),
                 Optional.of(System.currentTimeMillis()),
                 Optional.of(status.open()),
-                Optional.of(controllers));
+                Optional.of(controllers),
+                service.redisConfig().profile() ? Optional.of(true) : Optional.empty());
         respond(exchange, health);
     }
 

@@ -55,6 +55,7 @@ public final class ControllerHttp {
     private final MapHandler map;
     private final HeartbeatHandler heartbeat;
     private final AdminHandler admin;
+    private final RedisHandler redis;
     private final GroupService controllers;
     private final GroupHandler group;
     private final BackupHandler backup;
@@ -95,7 +96,9 @@ public final class ControllerHttp {
         this.proxy = new ActiveControllerProxy(service, controllers, upstream, settings);
         this.cluster = new ClusterHandler(service, controllers, settings.access());
         this.map = new MapHandler(service::map, settings.access());
-        this.heartbeat = new HeartbeatHandler(service, mayReport);
+        RedisConfigChanges redisChanges = new RedisConfigChanges(service, upstream);
+        this.redis = new RedisHandler(service, upstream, redisChanges);
+        this.heartbeat = new HeartbeatHandler(redisChanges, mayReport);
         this.admin = new AdminHandler(service);
         this.controllers = controllers;
         this.group = new GroupHandler(controllers, settings.access());
@@ -124,6 +127,9 @@ public final class ControllerHttp {
                 get("/partitions", MONITOR, active(cluster::partitions)),
                 post("/admin/settings", ADMIN, active(admin::updateSettings)),
                 get("/admin/settings", MONITOR, active(admin::settings)),
+                post("/admin/redis", ADMIN, active(redis::configure)),
+                get("/admin/databases", MONITOR, active(redis::databases)),
+                post("/admin/databases", ADMIN, active(redis::limit)),
                 post("/admin/drain", ADMIN, active(admin::drain)),
                 post(
                         "/admin/forget",

@@ -8,7 +8,6 @@ import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse;
-import io.quorate.core.port.ControllerService;
 import io.quorate.core.redis.Databases;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.ProblemException;
@@ -28,12 +27,13 @@ final class HeartbeatHandler {
     private static final int MAX_ADDRESS_CHARS = 512;
     private static final Pattern HOST_AND_PORT = Pattern.compile("\\S{1,255}:\\d{1,9}");
 
-    private final ControllerService service;
+    private final RedisConfigChanges redis;
     private final BiPredicate<ChannelPipeline, String> mayReport;
 
     /** @param mayReport whether the peer of a connection is authorized to send heartbeats for a worker */
-    HeartbeatHandler(ControllerService service, BiPredicate<ChannelPipeline, String> mayReport) {
-        this.service = service;
+    HeartbeatHandler(RedisConfigChanges redis, BiPredicate<ChannelPipeline, String> mayReport) {
+
+        this.redis = redis;
         this.mayReport = mayReport;
     }
 
@@ -55,7 +55,7 @@ final class HeartbeatHandler {
                     "Only worker " + heartbeat.worker()
                             + " may send its heartbeats, over TLS with its own certificate.");
         }
-        service.heartbeat(heartbeat, exchange.guarded(response -> respond(exchange, response)));
+        redis.heartbeat(heartbeat, exchange.guarded(response -> respond(exchange, response)));
     }
 
     private static Heartbeat read(Bytes body) {

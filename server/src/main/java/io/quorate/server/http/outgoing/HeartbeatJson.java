@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioner;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.Watermark;
@@ -48,6 +49,8 @@ public final class HeartbeatJson {
             .putNull("partitioner")
             .putNull("health")
             .put("degraded", false)
+            .put("awaitsProfile", false)
+            .set("redis", MAPPER.valueToTree(RedisConfig.NONE))
             .set("watermark", MAPPER.valueToTree(Watermark.NONE))
             .set("software", MAPPER.valueToTree(Software.FIRST_RELEASE));
 
@@ -80,6 +83,9 @@ public final class HeartbeatJson {
         if (heartbeat.health().isEmpty()) {
             members.remove("health");
         }
+        if (!heartbeat.awaitsProfile()) {
+            members.remove("awaitsProfile");
+        }
         if (heartbeat.partitioner().isEmpty()) {
             members.remove("partitioner");
         }
@@ -100,6 +106,10 @@ public final class HeartbeatJson {
 
     private static ObjectNode members(HeartbeatResponse response) {
         ObjectNode members = MAPPER.valueToTree(response);
+        if (response instanceof HeartbeatResponse.Accepted accepted
+                && accepted.redis().equals(RedisConfig.NONE)) {
+            members.remove("redis");
+        }
         return response instanceof HeartbeatResponse.Accepted accepted && !accepted.degraded()
                 ? members.without("degraded")
                 : members;

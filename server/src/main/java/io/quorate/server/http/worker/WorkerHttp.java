@@ -31,6 +31,7 @@ import io.quorate.server.http.kv.KvPrefixHandler;
 import io.quorate.server.http.kv.ReplicateHandler;
 import io.quorate.server.http.kv.SessionHandler;
 import io.quorate.server.http.monitor.Activity;
+import io.quorate.server.http.monitor.DatabaseCounts;
 import io.quorate.server.http.monitor.MonitorJson;
 import io.quorate.server.http.watch.WatchHandler;
 import io.quorate.server.http.watch.WatchMetrics;
@@ -55,7 +56,7 @@ import tools.jackson.core.JsonGenerator;
 public final class WorkerHttp {
     private static final String PATHS =
             "/kv, /kv/{key}, /collections/{key}, /batch, /sessions, /watch, /keys, /replicate/{key}, /scan-position,"
-                    + " /pull, /stats, /activity, /map, /health, /livez, /readyz, /rolloutz, /trafficz, /metrics, /openapi.json";
+                    + " /pull, /stats, /counts, /activity, /map, /health, /livez, /readyz, /rolloutz, /trafficz, /metrics, /openapi.json";
 
     private final WorkerService service;
     private final AccessService access;
@@ -132,7 +133,7 @@ public final class WorkerHttp {
         }
         return switch (path) {
             case "/map", "/health", "/livez", "/readyz", "/rolloutz", "/trafficz", "/openapi.json" -> Permission.NONE;
-            case "/scan-position", "/stats" -> Permission.NODE;
+            case "/scan-position", "/stats", "/counts" -> Permission.NODE;
             case "/kv", "/batch", "/sessions", "/watch", "/keys" -> Permission.AUTHENTICATED;
             case "/metrics", "/activity" -> Permission.MONITOR;
             default -> Permission.ADMIN;
@@ -162,6 +163,7 @@ public final class WorkerHttp {
             case "/scan-position" -> Routes.get(exchange, this::scanPosition);
             case "/pull" -> Routes.post(exchange, path, this::pull);
             case "/stats" -> Routes.get(exchange, this::stats);
+            case "/counts" -> Routes.get(exchange, get -> DatabaseCounts.respond(get, service));
             case "/activity" -> Routes.get(exchange, this::activity);
             case "/map" -> Routes.get(exchange, map::handle);
             case "/health" ->

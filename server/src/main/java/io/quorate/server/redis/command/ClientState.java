@@ -179,7 +179,7 @@ public final class ClientState {
         this.blocking = new BlockingState(registry);
         this.subscriber =
                 new Subscriber(output, this::permissions, new PortView(settings.discovery(), settings.mode()));
-        this.database = settings.swapped(0);
+
         this.caller = Caller.anonymous(address());
     }
 
@@ -306,9 +306,10 @@ public final class ClientState {
 
     /** The selected database, by its stored number. */
     public int database() {
-        return database;
+        return settings.swapped(database);
     }
 
+    /** Takes the client's number, because a connection can be older than the mapping. */
     void select(int selected) {
         database = selected;
         invalidDatabase = false;
@@ -409,7 +410,7 @@ public final class ClientState {
         silence(0);
         protocol = ReplyWriter.RESP2;
         name = Bytes.EMPTY;
-        select(settings.swapped(0));
+        select(0);
         caller = Caller.anonymous(address());
     }
 
@@ -419,7 +420,7 @@ public final class ClientState {
         return "id=" + id + " addr=" + remote + " laddr=" + local + " name="
                 + name.asUtf8().orElseThrow() + " age="
                 + ageSeconds() + " flags=" + flags()
-                + " db=" + settings.swapped(database) + " sub=" + subscriber.count(Topic.Kind.CHANNEL) + " psub="
+                + " db=" + database + " sub=" + subscriber.count(Topic.Kind.CHANNEL) + " psub="
                 + subscriber.count(Topic.Kind.PATTERN) + " ssub=" + subscriber.count(Topic.Kind.SHARD_CHANNEL)
                 + " multi=" + queued + " watch="
                 + watched.revisions().size() + " cmd="

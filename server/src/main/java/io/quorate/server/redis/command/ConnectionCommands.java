@@ -42,7 +42,7 @@ final class ConnectionCommands {
     private static Prepared select(Arguments arguments, ClientState client) throws CommandException {
         long database = arguments.integer(1);
         if (database == client.settings().swapped(client.database())) {
-            client.select(client.database());
+            client.select((int) database);
             return Prepared.ofReply(Reply.OK);
         }
         if (client.transaction().isPresent()) {
@@ -57,7 +57,7 @@ final class ConnectionCommands {
             throw new CommandException(Errors.NO_SUCH_DATABASE);
         }
 
-        client.select(client.settings().swapped((int) database));
+        client.select((int) database);
         return Prepared.ofReply(Reply.OK);
     }
 

@@ -3,6 +3,7 @@ package io.quorate.server.redis.command;
 import io.quorate.api.Bytes;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.port.WorkerService.WorkerStatus;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
@@ -126,6 +127,7 @@ final class InfoCommand {
                 quorate_partitions:%d
                 quorate_partitioner:%s
                 quorate_redis_database:%d
+                quorate_redis_profile:%d
                 os:%s
                 arch_bits:%s
                 process_id:%d
@@ -142,6 +144,7 @@ final class InfoCommand {
                         client.cluster().map().partitions(),
                         client.cluster().map().partitioner(),
                         client.settings().swapped(0),
+                        client.settings().config().get().profile() ? 1 : 0,
                         System.getProperty("os.name"),
                         System.getProperty("sun.arch.data.model"),
                         ProcessHandle.current().pid(),
@@ -175,10 +178,12 @@ final class InfoCommand {
     }
 
     private void resources(ClientState client, WorkerStatus status) {
+        SizeLimit limit = client.settings().config().get().limitOf(client.database());
         section(
                 "Memory",
                 client.registry().usage().memory()
-                        + "maxmemory:0\nmaxmemory_human:0B\nmaxmemory_policy:noeviction\nmem_clients_normal:"
+                        + ProcessUsage.size("maxmemory", limit.maxBytes()) + "maxmemory_policy:"
+                        + limit.policy().label() + "\nmem_clients_normal:"
                         + client.settings().memory().usage().bytes() + "\n");
         section("Persistence", """
                 loading:0

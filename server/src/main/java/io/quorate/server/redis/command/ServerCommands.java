@@ -3,6 +3,7 @@ package io.quorate.server.redis.command;
 import static io.quorate.core.redis.CommandFamily.SERVER;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.CommandSpec;
@@ -103,8 +104,9 @@ final class ServerCommands {
         values.put("appendonly", "yes");
         values.put("databases", Integer.toString(Databases.COUNT));
         values.put("maxclients", Integer.toString(RedisLimits.DEFAULT.connections()));
-        values.put("maxmemory", "0");
-        values.put("maxmemory-policy", "noeviction");
+        SizeLimit limit = client.settings().config().get().limitOf(client.database());
+        values.put("maxmemory", Long.toString(limit.maxBytes()));
+        values.put("maxmemory-policy", limit.policy().label());
         values.put("port", Integer.toString(client.settings().port()));
         values.put("proto-max-bulk-len", Integer.toString(client.settings().maxValueBytes()));
         values.put("save", "");
@@ -147,7 +149,8 @@ final class ServerCommands {
         int unknown = arguments.keyword(2).equalsIgnoreCase(NotificationConfig.NAME) ? 4 : 2;
         if (unknown < arguments.count()) {
             throw new CommandException("ERR Unknown option or number of arguments for CONFIG SET - '"
-                    + Errors.abbreviate(arguments.at(unknown)) + "'");
+                    + Errors.abbreviate(arguments.at(unknown)) + "'"
+                    + (arguments.keyword(unknown).startsWith("MAXMEMORY") ? ": use 'quorate database limit'" : ""));
         }
         String flags = arguments
                 .at(3)

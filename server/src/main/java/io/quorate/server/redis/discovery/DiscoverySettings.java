@@ -1,6 +1,8 @@
 package io.quorate.server.redis.discovery;
 
+import io.quorate.core.cluster.RedisConfig;
 import java.util.Map;
+import java.util.function.IntSupplier;
 
 /**
  * What a worker offers to clients that keep their configuration for Redis.
@@ -14,14 +16,11 @@ import java.util.Map;
 public record DiscoverySettings(
         Map<ServerMode, Integer> ports,
         Map<String, Integer> masters,
-        int database,
+        IntSupplier database,
         boolean sentinelAuth,
         String sentinelUser) {
     /** Turns a client's database number into the stored one, or the reverse. */
     public int swapped(ServerMode mode, int number) {
-        if (mode != ServerMode.STANDALONE || (number != 0 && number != database)) {
-            return number;
-        }
-        return database - number;
+        return mode == ServerMode.STANDALONE ? RedisConfig.swapped(number, database.getAsInt()) : number;
     }
 }

@@ -125,9 +125,9 @@ public final class Cluster {
         return service.status();
     }
 
-    /** Returns empty until the partition map has been received. */
+    /** Returns empty until the partition map and the Redis settings have been received. */
     public Optional<Partitioning> partitioning() {
-        if (partitioning == null && service.map().partitions() > 0) {
+        if (partitioning == null && service.map().partitions() > 0 && service.knowsRedisConfig()) {
             partitioning = service.map().partitioning();
         }
         return Optional.ofNullable(partitioning);

@@ -13,10 +13,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the commands of a worker's {@link DeliveryTracker}s, one for each database in REDELIVER. Confined to the event loop. */
+/**
+ * Sends the commands of a worker's {@link DeliveryTracker}s, one for each database in REDELIVER. If the cluster has redelivery for all
+ * databases, each has a tracker only while the worker's clients use it. Confined to the event loop.
+ */
 public final class Redelivery {
 
     public static final long POLL_MILLIS = DeliveryTracker.SWEEP_MILLIS / 4;
@@ -32,9 +36,10 @@ public final class Redelivery {
     private final Map<Integer, Long> sentMillis = new TreeMap<>();
 
     private final LongSupplier nanos;
-    private volatile long redelivered;
+    private final LongAdder redelivered = new LongAdder();
     private long polledMillis;
     private long resumedMillis;
+    private Runnable whenActive = () -> {};
 
     public Redelivery(WorkerService service, RedisSettings settings, LongSupplier nanos) {
         this.nanos = nanos;
@@ -42,14 +47,35 @@ public final class Redelivery {
         this.resumedMillis = polledMillis - STALL_MILLIS;
         this.service = service;
         this.settings = settings;
-        settings.redeliver()
-                .forEach(database -> trackers.put(
-                        database, new DeliveryTracker(new SecureRandom().nextLong(), DeliveryTracker.LEASE_SWEEPS)));
+        settings.redeliver().forEach(database -> trackers.put(database, newTracker()));
     }
 
-    /** Returns null if pops from the database are final. */
+    /** Sets what starts the calls of {@link #poll}, which may pause while it is not {@linkplain #isActive active}. */
+    public void whenActive(Runnable listener) {
+        whenActive = listener;
+    }
+
+    public boolean isActive() {
+        return !trackers.isEmpty();
+    }
+
+    /** Notes a command in the database. Returns null if pops from it are final. */
     @Nullable DeliveryTracker tracker(int database) {
-        return isOn() ? trackers.get(database) : null;
+        if (database == 0 || !settings.config().get().redeliver()) {
+            return isOn() && settings.redeliver().contains(database) ? trackers.get(database) : null;
+        }
+        boolean wasActive = isActive();
+        DeliveryTracker tracker = trackers.computeIfAbsent(database, _ -> newTracker());
+        tracker.used();
+        if (!wasActive) {
+            polledMillis = nowMillis();
+            whenActive.run();
+        }
+        return tracker;
+    }
+
+    private static DeliveryTracker newTracker() {
+        return new DeliveryTracker(new SecureRandom().nextLong(), DeliveryTracker.LEASE_SWEEPS);
     }
 
     private boolean isOn() {
@@ -94,10 +120,12 @@ public final class Redelivery {
         service.run(request, settings.commandTimeoutMillis(), outcome -> {
             sentMillis.remove(database);
             resumedMillis = nowMillis() - startMillis > STALL_MILLIS ? nowMillis() : resumedMillis;
+            long before = tracker.redelivered();
             tracker.ended(outcome, nowMillis());
-            redelivered = trackers.values().stream()
-                    .mapToLong(DeliveryTracker::redelivered)
-                    .sum();
+            redelivered.add(tracker.redelivered() - before);
+            if (tracker.isIdle() && !settings.redeliver().contains(database)) {
+                trackers.remove(database);
+            }
             poll();
         });
     }
@@ -109,7 +137,7 @@ public final class Redelivery {
 
     /** The number of pops that this worker has undone. Thread-safe. */
     public long redelivered() {
-        return redelivered;
+        return redelivered.sum();
     }
 
     long nowMillis() {

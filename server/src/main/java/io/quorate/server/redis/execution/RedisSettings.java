@@ -1,6 +1,7 @@
 package io.quorate.server.redis.execution;
 
 import io.netty.channel.ChannelPipeline;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.ClientMemory;
 import io.quorate.server.redis.discovery.Discovery;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The settings of one port of the Redis server.
@@ -21,7 +23,7 @@ import java.util.function.Function;
  * @param commandTimeoutMillis how long a command on keys is retried
  * @param commitDelayMillis see {@link CommitDelay}
  * @param strictMultikey whether commands that span partitions are rejected
- * @param allowFlush whether FLUSHALL and FLUSHDB are enabled
+ * @param config the cluster's settings, with the worker's overrides
  * @param keepAliveSeconds the idle time after which a connection is probed
  * @param redeliver the databases whose pops stay pending until their delivery is evident
  * @param connectionHook called for each new connection before anything is read from it
@@ -36,7 +38,7 @@ public record RedisSettings(
         long commitDelayMillis,
         int maxValueBytes,
         boolean strictMultikey,
-        boolean allowFlush,
+        Supplier<RedisConfig> config,
         int keepAliveSeconds,
         List<Integer> redeliver,
         ClientMemory memory,
@@ -56,7 +58,7 @@ public record RedisSettings(
                 commitDelayMillis,
                 maxValueBytes,
                 strictMultikey,
-                allowFlush,
+                config,
                 keepAliveSeconds,
                 redeliver,
                 memory,

@@ -6,6 +6,7 @@ public final class KeyspaceStats {
     private long misses;
     private long expiredKeys;
     private long expiredFields;
+    private long evictedKeys;
 
     public void lookedUp(long found, long missing) {
         hits += found;
@@ -17,22 +18,27 @@ public final class KeyspaceStats {
         expiredFields += fields;
     }
 
+    public void evicted(long keys) {
+        evictedKeys += keys;
+    }
+
     public void reset() {
+        evictedKeys = 0;
         hits = 0;
         misses = 0;
         expiredKeys = 0;
         expiredFields = 0;
     }
 
-    /** Redis and Valkey have different names for the expired fields. Keys are never evicted. */
+    /** Redis and Valkey have different names for the expired fields. */
     public String info() {
         return """
                 expired_keys:%d
                 expired_fields:%d
                 expired_subkeys:%d
-                evicted_keys:0
+                evicted_keys:%d
                 keyspace_hits:%d
                 keyspace_misses:%d
-                """.formatted(expiredKeys, expiredFields, expiredFields, hits, misses);
+                """.formatted(expiredKeys, expiredFields, expiredFields, evictedKeys, hits, misses);
     }
 }

@@ -81,8 +81,10 @@ public final class ProcessUsage {
         return String.format(Locale.ROOT, "%.2f", (double) dividend / divisor);
     }
 
-    private static String size(String name, long bytes) {
-        return name + ":" + bytes + "\n" + name + String.format(Locale.ROOT, "_human:%.2fM", bytes / MIB) + "\n";
+    /** Returns a field of INFO, and its readable form. */
+    public static String size(String name, long bytes) {
+        return name + ":" + bytes + "\n" + name
+                + (bytes == 0 ? "_human:0B" : String.format(Locale.ROOT, "_human:%.2fM", bytes / MIB)) + "\n";
     }
 
     /** The CPU time, or nothing on systems other than Linux. */

@@ -293,6 +293,11 @@ final class DatabaseStore implements KeyValueStore {
     }
 
     @Override
+    public boolean isCounting(int partition) {
+        return counts.isCounting(partition);
+    }
+
+    @Override
     public long digest(int partition) {
         Long digest = readCurrent(partition, keyGeneration -> digest(partition, keyGeneration));
         return digest == null ? new ContentDigest().value() : digest;

@@ -13,12 +13,12 @@ import io.quorate.server.store.KeyCountsV1;
 import io.quorate.server.store.ReplicaState;
 import io.quorate.server.threads.BackgroundThreads;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -52,7 +52,7 @@ final class RocksCounts implements AutoCloseable {
     /** The counts of one state of a replica. Guarded by the partition lock. */
     private static final class Counted {
         private final KeyTally sums;
-        private final List<PendingWalk> walks = new ArrayList<>();
+        private final List<PendingWalk> walks = new CopyOnWriteArrayList<>();
         private ReplicaState state;
         private boolean isStored;
 
@@ -136,6 +136,12 @@ final class RocksCounts implements AutoCloseable {
             reading(counted, () -> new CountChange(database, counted.state, cleared, changes).applyTo(sums));
             return counted.isLost || !sums.isValid() ? Optional.empty() : Optional.of(sums.counts());
         }
+    }
+
+    /** Needs neither a permit nor the partition lock. */
+    boolean isCounting(int partition) {
+        Counted counted = byPartition.get(partition);
+        return counted != null && !counted.walks.isEmpty();
     }
 
     /** Starts the recounts that are due, and stores the counts that no batch has stored. */

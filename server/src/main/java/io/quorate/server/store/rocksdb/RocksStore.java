@@ -298,6 +298,11 @@ public final class RocksStore implements KeyValueStore {
     }
 
     @Override
+    public boolean isCounting(int partition) {
+        return stores().anyMatch(store -> store.isCounting(partition));
+    }
+
+    @Override
     public Optional<List<KeyCounts>> counts(int partition, KeyRanges cleared, Stream<StoredChange> changes) {
         swapLock.readLock().lock();
         try {

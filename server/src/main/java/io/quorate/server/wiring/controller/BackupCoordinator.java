@@ -6,6 +6,7 @@ import io.quorate.core.backup.Restore;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.controller.ControllerCore;
 import io.quorate.core.controller.backup.BackupScheduler;
 import io.quorate.core.controller.backup.RestoreScheduler;
@@ -28,11 +29,15 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.rocksdb.Status;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Starts and stops backups and restores, and drives their rounds on the active controller. Confined to its event loop.
  */
 final class BackupCoordinator implements BackupService {
+    private static final Logger LOG = LoggerFactory.getLogger(BackupCoordinator.class);
+
     /** The delay between starting a round and writing the catalog, in which most workers reply. */
     private static final long REPLY_WAIT_MILLIS = 200;
 
@@ -48,6 +53,7 @@ final class BackupCoordinator implements BackupService {
 
     private Optional<RunningBackup> backup = Optional.empty();
     private Optional<RestoreScheduler> restore = Optional.empty();
+    private boolean isRestoringConfig;
     private long nextToken = new SecureRandom().nextLong();
 
     BackupCoordinator(Vertx vertx, ControllerLoop loop, ControllerService controller, BackupSecrets secrets) {
@@ -119,7 +125,40 @@ final class BackupCoordinator implements BackupService {
     private void advanceRestore() {
         restore.filter(running -> state.backup().restore().equals(Optional.of(running.restore())))
                 .flatMap(running -> running.next(loop.now()))
-                .ifPresent(next -> propose(state.backup().withRestore(next), _ -> {}));
+                .ifPresent(next -> {
+                    BackupState after = state.backup().withRestore(next);
+                    Runnable advance = () -> propose(after, _ -> {});
+                    if (state.backup().restore().orElseThrow().stage() == Restore.Stage.INSTALLING) {
+                        restoreRedisConfig(next.target(), advance);
+                    } else {
+                        advance.run();
+                    }
+                });
+    }
+
+    /** Adopts the backup's Redis settings, if it has any. After a failure, the next round tries again. */
+    private void restoreRedisConfig(String target, Runnable then) {
+        if (isRestoringConfig) {
+            return;
+        }
+        isRestoringConfig = true;
+        Consumer<Optional<String>> ended = problem -> {
+            isRestoringConfig = false;
+            problem.ifPresentOrElse(text -> LOG.warn("The restore of the Redis settings is blocked: {}", text), then);
+        };
+        runOnTarget(
+                target,
+                Archive::redisConfig,
+                found -> {
+                    if (found.isEmpty()) {
+                        LOG.warn("The backup has lost its label. If it had Redis settings, set them again.");
+                    }
+                    found.filter(config -> !config.equals(RedisConfig.NONE))
+                            .ifPresentOrElse(
+                                    config -> loop.submit(new AdminRequest.SetRedis(config), ended),
+                                    () -> ended.accept(Optional.empty()));
+                },
+                ended);
     }
 
     private void propose(BackupState next, Consumer<Optional<String>> callback) {
@@ -146,7 +185,8 @@ final class BackupCoordinator implements BackupService {
     @Override
     public void start(String target, long everyMillis, long bytesPerSecond, Consumer<Optional<String>> callback) {
         List<Long> tokens = state.backup().tokens();
-        Optional<Archive.Label> label = state.cluster().map(cluster -> new Archive.Label(cluster, 0, state.access()));
+        Optional<Archive.Label> label =
+                state.cluster().map(cluster -> new Archive.Label(cluster, 0, state.access(), state.redisConfig()));
         runOnTarget(
                 target,
                 archive -> {

@@ -258,12 +258,13 @@ public final class ControllerNode {
                 options.group().stream().map(ControllerNode::toPeer).toList();
         try {
             MetadataLogSettings settings = new MetadataLogSettings(
-                    options.id(),
-                    peers,
-                    GROUP_NAME,
-                    directory.internal(DataDirectory.METADATA),
-                    options.host(),
-                    options.settings().isTrue(Setting.JOIN));
+                            options.id(),
+                            peers,
+                            GROUP_NAME,
+                            directory.internal(DataDirectory.METADATA),
+                            options.host(),
+                            options.settings().isTrue(Setting.JOIN))
+                    .awaitingAll(options.settings().lowerCase(Setting.JOIN).equals("auto"));
             RatisMetadataLog log = RatisMetadataLog.open(
                     settings,
                     secure.group(),

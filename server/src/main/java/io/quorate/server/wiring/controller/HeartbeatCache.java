@@ -1,5 +1,6 @@
 package io.quorate.server.wiring.controller;
 
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.Watermark;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse;
@@ -22,8 +23,14 @@ public final class HeartbeatCache {
         void heartbeat(Heartbeat heartbeat, Consumer<HeartbeatResponse> callback);
     }
 
-    /** A full heartbeat and what its response said about the feature level and the worker. */
-    private record LastHeartbeat(Heartbeat heartbeat, int level, Optional<String> levelProblem, boolean degraded) {}
+    /** A full heartbeat and what its response said about the cluster and the worker. */
+    private record LastHeartbeat(Heartbeat heartbeat, Status status) {}
+
+    private record Status(int level, Optional<String> levelProblem, boolean degraded, RedisConfig redis) {
+        static Status of(HeartbeatResponse.Accepted response) {
+            return new Status(response.level(), response.levelProblem(), response.degraded(), response.redis());
+        }
+    }
 
     private final Listener listener;
     private final BiConsumer<String, Message> link;
@@ -42,9 +49,7 @@ public final class HeartbeatCache {
      */
     public void record(Heartbeat heartbeat, HeartbeatResponse response) {
         if (response instanceof HeartbeatResponse.Accepted accepted) {
-            last.put(
-                    heartbeat.worker(),
-                    new LastHeartbeat(heartbeat, accepted.level(), accepted.levelProblem(), accepted.degraded()));
+            last.put(heartbeat.worker(), new LastHeartbeat(heartbeat, Status.of(accepted)));
 
             link.accept(heartbeat.worker(), new Message.HeartbeatAck(heartbeat.sequence(), true));
         } else {
@@ -67,7 +72,7 @@ public final class HeartbeatCache {
             return;
         }
         Heartbeat expanded = expand(before.heartbeat(), idle, message.durableSequence());
-        last.put(worker.id(), new LastHeartbeat(expanded, before.level(), before.levelProblem(), before.degraded()));
+        last.put(worker.id(), new LastHeartbeat(expanded, before.status()));
         listener.heartbeat(
                 expanded,
                 response -> link.accept(
@@ -77,9 +82,7 @@ public final class HeartbeatCache {
     private static boolean hasNoUpdates(HeartbeatResponse response, LastHeartbeat before) {
         return response instanceof HeartbeatResponse.Accepted accepted
                 && !accepted.fullReportWanted()
-                && accepted.level() == before.level()
-                && accepted.levelProblem().equals(before.levelProblem())
-                && accepted.degraded() == before.degraded()
+                && Status.of(accepted).equals(before.status())
                 && accepted.map().isEmpty()
                 && accepted.access().isEmpty();
     }
@@ -109,6 +112,7 @@ public final class HeartbeatCache {
                 before.watermark().max(new Watermark(0, durableSequence)),
                 before.loops(),
                 before.partitioner(),
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 }

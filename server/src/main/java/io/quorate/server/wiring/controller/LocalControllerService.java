@@ -3,6 +3,7 @@ package io.quorate.server.wiring.controller;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Security;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse;
@@ -19,6 +20,7 @@ import io.quorate.core.port.ControllerService.WorkerView;
 import io.quorate.core.port.SalvagePlan;
 import io.quorate.server.access.Authenticator;
 import io.quorate.server.access.Secrets;
+import io.quorate.server.config.Setting;
 import io.quorate.server.peer.PeerIdentity;
 import io.quorate.server.text.Urls;
 import java.util.LinkedHashMap;
@@ -111,6 +113,16 @@ final class LocalControllerService implements ControllerService {
     @Override
     public Maintenance maintenance() {
         return loop.core().maintenance();
+    }
+
+    @Override
+    public RedisConfig redisConfig() {
+        return loop.core().state().redisConfig();
+    }
+
+    @Override
+    public boolean wantsProfile() {
+        return options.settings().isTrue(Setting.REDIS_PROFILE);
     }
 
     @Override

@@ -68,7 +68,8 @@ final class RunningBackup {
         busy = true;
         busySinceNanos = loop.now().monotonicNanos();
         ClusterState state = loop.core().state();
-        Archive.Label label = new Archive.Label(state.cluster().orElseThrow(), token, state.access());
+        Archive.Label label =
+                new Archive.Label(state.cluster().orElseThrow(), token, state.access(), state.redisConfig());
         CatalogWriter open = writer;
         if (open == null) {
             List<Long> tokens = state.backup().tokens();

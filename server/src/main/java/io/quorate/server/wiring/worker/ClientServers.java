@@ -106,7 +106,7 @@ final class ClientServers {
                 options.settings().millis(Setting.REDIS_COMMIT_DELAY),
                 options.settings().number(Setting.MAX_VALUE_BYTES),
                 options.settings().isTrue(Setting.STRICT_MULTIKEY),
-                options.settings().isTrue(Setting.ALLOW_FLUSH),
+                service::redisConfig,
                 options.settings().number(Setting.REDIS_KEEPALIVE),
                 options.settings().list(Setting.REDELIVER).stream()
                         .map(Integer::valueOf)
@@ -117,7 +117,7 @@ final class ClientServers {
                 secure::userAt,
                 shared,
                 ServerMode.STANDALONE,
-                new Discovery(discovery(options), service::map, shared.peers(), service::fitness));
+                new Discovery(discovery(options, service), service::map, shared.peers(), service::fitness));
         PositionSource source = (address, cursor, callback) -> positions.fetch(
                 address,
                 cursor,
@@ -137,14 +137,14 @@ final class ClientServers {
                 options.process().redisClients()));
     }
 
-    private static DiscoverySettings discovery(WorkerOptions options) {
+    private static DiscoverySettings discovery(WorkerOptions options, LocalWorkerService service) {
         Map<ServerMode, Integer> ports = new EnumMap<>(ServerMode.class);
         options.sentinelPort().ifPresent(port -> ports.put(ServerMode.SENTINEL, port));
         options.clusterPort().ifPresent(port -> ports.put(ServerMode.CLUSTER, port));
         return new DiscoverySettings(
                 ports,
                 options.sentinelMasters(),
-                options.redisDatabase(),
+                () -> service.redisConfig().database(),
                 options.sentinelAuth(),
                 options.sentinelUser());
     }
@@ -178,6 +178,7 @@ final class ClientServers {
                 cachedScripts,
                 ofLeaders.budgetsExceeded.sum(),
                 ofLeaders.reclaimedPages.sum(),
+                ofLeaders.evictedKeys.sum(),
                 ofLeaders.partitionLocks.sum(),
                 longRequests,
                 redis.map(WorkerRedis::redelivered).orElse(0L),

@@ -64,6 +64,7 @@ public final class CompactHeartbeats {
         return heartbeat.full()
                 || heartbeat.draining()
                 || heartbeat.diskLow()
+                || heartbeat.awaitsProfile()
                 || heartbeat.health().isPresent()
                 || !heartbeat.reports().isEmpty()
                 || !heartbeat.unreachable().isEmpty()

@@ -186,7 +186,12 @@ final class HeartbeatSender {
         Identity self = identity.get();
         List<Integer> stalled = loop.core().stalled(loop.now());
         boolean fullReport = full || loop.core().fullReportDue();
-        boolean idle = !fullReport && !warned && !health.draining() && unreachable.isEmpty() && stalled.isEmpty();
+        boolean idle = !fullReport
+                && !warned
+                && !health.draining()
+                && !health.redis().awaitsProfile()
+                && unreachable.isEmpty()
+                && stalled.isEmpty();
         long quietMillis = schedule.sent(loop.core(), idle, loop.now());
         List<PartitionReport> reports =
                 fullReport ? loop.core().fullReport() : loop.core().takeReports(MAX_REPORTS);
@@ -196,7 +201,8 @@ final class HeartbeatSender {
                 self.cluster(),
                 self.disk(),
                 self.incarnation(),
-                address,
+                address.withRedis(
+                        address.redis().withDatabase(health.redis().current().database())),
                 options.settings().text(Setting.ZONE),
                 health.draining(),
                 options.settings().givenNumber(Setting.WRITE_QUORUM),
@@ -215,7 +221,8 @@ final class HeartbeatSender {
                 new Watermark(self.confirmed(), loop.core().durableSequence()),
                 options.process().loops(),
                 options.settings().given(Setting.PARTITIONER).flatMap(Partitioner::parse),
-                health.monitor().takeReport(!reports.isEmpty()));
+                health.monitor().takeReport(!reports.isEmpty()),
+                health.redis().awaitsProfile());
     }
 
     private void handleResponse(HeartbeatClient.Reply reply) {
@@ -291,6 +298,11 @@ final class HeartbeatSender {
                     identity.get().worker(),
                     controller);
             warned = false;
+        }
+        if (health.redis().update(ack.redis())) {
+            // Only a full heartbeat advertises the mapping.
+            full = true;
+            resend = true;
         }
         ack.access().ifPresent(listener::accessChanged);
         authenticator.renewRules(options.settings().millis(Setting.ACCESS_LIFETIME));

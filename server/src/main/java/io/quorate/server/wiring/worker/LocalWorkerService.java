@@ -12,12 +12,15 @@ import io.quorate.core.access.Caller;
 import io.quorate.core.access.Denial;
 import io.quorate.core.activity.WorkerSample;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.ProcessId;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.controller.MetadataLog.Activity;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
+import io.quorate.core.message.KeyCounts;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.WorkerService;
@@ -28,6 +31,7 @@ import io.quorate.core.port.WorkerService.WorkerStatus;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.delivery.DeliveryCommands;
+import io.quorate.core.scan.CountRequests;
 import io.quorate.core.worker.HealthMonitor;
 import io.quorate.server.redis.discovery.Discovery;
 import io.quorate.server.redis.execution.RedisLimits;
@@ -36,15 +40,20 @@ import io.quorate.server.wiring.SecureLinks;
 import io.quorate.server.wiring.StoreStats;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * The service behind a worker's HTTP and Redis servers: authorizes and audits requests, and passes them to the core.
  */
 final class LocalWorkerService implements WorkerService {
+    private static final long COUNT_TIMEOUT_MILLIS = 1_000;
+
     private final WorkerLoop loop;
     private final StoreExecutor store;
     private final Supplier<Identity> identity;
@@ -232,6 +241,29 @@ final class LocalWorkerService implements WorkerService {
         return store.stats();
     }
 
+    RedisConfig redisConfig() {
+        return health.redis().current();
+    }
+
+    @Override
+    public boolean knowsRedisConfig() {
+        return health.redis().isKnown();
+    }
+
+    @Override
+    public void countDatabases(Consumer<Optional<List<KeyCounts>>> callback) {
+        if (level() < FeatureLevel.V0_5 || map().partitions() == 0) {
+            callback.accept(Optional.empty());
+            return;
+        }
+        CountRequests.send(
+                IntStream.range(0, map().partitions())
+                        .mapToObj(partition -> new ClientRequest.Count(partition, 0, false))
+                        .toList(),
+                (request, done) -> loop.request("", request, COUNT_TIMEOUT_MILLIS, done),
+                replies -> callback.accept(replies.counts()));
+    }
+
     @Override
     public int level() {
         return loop.core().level();
@@ -251,6 +283,7 @@ final class LocalWorkerService implements WorkerService {
         checks.put("map is known", map().version() > 0);
         checks.put("not draining", !health.draining());
         checks.put("disk has room", !health.diskLow());
+        checkProfile(checks);
         return new WorkerStatus(
                 self.worker(),
                 self.cluster(),
@@ -271,7 +304,14 @@ final class LocalWorkerService implements WorkerService {
         checks.put("controller has answered", health.controllerResponded());
         checks.put("replicas have caught up", health.catchUp().isComplete(self, loop.core(), loop.now()));
         checks.put("not draining", !health.draining());
+        checkProfile(checks);
         return checks;
+    }
+
+    private void checkProfile(Map<String, Boolean> checks) {
+        if (health.redis().awaitsProfile()) {
+            checks.put("cluster has the Redis profile", false);
+        }
     }
 
     @Override

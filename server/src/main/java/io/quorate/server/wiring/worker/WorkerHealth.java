@@ -2,6 +2,7 @@ package io.quorate.server.wiring.worker;
 
 import io.quorate.core.worker.HealthMonitor;
 import io.quorate.core.worker.InitialCatchUp;
+import io.quorate.server.wiring.WorkerRedisConfig;
 
 /** The flags behind a worker's readiness checks and heartbeats. Confined to the event loop. */
 final class WorkerHealth {
@@ -12,8 +13,15 @@ final class WorkerHealth {
 
     private final HealthMonitor monitor;
 
-    WorkerHealth(HealthMonitor monitor) {
+    private final WorkerRedisConfig redis;
+
+    WorkerHealth(HealthMonitor monitor, WorkerRedisConfig redis) {
         this.monitor = monitor;
+        this.redis = redis;
+    }
+
+    WorkerRedisConfig redis() {
+        return redis;
     }
 
     HealthMonitor monitor() {

@@ -133,7 +133,7 @@ public final class WorkerMeters {
                 current -> current.redis().budgetsExceeded());
         counter(
                 "quorate.redis.long.requests",
-                "Requests that this worker ran off its event loop, as their leader, with their partition locked.",
+                "Requests that this worker ran off its event loop, as their leader.",
                 current -> current.redis().longRequests());
         counter(
                 "quorate.redis.partition.locks",
@@ -143,6 +143,10 @@ public final class WorkerMeters {
                 "quorate.redis.reclaimed.pages",
                 "Pages of trimmed collections that this worker deleted in the background, as their leader.",
                 current -> current.redis().reclaimedPages());
+        counter(
+                "quorate.redis.evicted.keys",
+                "Keys that this worker evicted from databases at their size limit, as their leader.",
+                current -> current.redis().evictedKeys());
         counter(
                 "quorate.redis.redelivered",
                 "Pops that this worker undid because their replies may not have arrived.",

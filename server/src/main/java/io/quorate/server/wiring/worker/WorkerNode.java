@@ -34,6 +34,7 @@ import io.quorate.server.wiring.DataDirectory;
 import io.quorate.server.wiring.HealthProbes;
 import io.quorate.server.wiring.SecureLinks;
 import io.quorate.server.wiring.StartupException;
+import io.quorate.server.wiring.WorkerRedisConfig;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.ThreadingModel;
@@ -107,7 +108,9 @@ public final class WorkerNode {
                 disk.lastSequence(),
                 disk.recovery(),
                 Clock.SYSTEM.now());
-        this.health = new WorkerHealth(new HealthMonitor(loopId.toString(), core, Clock.SYSTEM.now()));
+        this.health = new WorkerHealth(
+                new HealthMonitor(loopId.toString(), core, Clock.SYSTEM.now()),
+                new WorkerRedisConfig(options.settings()));
         this.loop = new WorkerLoop(vertx, context, core, disk, Clock.SYSTEM, this::fatal);
         this.store = new StoreExecutor(
                 disk.identity().worker(),
@@ -221,8 +224,8 @@ public final class WorkerNode {
         SharedState shared = new RedisPeers(context, loop, opened)
                 .createState(id(), scripts, ClientServers.clientMemoryBytes(options) / 2);
         events.attach(shared.peers());
-        var environment =
-                new WorkerRedisEnvironment(disk.store(), authenticator, shared, redisCounters, options, service::map);
+        var environment = new WorkerRedisEnvironment(
+                disk.store(), authenticator, shared, redisCounters, health.redis(), service::map);
         loop.core().attach(environment);
         store.tasks.attach(environment);
         ClientServers created = new ClientServers(

@@ -54,6 +54,11 @@ public record WorkerOptions(
         AuditLog.Scope audit,
         BackupSecrets backupSecrets,
         Shared process) {
+    /** The profile's Sentinel port is this much above the Redis port, as 26379 is above 6379, or below a high one. */
+    private static final int SENTINEL_OFFSET = 20_000;
+
+    private static final int HIGH_REDIS_PORT = 45_000;
+
     /**
      * What the loops of one worker share.
      *
@@ -82,7 +87,16 @@ public record WorkerOptions(
 
     /** Present only together with {@link #redisPort}. */
     public OptionalInt sentinelPort() {
-        return Settings.port(settings.text(Setting.SENTINEL_PORT));
+        return sentinelPort(settings.given(Setting.SENTINEL_PORT), settings.isTrue(Setting.REDIS_PROFILE), redisPort);
+    }
+
+    /** @param given SENTINEL_PORT, if it is set */
+    public static OptionalInt sentinelPort(Optional<String> given, boolean hasProfile, OptionalInt redisPort) {
+        return given.map(Settings::port)
+                .orElseGet(() -> redisPort.stream()
+                        .filter(_ -> hasProfile)
+                        .map(port -> port < HIGH_REDIS_PORT ? port + SENTINEL_OFFSET : port - SENTINEL_OFFSET)
+                        .findFirst());
     }
 
     /** Present only together with {@link #redisPort}. */

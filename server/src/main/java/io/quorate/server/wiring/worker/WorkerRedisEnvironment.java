@@ -5,6 +5,7 @@ import io.quorate.api.Limits;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.CorruptionException;
@@ -14,7 +15,6 @@ import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.ScriptEngine;
-import io.quorate.server.config.Setting;
 import io.quorate.server.redis.ServerCalls;
 import io.quorate.server.redis.execution.SharedState;
 import io.quorate.server.redis.peers.SharedScripts;
@@ -22,6 +22,8 @@ import io.quorate.server.redis.pubsub.SubscriptionCounts;
 import io.quorate.server.redis.stats.KeyspaceStats;
 import io.quorate.server.store.json.JsonStore;
 import io.quorate.server.wiring.Release;
+import io.quorate.server.wiring.WorkerRedisConfig;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.LongAdder;
@@ -37,6 +39,7 @@ final class WorkerRedisEnvironment implements RedisEnvironment {
     static final class Counters {
         final LongAdder budgetsExceeded = new LongAdder();
         final LongAdder reclaimedPages = new LongAdder();
+        final LongAdder evictedKeys = new LongAdder();
         final LongAdder partitionLocks = new LongAdder();
     }
 
@@ -48,8 +51,7 @@ final class WorkerRedisEnvironment implements RedisEnvironment {
     private final KeyValueStore store;
     private final AccessService access;
     private final Counters counters;
-    private final boolean allowsFlush;
-    private final int chunkStringsAboveBytes;
+    private final WorkerRedisConfig config;
     private final ServerCalls serverCalls;
 
     WorkerRedisEnvironment(
@@ -57,10 +59,9 @@ final class WorkerRedisEnvironment implements RedisEnvironment {
             AccessService access,
             SharedState shared,
             Counters counters,
-            WorkerOptions options,
+            WorkerRedisConfig config,
             Supplier<ClusterMap> map) {
-        this.allowsFlush = options.settings().isTrue(Setting.ALLOW_FLUSH);
-        this.chunkStringsAboveBytes = options.settings().number(Setting.CHUNK_STRINGS_ABOVE);
+        this.config = config;
         this.serverCalls = new ServerCalls(shared.subscriptions().counts(), map, Release.SOFTWARE.version());
         this.sharedScripts = shared.scripts();
         this.scripts = shared.scripts().engine();
@@ -90,7 +91,23 @@ final class WorkerRedisEnvironment implements RedisEnvironment {
 
     @Override
     public boolean allowsFlush() {
-        return allowsFlush;
+        return config.current().allowFlush();
+    }
+
+    @Override
+    public List<SizeLimit> sizeLimits() {
+        return config.current().limits();
+    }
+
+    @Override
+    public boolean isCounting(int partition) {
+        return store.isCounting(partition);
+    }
+
+    @Override
+    public void evicted(long keys) {
+        stats.evicted(keys);
+        counters.evictedKeys.add(keys);
     }
 
     @Override
@@ -149,7 +166,7 @@ final class WorkerRedisEnvironment implements RedisEnvironment {
 
     @Override
     public int chunkStringsAboveBytes() {
-        return acceptsCollections() ? chunkStringsAboveBytes : Limits.MAX_VALUE_BYTES;
+        return acceptsCollections() ? config.chunkStringsAboveBytes() : Limits.MAX_VALUE_BYTES;
     }
 
     @Override

@@ -57,6 +57,7 @@ public record WorkerStats(
             int cachedScripts,
             long budgetsExceeded,
             long reclaimedPages,
+            long evictedKeys,
             long partitionLocks,
             long longRequests,
             long redelivered,
@@ -83,7 +84,7 @@ public record WorkerStats(
             0,
             0,
             new ClientMemory.Usage(0, 0, 0, 0, 0),
-            new Redis(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false),
+            new Redis(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false),
             new PubSubMetrics(),
             StoreStats.NONE,
             TransactionCounts.Totals.NONE);

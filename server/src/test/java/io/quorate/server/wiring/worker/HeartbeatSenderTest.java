@@ -16,6 +16,7 @@ import io.quorate.server.http.outgoing.HeartbeatClient;
 import io.quorate.server.http.outgoing.HeartbeatClient.Reply;
 import io.quorate.server.wiring.Clock;
 import io.quorate.server.wiring.Release;
+import io.quorate.server.wiring.WorkerRedisConfig;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
@@ -87,7 +88,9 @@ class HeartbeatSenderTest {
                         whileBuilding.run();
                         return disk.identity();
                     },
-                    new WorkerHealth(new HealthMonitor("w1", core, Clock.SYSTEM.now())),
+                    new WorkerHealth(
+                            new HealthMonitor("w1", core, Clock.SYSTEM.now()),
+                            new WorkerRedisConfig(options.settings())),
                     Authenticator.on(vertx, context, audit, options.host()),
                     () -> Release.SOFTWARE,
                     new Unheard());

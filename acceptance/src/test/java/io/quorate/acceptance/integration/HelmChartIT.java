@@ -1,0 +1,162 @@
+package io.quorate.acceptance.integration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** The chart against a real API server, and its containers as local processes. */
+class HelmChartIT {
+    private static final Path DEPLOY = Path.of("../deploy").toAbsolutePath().normalize();
+    private static final String SECURE =
+            "--set redisProfile=true,worker.replicas=3,tls.enabled=true,auth.secret=admin,monitoring.secret=scraper,databases.0.size=200MiB,databases.0.policy=allkeys-lru";
+    private static final String BACKUP =
+            " --set backup.target=s3://bucket/path,backup.s3.region=local,backup.s3.role_arn=role,backup.keySecret=key";
+
+    private final Programs programs = new Programs();
+
+    @AfterEach
+    void end() {
+        programs.close();
+    }
+
+    private String helm(String line) throws IOException {
+        List<String> command = ControlPlane.command("HELM_HOME", "helm --kubeconfig=kubeconfig " + line);
+        command.add(DEPLOY + "/helm");
+        return programs.run(command);
+    }
+
+    @Test
+    void theChartIsValidAndTheSourceOfThePlainManifests() throws IOException {
+        helm("lint --strict");
+        helm("lint --strict --set monitoring.enabled=true " + SECURE + BACKUP);
+        programs.run(List.of(DEPLOY + "/render", "."));
+        for (String file : List.of("kubernetes/quorate.yaml", "kubernetes-secure/quorate.yaml", "helm/alerts.yml")) {
+            assertThat(DEPLOY.resolve(file))
+                    .as("run deploy/render")
+                    .hasSameTextualContentAs(programs.directory.resolve(file));
+        }
+    }
+
+    @Test
+    @Tag("deployment")
+    void anUpgradeStopsNoPodWhileAnotherIsDown() throws IOException {
+        ControlPlane kubernetes = new ControlPlane(programs);
+        helm("install quorate " + SECURE + BACKUP);
+        Programs.eventually(() -> assertThat(pods(kubernetes)).hasSize(6));
+        List<JsonNode> first = pods(kubernetes);
+        for (int index = 0; index < first.size(); index++) {
+            kubernetes.report(first.get(index), index % 3 > 0);
+        }
+        helm("upgrade quorate --reuse-values --set image=quorate:next");
+        kubernetes.startDeployment("quorate-rollout");
+        awaitRollout("Waiting for quorate-controller-0, quorate-worker-0.");
+        assertThat(updated(kubernetes)).isEmpty();
+        kubernetes.report(first.get(0), true);
+        List<String> order =
+                List.of("worker-0", "controller-2", "controller-1", "controller-0", "worker-2", "worker-1");
+        for (String pod : order) {
+            awaitRollout("Waiting for quorate-" + pod + ".");
+            Programs.eventually(() -> assertThat(updated(kubernetes)).hasSize(order.indexOf(pod) + 1));
+            kubernetes.report(kubernetes.get("/api/v1/namespaces/default/pods/quorate-" + pod), true);
+        }
+        awaitRollout("All pods are ready and up to date.");
+        thePlainManifestsReplaceThoseOfRelease040(kubernetes);
+    }
+
+    private void thePlainManifestsReplaceThoseOfRelease040(ControlPlane kubernetes) throws IOException {
+        kubernetes.kubectl("create namespace plain");
+        for (String file : List.of("controllers.yaml", "workers.yaml")) {
+            Files.writeString(
+                    programs.directory.resolve(file),
+                    programs.run(
+                            List.of("git", "-C", DEPLOY.toString(), "show", "fe987c3f:deploy/kubernetes/" + file)));
+            kubernetes.kubectl("apply -n plain --validate=false -f " + file);
+        }
+        Files.writeString(
+                programs.directory.resolve("plain.yaml"),
+                programs.run(List.of("kubectl", "kustomize", DEPLOY + "/kubernetes")));
+        assertThat(kubernetes.kubectl("apply -n plain --validate=false -f plain.yaml"))
+                .contains("statefulset.apps/quorate-worker configured");
+    }
+
+    private void awaitRollout(String line) {
+        Programs.eventually(
+                () -> assertThat(programs.printed("quorate-rollout").strip()).endsWith(line));
+    }
+
+    private static List<JsonNode> pods(ControlPlane kubernetes) throws IOException {
+        return kubernetes
+                .get("/api/v1/namespaces/default/pods")
+                .path("items")
+                .valueStream()
+                .toList();
+    }
+
+    private static List<JsonNode> updated(ControlPlane kubernetes) throws IOException {
+        return pods(kubernetes).stream()
+                .filter(pod -> pod.at("/spec/containers/0/image").asString().equals("quorate:next"))
+                .toList();
+    }
+
+    @Test
+    @Tag("deployment")
+    void itsContainersFormASecureClusterWithoutAManualStep() throws IOException {
+        LocalPods pods =
+                new LocalPods(programs, helm("template quorate --set controller.settings.PARTITIONS=8 " + SECURE));
+        secret("admin", "admin-password", "the-password-of-admin");
+        secret("scraper", "username", "scraper");
+        secret("scraper", "password", "the-password-of-scraper");
+        programs.run(Programs.words("quorate cert authority ca"));
+        for (String pod : pods.nodes()) {
+            programs.run(Programs.words("quorate cert %s %s %2$s --authority ca --name %s,%s"
+                    .formatted(pod.split("-", -1)[1], pod, LocalPods.dnsName(pod), pods.address(pod))));
+        }
+        Map<String, Process> running = new HashMap<>();
+        for (String pod : pods.nodes()) {
+            running.put(pod, pods.start(pod, pod));
+        }
+        Process job = pods.start("job", "job");
+        assertThat(job.onExit().thenApply(Process::exitValue))
+                .as(() -> programs.printed("job"))
+                .succeedsWithin(Programs.TIMEOUT.multipliedBy(2))
+                .isEqualTo(0);
+        String redis =
+                "redis-cli --tls --cacert ca/ca.crt --no-auth-warning -p 7001 -h " + pods.address("quorate-worker-1");
+        String admin = redis + " --user admin --pass the-password-of-admin ";
+        assertThat(programs.run(Programs.words(redis + " get a"))).contains("NOAUTH");
+        Programs.eventually(() -> assertThat(
+                        programs.run(Programs.words(admin + "eval return(redis.call('MSET','a',1,'b',2,'c',3)) 0")))
+                .contains("OK"));
+        assertThat(programs.run(Programs.words(admin + "config get maxmemory-policy")))
+                .contains("allkeys-lru");
+        assertThat(programs.run(Programs.words(admin + "-p 26379 sentinel get-master-addr-by-name mymaster")))
+                .contains(".quorate-worker.test.svc");
+        assertThat(programs.run(Programs.words(
+                        "curl -s --noproxy * --cacert ca/ca.crt -u scraper:the-password-of-scraper https://"
+                                + pods.address("quorate-worker-0") + ":8001/metrics")))
+                .contains("quorate_build_info");
+
+        Objects.requireNonNull(running.get("quorate-controller-1"))
+                .destroyForcibly()
+                .onExit()
+                .join();
+        pods.start("quorate-controller-1", "empty-disk");
+        Programs.eventually(
+                () -> assertThat(programs.printed("empty-disk")).contains("has caught up with the metadata log"));
+    }
+
+    private void secret(String name, String key, String value) throws IOException {
+        Files.writeString(
+                Files.createDirectories(programs.directory.resolve(name)).resolve(key), value);
+    }
+}

@@ -1,0 +1,49 @@
+package io.quorate.cli.command.key;
+
+import io.quorate.api.Bytes;
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.client.AdminClient;
+import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.command.ControllerOption;
+import io.quorate.core.cluster.RedisConfig;
+import io.quorate.core.redis.Databases;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The option {@code --db} of a command on keys. */
+final class DatabaseOption {
+    @Option(names = "--db", paramLabel = "N", description = "Uses the keys that Redis clients see in this database.")
+    private @Nullable Integer number;
+
+    private int stored;
+
+    /** Asks the cluster which database the number stands for. Call it first. */
+    void resolve(ControllerOption cluster) throws RequestFailedException, CommandFailedException {
+        if (number == null) {
+            return;
+        }
+        if (number < 0 || number >= Databases.COUNT) {
+            throw CommandFailedException.usage("--db must be from 0 to 255, not " + number + ".");
+        }
+        try (AdminClient controllers = cluster.client()) {
+            stored = RedisConfig.swapped(number, BulkClient.redisDatabase(controllers, ""));
+        }
+    }
+
+    boolean isGiven() {
+        return number != null;
+    }
+
+    int stored() {
+        return stored;
+    }
+
+    Bytes storedKey(String keyOrPrefix) {
+        return Databases.stored(stored, Bytes.utf8(keyOrPrefix));
+    }
+
+    /** Returns no bytes for the database's marker. */
+    Bytes clientKey(Bytes storedKey) {
+        return Databases.clientKey(stored, storedKey);
+    }
+}

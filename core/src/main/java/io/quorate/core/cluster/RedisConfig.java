@@ -1,0 +1,76 @@
+package io.quorate.core.cluster;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The Redis settings that the cluster stores, from feature level 6 (ADR 83). A worker's own settings override them. The component
+ * names are JSON member names.
+ *
+ * @param database the database that clients see as number 0, and vice versa
+ * @param redeliver whether every single-partition database has redelivery
+ * @param limits in the order of their databases
+ */
+public record RedisConfig(
+        boolean profile, int database, boolean redeliver, boolean allowFlush, List<SizeLimit> limits) {
+    public static final RedisConfig NONE = new RedisConfig(false, 0, false, false, List.of());
+
+    /** Redis has the databases 0 to 15 by default, so no application uses this one. */
+    private static final int PROFILE_DATABASE = 16;
+
+    public RedisConfig {
+        limits = List.copyOf(limits);
+    }
+
+    /** Turns a client's database number into the stored one, or the reverse. */
+    public static int swapped(int number, int redisDatabase) {
+        return number == 0 || number == redisDatabase ? redisDatabase - number : number;
+    }
+
+    /** Turns a stored number into the one that tools show, or the reverse. Without the profile, they are the same. */
+    public int shown(int number) {
+        return profile ? swapped(number, database) : number;
+    }
+
+    /** @param inUse the database that clients see as number 0 now, which the profile keeps unless it is the sharded one */
+    public RedisConfig withProfile(boolean isOn, int inUse) {
+        if (isOn == profile) {
+            return this;
+        }
+        return new RedisConfig(isOn, !isOn ? 0 : inUse == 0 ? PROFILE_DATABASE : inUse, isOn, isOn, limits);
+    }
+
+    /** Replaces the settings that are present. */
+    public RedisConfig with(
+            Optional<Integer> newDatabase, Optional<Boolean> redelivers, Optional<Boolean> allowsFlush) {
+        return new RedisConfig(
+                profile,
+                newDatabase.orElse(database),
+                redelivers.orElse(redeliver),
+                allowsFlush.orElse(allowFlush),
+                limits);
+    }
+
+    /** Replaces the limit of a database. One of 0 bytes removes it. */
+    public RedisConfig with(SizeLimit limit) {
+        Stream<SizeLimit> others = limits.stream().filter(each -> each.database() != limit.database());
+        return new RedisConfig(
+                profile,
+                database,
+                redeliver,
+                allowFlush,
+                Stream.concat(others, Stream.of(limit))
+                        .filter(each -> each.maxBytes() > 0)
+                        .sorted(Comparator.comparingInt(SizeLimit::database))
+                        .toList());
+    }
+
+    public SizeLimit limitOf(int storedDatabase) {
+        return limits.stream()
+                .filter(each -> each.database() == storedDatabase)
+                .findFirst()
+                .orElse(new SizeLimit(storedDatabase, 0, SizeLimit.Policy.NOEVICTION));
+    }
+}

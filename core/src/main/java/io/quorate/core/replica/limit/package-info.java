@@ -1,0 +1,8 @@
+/**
+ * The size limits of Redis databases (ADR 84). A leader's {@code SizeLimits} has a {@code LimitedDatabase} for each, which measures
+ * it and admits its writes. Its {@code Evictor} deletes the keys that the {@code EvictionClock} chooses.
+ */
+@NullMarked
+package io.quorate.core.replica.limit;
+
+import org.jspecify.annotations.NullMarked;

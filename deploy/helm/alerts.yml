@@ -1,0 +1,79 @@
+# One job is one cluster. Only its active controller reports workers and partitions, hence the sums.
+groups:
+  - name: quorate
+    rules:
+      - alert: QuorateNoActiveController
+        # Controllers that are down report nothing, so a cluster is detected by its workers, or by the controllers that
+        # its job scraped within the last day.
+        expr: >
+          group by (job) (quorate_disk_low or (last_over_time(quorate_controller_active[1d]) and on (job) up))
+          unless on (job) quorate_controller_active > 0
+          or on () absent(quorate_controller_active)
+        for: 30s
+        labels: {severity: critical}
+        annotations: {summary: "No controller is active: failover and re-replication are suspended."}
+      - alert: QuoratePartitionsLeaderless
+        expr: sum by (job) (quorate_partitions_leaderless) > 0
+        for: 15s
+        labels: {severity: critical}
+        annotations: {summary: "Some partitions have no leader, so their keys are unavailable. Run 'quorate status' for the reason."}
+      - alert: QuorateSalvageAwaited
+        expr: sum by (job) (quorate_salvage_awaited) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "Recovery is incomplete. Run 'quorate salvage' to finish it."}
+      - alert: QuorateWorkerDown
+        expr: sum by (job) (quorate_workers_up) < sum by (job) (quorate_workers_registered)
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "A worker is down. Restart it, or remove it with 'quorate forget'."}
+      - alert: QuorateControllerDown
+        expr: sum by (job) (quorate_controllers_up) < sum by (job) (quorate_controllers)
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "A controller is down."}
+      - alert: QuorateUnderReplicated
+        expr: sum by (job) (quorate_partitions_under_replicated) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "Some partitions are under-replicated. There may be too few workers."}
+      - alert: QuorateWorkerDegraded
+        expr: quorate_worker_degraded > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "Worker {{ $labels.worker }} has a faulty {{ $labels.cause }}. 'quorate status' has the details; repair it, or drain the worker."}
+      - alert: QuorateDiskLow
+        expr: quorate_disk_low > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "A disk is nearly full, and its worker rejects new values."}
+      - alert: QuorateReplicaDamaged
+        expr: quorate_partitions_damaged > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "A replica is corrupt. If this recurs, replace the disk."}
+      - alert: QuorateRequestsFail
+        expr: sum by (job) (rate(quorate_http_requests_seconds_count{route=~"/kv.*",status=~"5.."}[5m])) / sum by (job) (rate(quorate_http_requests_seconds_count{route=~"/kv.*"}[5m])) > 0.01
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "More than 1% of HTTP key requests fail."}
+      - alert: QuorateBackupBehind
+        expr: sum by (job) (quorate_backup_lag_seconds) > 60
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The backup lags by more than a minute. Run 'quorate backup status' for the reason."}
+      - alert: QuorateMirrorBehind
+        expr: quorate_mirror_lag_seconds > 60
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "A mirror lags by more than a minute."}
+      - alert: QuorateCertificateEnds
+        expr: quorate_tls_certificate_end_time_seconds - time() < 14 * 86400
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "A TLS certificate expires within two weeks."}
+      - alert: QuorateOpen
+        expr: sum by (job) (quorate_open) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "Authentication is not required: any client that can reach the cluster has full access."}

@@ -1,0 +1,110 @@
+package io.quorate.server.http.controller;
+
+import io.quorate.core.cluster.RedisConfig;
+import io.quorate.core.cluster.SizeLimit;
+import io.quorate.core.port.ControllerService;
+import io.quorate.core.redis.Databases;
+import io.quorate.server.http.exchange.Exchange;
+import io.quorate.server.http.exchange.ProblemException;
+import io.quorate.server.http.monitor.DatabaseCounts;
+import io.quorate.server.http.outgoing.NodeHttpClient;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/** Handles the cluster's Redis settings, and the sizes and limits of its databases. */
+final class RedisHandler {
+    private static final JsonBody<AdminApi.RedisSettings> SETTINGS = new JsonBody<>(
+            AdminApi.RedisSettings.class,
+            JsonBody.SMALL,
+            "one or more members of {\"profile\": true, \"database\": 16, \"redeliver\": true, \"allowFlush\": true}, with a database from 0 to 255");
+    private static final JsonBody<AdminApi.LimitUpdate> LIMIT = new JsonBody<>(
+            AdminApi.LimitUpdate.class,
+            JsonBody.SMALL,
+            "{\"database\": 1, \"maxBytes\": 200000000, \"policy\": \"allkeys-lru\"}, with 0 bytes for no limit, or at least "
+                    + SizeLimit.MIN_BYTES);
+
+    private final ControllerService service;
+    private final NodeHttpClient upstream;
+    private final RedisConfigChanges changes;
+
+    RedisHandler(ControllerService service, NodeHttpClient upstream, RedisConfigChanges changes) {
+        this.service = service;
+        this.upstream = upstream;
+        this.changes = changes;
+    }
+
+    void configure(Exchange exchange) {
+        SETTINGS.read(exchange, (update, json) -> {
+            SETTINGS.require(!json.isEmpty() && isDatabase(update.database().orElse(0)));
+            exchange.auditDetail(json);
+            int inUse = service.redisDatabase();
+            change(
+                    exchange,
+                    config -> config.withProfile(update.profile().orElse(config.profile()), inUse)
+                            .with(update.database(), update.redeliver(), update.allowFlush()),
+                    () -> JsonBody.respond(exchange, AdminApi.RedisSettings.of(service.redisConfig())));
+        });
+    }
+
+    void limit(Exchange exchange) {
+        LIMIT.read(exchange, (update, json) -> {
+            long bytes = update.maxBytes();
+            LIMIT.require(isDatabase(update.database())
+                    && (bytes == 0 || (bytes >= SizeLimit.MIN_BYTES && bytes <= SizeLimit.MAX_BYTES)));
+            int stored = RedisConfig.swapped(update.database(), service.redisDatabase());
+            if (stored == 0) {
+                throw ProblemException.badRequest("Database " + update.database()
+                        + " is sharded and holds the keys of HTTP clients, so it cannot have a limit."
+                        + (update.database() == 0 ? " Use another database, or REDIS_PROFILE=yes." : ""));
+            }
+            SizeLimit.Policy policy = update.policy()
+                    .map(label -> SizeLimit.Policy.parse(label).orElseThrow(LIMIT::invalid))
+                    .orElse(service.redisConfig().limitOf(stored).policy());
+            exchange.auditDetail(json);
+            change(
+                    exchange,
+                    config -> config.with(new SizeLimit(stored, bytes, policy)),
+                    () -> respond(exchange, DatabaseCounts.UNKNOWN));
+        });
+    }
+
+    private static boolean isDatabase(int number) {
+        return number >= 0 && number < Databases.COUNT;
+    }
+
+    private void change(Exchange exchange, UnaryOperator<RedisConfig> change, Runnable done) {
+        Consumer<Optional<String>> callback = JsonBody.onSuccess(exchange, done);
+        changes.change(change, reason -> callback.accept(Optional.of(reason)), callback);
+    }
+
+    void databases(Exchange exchange) {
+        exchange.query(List.of());
+        DatabaseCounts.fetch(service, upstream, exchange.guarded(counts -> respond(exchange, counts)));
+    }
+
+    private void respond(Exchange exchange, DatabaseCounts counts) {
+        int mapping = service.redisDatabase();
+        List<AdminApi.Database> databases = new ArrayList<>();
+        for (int number = 0; number < Databases.COUNT; number++) {
+            SizeLimit limit = service.redisConfig().limitOf(RedisConfig.swapped(number, mapping));
+            Optional<DatabaseCounts.Size> size = counts.of(limit.database());
+            if (number == 0
+                    || limit.maxBytes() > 0
+                    || size.filter(each -> each.keys() > 0).isPresent()) {
+                databases.add(new AdminApi.Database(
+                        number,
+                        Optional.of(limit.database())
+                                .filter(stored -> stored > 0)
+                                .map(stored -> service.map().partitioning().of(Databases.prefix(stored))),
+                        size.map(DatabaseCounts.Size::keys),
+                        size.map(DatabaseCounts.Size::bytes),
+                        limit.maxBytes(),
+                        limit.policy().label()));
+            }
+        }
+        JsonBody.respond(exchange, new AdminApi.DatabaseList(databases));
+    }
+}
