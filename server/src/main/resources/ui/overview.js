@@ -23,7 +23,8 @@ const TONES = ["bad", "warn", "busy"];
  * @typedef {{ atMillis: number, requests: number, errors: number, p50Micros: number, p99Micros: number, maxMicros: number,
  *   unreported: number }} Point
  * @typedef {{ storedBytes: number, ledBytes: number, logBytes: number, freeBytes: number, totalBytes: number,
- *   certificateEndMillis?: number, redis: Record<string, number>, transactions: Record<string, number> }} Sample
+ *   certificateEndMillis?: number, redis: Record<string, number> & { migrations?: import("./redis.js").MigrationState },
+ *   transactions: Record<string, number> }} Sample
  * @typedef {{ nowMillis: number, intervalMillis: number, points: Point[], level: number, diskLow: string[],
  *   workers: Record<string, { ageMillis: number, sample: Sample }>, releases: Record<string, { version: string, level: number }>,
  *   maintenance: { draining: string[], drained: string[], warnings: string[], awaitsSalvage: boolean },

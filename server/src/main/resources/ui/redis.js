@@ -30,6 +30,34 @@ export function Redis({ workers, polled }) {
   <//>`;
 }
 
+/** @typedef {{ running: { direction: string, phase: string, lagMillis: number, keys: number }[], readOnly: number[] }} MigrationState */
+
+/** @param {{ workers: Worker[], overview?: import("./overview.js").Overview | null }} properties */
+export function Migrations({ workers, overview }) {
+  const states = Object.values(overview?.workers ?? {})
+    .filter(({ ageMillis }) => ageMillis < 2 * (overview?.intervalMillis ?? 0))
+    .flatMap(({ sample }) => sample.redis.migrations ?? []);
+  const swapped = redisDatabaseOf(workers);
+  const running = states.flatMap((state) => state.running);
+  const readOnly = [...new Set(states.flatMap((state) => state.readOnly))]
+    .map((stored) => (stored === 0 || stored === swapped ? swapped - stored : stored))
+    .sort((one, other) => one - other);
+  if (running.length + readOnly.length === 0) {
+    return null;
+  }
+  return html`<${Card} title="Migrations" name="migrations">
+    ${running.length > 0 && html`<${Table} label="Running migrations" columns=${["Direction", "Phase", "Keys copied", "Lag"]}>
+      ${running.map(({ direction, phase, lagMillis, keys }) => html`<tr>
+        <th scope="row">${direction === "reverse" ? "To Redis" : "From Redis"}</th>
+        <td>${phase}</td>
+        <td class="numbers">${keys.toLocaleString()}</td>
+        <td class="numbers">${(lagMillis / 1_000).toFixed(1)} s</td>
+      </tr>`)}
+    <//>`}
+    ${readOnly.length > 0 && html`<p>Read-only databases: ${readOnly.join(", ")}. <code>quorate database allow-writes</code> makes them writable.</p>`}
+  <//>`;
+}
+
 /** @typedef {{ database: number, partition?: number, keys?: number, bytes?: number, maxBytes: number, policy: string }} Database */
 
 export function RedisDatabases() {

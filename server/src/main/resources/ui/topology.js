@@ -7,7 +7,7 @@ import { PartitionMap } from "./map.js";
 import { useOverview } from "./overview.js";
 import { Card, span, Table } from "./parts.js";
 import { getJson, PollStatus, usePoll } from "./poll.js";
-import { Redis, RedisAddresses, RedisDatabases } from "./redis.js";
+import { Migrations, Redis, RedisAddresses, RedisDatabases } from "./redis.js";
 import { Figures, Healing, Workers } from "./status.js";
 
 /** The controller computes a plan for each row, so there are few of them and they are rarely loaded. */
@@ -44,6 +44,7 @@ export function ClusterView({ cluster, query }) {
     <div class="wide state">
       <${Workers} cluster=${cluster} overview=${overview} />
       <${Redis} workers=${cluster.workers} polled=${polled} />
+      <${Migrations} workers=${cluster.workers} overview=${overview} />
       <${RedisDatabases} />
       <${RedisAddresses} cluster=${cluster} />
     </div>`;

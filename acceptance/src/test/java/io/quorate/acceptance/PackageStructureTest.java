@@ -36,7 +36,7 @@ class PackageStructureTest {
                             + "controller.backup controller.liveness controller.leadership controller.placement controller "
                             + "replica.rules replica.table replica.state replica.resource replica.lock replica.limit replica.evaluation "
                             + "replica.follow replica.catchup replica.lease replica.quorum "
-                            + "replica.poll replica.lead replica worker"),
+                            + "replica.poll replica.copy replica.lead replica worker"),
             Map.entry("server.http", "exchange kv outgoing watch monitor controller worker"),
             Map.entry("server.redis", "protocol peers discovery pubsub stats execution function command ."),
             Map.entry("server.peer", "frame ."),

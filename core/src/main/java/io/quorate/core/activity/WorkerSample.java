@@ -39,5 +39,6 @@ public record WorkerSample(
             Optional<Long> clientBytes,
             Optional<Long> longRequests,
             Optional<Long> redelivered,
-            Optional<Long> trackingClients) {}
+            Optional<Long> trackingClients,
+            Optional<MigrationState> migrations) {}
 }

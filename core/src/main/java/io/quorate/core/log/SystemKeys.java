@@ -32,6 +32,9 @@ public final class SystemKeys {
     /** The ID of the {@link StagedParts}. */
     public static final Bytes STAGED = ofPart(-1);
 
+    /** The ID of the set of Redis databases that refuse writes, from feature level 6. */
+    public static final Bytes READ_ONLY = numbered((byte) 'R', 0);
+
     private SystemKeys() {}
 
     /** Returns the ID under which the outcome of the write is stored. */
@@ -109,6 +112,7 @@ public final class SystemKeys {
                 || isRetryId(id)
                 || isTransactionId(id)
                 || isStagingId(id)
-                || id.equals(NOTIFICATIONS);
+                || id.equals(NOTIFICATIONS)
+                || id.equals(READ_ONLY);
     }
 }

@@ -8,6 +8,7 @@ import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Publication;
 import io.quorate.core.redis.Budget.Usage;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -56,6 +57,14 @@ public final class ChangeSet {
     /** The stored keys that the atomic command has {@linkplain Keyspace#clear cleared}. */
     public KeyRanges cleared() {
         return cleared;
+    }
+
+    /** The databases in which it changes keys, given the one that it has run in. */
+    public BitSet databases(int selected) {
+        BitSet databases = new BitSet();
+        databases.set(selected, !cleared.isEmpty());
+        usedKeys.stream().filter(UsedKey::isChanged).forEach(used -> databases.set(Databases.of(used.storedKey)));
+        return databases;
     }
 
     /** Whether the atomic command does more than delete keys and publish messages. */

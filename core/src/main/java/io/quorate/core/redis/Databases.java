@@ -65,12 +65,16 @@ public final class Databases {
 
     /** Returns the database whose prefix a stored key has, whether or not it is marked; 0 if there is none. */
     public static int of(Bytes storedKey) {
-        return storedKey.startsWith(COMMON_PREFIX)
-                ? IntStream.range(1, COUNT)
-                        .filter(database -> storedKey.startsWith(prefix(database)))
-                        .findFirst()
-                        .orElse(0)
-                : 0;
+        if (!storedKey.startsWith(COMMON_PREFIX)) {
+            return 0;
+        }
+        int database = 0;
+        for (int at = COMMON_PREFIX.length();
+                at < storedKey.length() && database < COUNT && Character.isDigit(storedKey.at(at));
+                at++) {
+            database = 10 * database + storedKey.at(at) - '0';
+        }
+        return database < COUNT && storedKey.startsWith(prefix(database)) ? database : 0;
     }
 
     /** Returns the least stored key after those of a database other than 0. */

@@ -104,6 +104,14 @@ public interface RedisEnvironment {
         return Limits.MAX_VALUE_BYTES;
     }
 
+    /** Whether the store may have the record {@code SystemKeys.READ_ONLY}. It is asked once in each term. */
+    default boolean storesReadOnly(int partition) {
+        return false;
+    }
+
+    /** Reports the databases that a leader refuses to write; none once its term has ended. */
+    default void readOnly(int partition, List<Integer> databases) {}
+
     /** Whether the store may have pages of collections in the partition. It is asked once in each term. */
     default boolean storesPages(int partition) {
         return false;

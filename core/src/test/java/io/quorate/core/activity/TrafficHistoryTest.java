@@ -34,7 +34,16 @@ final class TrafficHistoryTest {
         for (String worker : responding) {
             Traffic.Totals totals = Objects.requireNonNull(traffic.get(worker)).totals();
             var redis = new WorkerSample.Redis(
-                    0, 0, 0, 0, 0, Optional.of(0L), Optional.of(0L), Optional.of(0L), Optional.of(0L));
+                    0,
+                    0,
+                    0,
+                    0,
+                    0,
+                    Optional.of(0L),
+                    Optional.of(0L),
+                    Optional.of(0L),
+                    Optional.of(0L),
+                    Optional.empty());
             samples.put(
                     worker,
                     new TrafficHistory.Received(

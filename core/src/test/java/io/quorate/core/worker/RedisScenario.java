@@ -6,6 +6,7 @@ import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.log.Space;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Arguments;
@@ -74,6 +75,14 @@ abstract class RedisScenario {
             @Override
             public boolean storesPages(int partition) {
                 return !pagesOf(worker).isEmpty();
+            }
+
+            @Override
+            public boolean storesReadOnly(int partition) {
+                return worker.disk
+                        .snapshot()
+                        .read(partition, Space.SYSTEM, SystemKeys.READ_ONLY)
+                        .isPresent();
             }
         };
         worker.act(core -> {

@@ -134,6 +134,12 @@ final class ScenarioDisk {
         unreadable.add(new ScenarioKey(Space.KEYS, key));
     }
 
+    ScenarioDisk snapshot() {
+        ScenarioDisk snapshot = new ScenarioDisk();
+        snapshot.stored = copy(stored);
+        return snapshot;
+    }
+
     void syncStore() {
         synced = copy(stored);
     }

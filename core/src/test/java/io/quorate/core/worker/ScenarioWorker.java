@@ -18,6 +18,7 @@ import io.quorate.core.replica.rules.Rule;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.rules.WorkerSettings;
 import io.quorate.core.replica.state.Effect;
+import io.quorate.core.replica.state.LongTask;
 import io.quorate.core.replica.table.ScannedPage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 final class ScenarioWorker {
     final Member member;
     final ScenarioDisk disk = new ScenarioDisk();
+    final Map<LongTask, ScenarioDisk> views = new HashMap<>();
     /** Its replies since the last directive, in script notation. */
     final List<String> responses = new ArrayList<>();
 
@@ -349,11 +351,13 @@ final class ScenarioWorker {
             }
             case Effect.RunTask run -> {
                 longRequests++;
-                run.task().run(new ScenarioHost(disk, partition, !holding.contains("memory")));
+                ScenarioDisk view =
+                        run.task().keepsSnapshot() ? views.computeIfAbsent(run.task(), _ -> disk.snapshot()) : disk;
+                run.task().run(new ScenarioHost(view, partition, !holding.contains("memory")));
                 endedTasks.add(running -> running.taskEnded(partition, run.task(), now()));
                 reportTasks();
             }
-            case Effect.ReleaseTask _ -> {}
+            case Effect.ReleaseTask release -> views.remove(release.task());
             case Effect.OpenSnapshot opened -> {
                 open.put(opened.transfer(), chunks(disk.content(partition)));
                 readChunk(partition, opened.transfer());

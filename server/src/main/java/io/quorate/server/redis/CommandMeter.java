@@ -18,6 +18,7 @@ public interface CommandMeter {
             "NOREPLICAS",
             "NOSCRIPT",
             "OOM",
+            "READONLY",
             "TRYAGAIN",
             "UNKNOWN",
             "WRONGPASS",

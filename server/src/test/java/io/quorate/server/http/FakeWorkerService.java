@@ -243,7 +243,7 @@ final class FakeWorkerService implements WorkerService {
     @Override
     public WorkerSample sample() {
         var redis = new WorkerSample.Redis(
-                0, 0, 0, 0, 0, Optional.of(0L), Optional.of(0L), Optional.of(0L), Optional.of(0L));
+                0, 0, 0, 0, 0, Optional.of(0L), Optional.of(0L), Optional.of(0L), Optional.of(0L), Optional.empty());
         return new WorkerSample(
                 1, Traffic.Totals.NONE, 0, 0, 0, 0, 0, Optional.empty(), redis, TransactionCounts.Totals.NONE);
     }

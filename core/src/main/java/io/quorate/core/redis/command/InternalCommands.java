@@ -36,7 +36,7 @@ public final class InternalCommands {
 
     private InternalCommands() {}
 
-    static Optional<CommandSpec<LeaderCommand>> find(Arguments command) {
+    public static Optional<CommandSpec<LeaderCommand>> find(Arguments command) {
         return Stream.of(SWEEP, FUNCTIONS, EVICT)
                 .filter(spec -> spec.name().equals(command.keyword(0)))
                 .findFirst();

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The commands that a {@link DeliveryTracker} sends. They are in no command table, so neither a client nor a script can
@@ -74,12 +75,22 @@ public final class DeliveryCommands {
     /** Whether a request is a gateway's own, and so needs no permission. */
     public static boolean isHousekeeping(RedisBatch request) {
         for (AtomicCommand each : request.atomicCommands()) {
-            if (each.isTransaction()
-                    || !HOUSEKEEPING.contains(each.commands().getFirst().at(0))) {
+            if (each.isTransaction() || !isHousekeeping(each.commands().getFirst())) {
                 return false;
             }
         }
         return true;
+    }
+
+    public static boolean isHousekeeping(Arguments command) {
+        return HOUSEKEEPING.contains(command.at(0));
+    }
+
+    /** Returns a sweep for which every delivery is lost. */
+    public static Arguments sweepAll() {
+        return new Arguments(Stream.of(SWEEP, "0", "0", Long.toString(Long.MAX_VALUE))
+                .map(Bytes::utf8)
+                .toList());
     }
 
     /** Returns the client's command. */

@@ -90,6 +90,9 @@ final class StreamWriter {
     }
 
     int type() {
+        if (reader == RdbFormat.REDIS_5) {
+            return ValueType.STREAM;
+        }
         if (groups.isEmpty()) {
             return entriesAdded == length && maxDeletedId.equals(StreamId.MIN) ? ValueType.STREAM : ValueType.STREAM_2;
         }
@@ -114,7 +117,7 @@ final class StreamWriter {
     private void writeNode(RdbOutput out, List<Element> node) {
         StreamId base = id(node.getFirst(), "id");
         List<Bytes> shared = fields(node.getFirst());
-        ListpackWriter items = new ListpackWriter(reader == RdbFormat.REDIS_7_4)
+        ListpackWriter items = new ListpackWriter(reader == RdbFormat.REDIS_7_4 || reader == RdbFormat.REDIS_5)
                 .add(node.size())
                 .add(0)
                 .add(shared.size());
@@ -151,7 +154,10 @@ final class StreamWriter {
                 .flatMap(owner -> owner.pending().stream())
                 .sorted(Comparator.comparing(Pending::id))
                 .toList();
-        out.number(ValueWriter.number(group.element(), "entriesRead")).number(all.size());
+        if (type != ValueType.STREAM) {
+            out.number(ValueWriter.number(group.element(), "entriesRead"));
+        }
+        out.number(all.size());
         all.forEach(each -> out.raw(each.id().toBytes())
                 .littleEndian(each.deliveredMillis(), Long.BYTES)
                 .number(each.deliveries()));

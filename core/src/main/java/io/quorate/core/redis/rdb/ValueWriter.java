@@ -30,7 +30,8 @@ public record ValueWriter(int type, Consumer<RdbOutput> content) {
      * @param elements those of one valid value. They are iterated several times, and not kept
      * @param reader decides what the servers disagree on. {@link RdbFormat#REDIS_7_4} gets Redis's encoding of the TTLs of fields
      *     and of {@linkplain #isDisputed disputed} entries, and all others that of Valkey 9.1. Only {@link RdbFormat#REDIS_7_2}
-     *     gets the active times of consumers, which Redis 7.0 cannot load
+     *     gets the active times of consumers, which Redis 7.0 cannot load. {@link RdbFormat#REDIS_5} gets streams without
+     *     their counters
      */
     public static ValueWriter of(Iterable<Element> elements, RdbFormat reader) {
         return switch (Elements.typeOf(elements.iterator().next())) {

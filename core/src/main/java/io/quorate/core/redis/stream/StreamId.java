@@ -120,7 +120,7 @@ public record StreamId(long millis, long sequence) implements Comparable<StreamI
         return packer.bigEndian(millis, Long.BYTES).bigEndian(sequence, Long.BYTES);
     }
 
-    Optional<StreamId> next() {
+    public Optional<StreamId> next() {
         return equals(MAX)
                 ? Optional.empty()
                 : Optional.of(new StreamId(sequence == -1 ? millis + 1 : millis, sequence + 1));

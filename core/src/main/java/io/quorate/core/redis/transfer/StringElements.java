@@ -37,7 +37,7 @@ public final class StringElements {
         return first.kind() == Kind.STRING_HEADER && number(first) <= Limits.MAX_VALUE_BYTES;
     }
 
-    /** Returns the value of a string that {@link #fitsOneRecord}, from the elements that a leader has sent. */
+    /** Returns the value of a string that fits in memory, from the elements that a leader has sent. */
     public static Value join(Element header, Iterator<Element> chunks) {
         byte[] bytes = new byte[(int) number(header)];
         chunks.forEachRemaining(chunk -> chunk.parts().getLast().copyTo(bytes, (int) number(chunk)));

@@ -75,7 +75,7 @@ public final class TransferCommands {
     }
 
     /** Returns an atomic command whose reply is a {@link #page}, an error, or null if the key does not exist. */
-    public static AtomicCommand read(Bytes key, long cursor, int limit) {
+    public static Arguments read(Bytes key, long cursor, int limit) {
         return new Arguments(List.of(text(READ.name()), key, text(cursor), text(limit)));
     }
 

@@ -21,6 +21,7 @@ import io.quorate.core.replica.evaluation.CommandEvaluator.TooLarge;
 import io.quorate.core.replica.lock.Footprint;
 import io.quorate.core.replica.state.LongTask;
 import io.quorate.core.wire.RedisCodecV1;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -43,10 +44,10 @@ public final class LongEvaluation implements LongTask {
             implements CommandEvaluator.Pending {}
 
     /** @param parts none if nothing changes; the last one ends with the retry record */
-    public record Result(Reply reply, Parts parts, SpaceUse spaceUse, boolean hasPublished) {
+    public record Result(Reply reply, Parts parts, SpaceUse spaceUse, boolean hasPublished, BitSet databases) {
 
         public static Result unchanged(Reply reply) {
-            return new Result(reply, Parts.none(), SpaceUse.NONE, false);
+            return new Result(reply, Parts.none(), SpaceUse.NONE, false, new BitSet());
         }
 
         public boolean lacksMemory() {
@@ -108,6 +109,7 @@ public final class LongEvaluation implements LongTask {
             return Result.unchanged(Errors.failure("ERR the flush has read too much; nothing was changed"));
         }
         footprint.complete(done.changes().usedKeys());
+        BitSet databases = done.changes().databases(request.database());
         PartWriter parts = new PartWriter(start, partBytes, budget, view.createdIds());
         parts.addAll(done.changes(), view, request);
         if (!parts.isEmpty()) {
@@ -118,6 +120,6 @@ public final class LongEvaluation implements LongTask {
                     SystemKeys.ofRetry(attempt.gateway(), attempt.session(), 0),
                     parts.record(RedisCodecV1.encode(retry))));
         }
-        return new Result(done.reply(), parts.finish(), done.spaceUse(), parts.hasPublished());
+        return new Result(done.reply(), parts.finish(), done.spaceUse(), parts.hasPublished(), databases);
     }
 }

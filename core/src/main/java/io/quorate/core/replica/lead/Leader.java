@@ -7,6 +7,7 @@ import io.quorate.api.WriteRequest;
 import io.quorate.core.activity.TransactionCounts;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.Directive;
 import io.quorate.core.message.FeedRequest;
@@ -55,6 +56,8 @@ public final class Leader {
     private final List<LeaderComponent> components;
     private final LoadCounter load;
     private final SizeLimits sizes;
+    private final ReadOnlyDatabases readOnly;
+    private final CopyRequests copies;
     private final long barrier;
     private boolean established;
 
@@ -69,11 +72,19 @@ public final class Leader {
         this.quorum = new Quorum(replica, context, worker.memory(), directive, this::advance);
         this.pipeline = LeaderContext.of(replica, context, quorum, worker.transactions());
         this.sizes = new SizeLimits(replica, context, pipeline.locks());
-        WriteLimits limits = new WriteLimits(replica, context, quorum, worker.backpressure(), sizes);
+        WriteLimits limits = new WriteLimits(pipeline, quorum, worker.backpressure(), sizes);
+        this.readOnly = limits.readOnly;
+        this.copies = new CopyRequests(pipeline, worker.memory(), readOnly);
         this.transactions = new Transactions(pipeline, limits, worker.transactions(), worker.horizons());
         this.readers = Readers.of(pipeline, worker.memory(), barrier);
         this.writers = Writers.of(
-                pipeline, limits, quorum.responder, worker.redis(), transactions.coordinator, readers.watches());
+                pipeline,
+                limits,
+                quorum.responder,
+                worker.redis(),
+                transactions.coordinator,
+                readers.watches(),
+                copies);
         this.backupStream = new BackupStream(replica, context, quorum.lease, writers.staged());
         this.barrierQueue = new BarrierQueue(replica, context);
         this.components = Stream.of(
@@ -82,7 +93,7 @@ public final class Leader {
                         transactions.components(),
                         writers.components(),
                         readers.components(),
-                        List.<LeaderComponent>of(barrierQueue, sizes))
+                        List.<LeaderComponent>of(barrierQueue, sizes, readOnly, copies.snapshots, copies.changes))
                 .flatMap(List::stream)
                 .toList();
         quorum.updateLearners(directive.learners());
@@ -91,7 +102,14 @@ public final class Leader {
     public void start() {
         replica.transactions().load();
         pipeline.openEntry().add(new Change.Barrier());
-        writers.staged().inherit();
+        if (readOnly.mayBeStored()) {
+            writers.staged().read(SystemKeys.READ_ONLY, new RequestView(pipeline), stored -> {
+                readOnly.inherit(stored);
+                writers.staged().inherit();
+            });
+        } else {
+            writers.staged().inherit();
+        }
         flush();
         establishIfReady();
     }
@@ -176,6 +194,7 @@ public final class Leader {
 
     public void taskEnded(LongTask task) {
         writers.longRequests().taskEnded(task);
+        copies.snapshots.taskEnded(task);
     }
 
     /** Appends an entry at which the replicas compare their states. */
@@ -231,6 +250,8 @@ public final class Leader {
         writers.sweeper().applied(entry);
         writers.longRequests().applied(entry);
         sizes.applied(entry);
+        copies.snapshots.applied(entry);
+        copies.changes.applied(entry);
         backupStream.emitApplied();
     }
 

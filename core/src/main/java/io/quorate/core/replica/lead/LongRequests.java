@@ -222,6 +222,11 @@ final class LongRequests implements LeaderComponent {
         run.isWriting = true;
         run.changed = null;
         RedisBatchLog log = run.request.log();
+        if (limits.readOnly.refuses(run.batch().atomicCommands().getFirst(), result.databases())) {
+            log.add(ReadOnlyDatabases.ERROR);
+            finish(run);
+            return;
+        }
         if (limits.sizes
                 .of(Databases.prefix(run.request.input().request().database()))
                 .filter(database -> database.refuses(result.spaceUse()))

@@ -232,6 +232,11 @@ final class Participant implements LeaderComponent {
 
     /** Returns how the request continues if the intent cannot be logged now. */
     private Optional<Next> obstacle(Call call, TransactionRequest.Prepare request, Claim claim) {
+        if (!limits.readOnly.isEmpty()
+                && limits.readOnly.refuses(
+                        request.keys().stream().filter(KeyUse::changes).map(KeyUse::key))) {
+            return Optional.of(new Next.Reject(ReadOnlyDatabases.REJECTION));
+        }
         boolean addsData = request.keys().stream().anyMatch(use -> use.access() == KeyUse.Access.WRITE);
         Optional<Outcome.NotApplied> rejection = addsData && limits.diskSpace() != DiskSpace.SUFFICIENT
                 ? Optional.of(limits.diskFull())

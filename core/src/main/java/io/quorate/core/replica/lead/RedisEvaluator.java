@@ -263,6 +263,7 @@ final class RedisEvaluator {
     private final NotificationSetting notifications;
     private final Coordinator coordinator;
     private final LongRequests longRequests;
+    private final CopyRequests copies;
     private final Waiters waiters;
     private final CommandEvaluator evaluator;
     private final Budget budget = new Budget();
@@ -276,7 +277,9 @@ final class RedisEvaluator {
             WriteLimits limits,
             NotificationSetting notifications,
             Coordinator coordinator,
-            LongRequests longRequests) {
+            LongRequests longRequests,
+            CopyRequests copies) {
+        this.copies = copies;
         this.longRequests = longRequests;
         this.coordinator = coordinator;
         this.leader = leader;
@@ -418,8 +421,12 @@ final class RedisEvaluator {
         if (isReplayed && log.hasNext() && batch.lacksRemoteKeys()) {
             return Next.ACQUIRE;
         }
+        if (isReplayed && log.hasNext() && log.replies().isEmpty() && CopyRequests.includes(log.next())) {
+            return copies.evaluate(detached(batch, log, KeyspaceEvents.NONE), waiters);
+        }
         Optional<Next> wait = Optional.empty();
         while (log.hasNext()
+                && !CopyRequests.includes(log.next())
                 && wait.isEmpty()
                 && !batch.view.hasMisses()
                 && log.replyBytes() < maxReplyBytes
@@ -503,6 +510,13 @@ final class RedisEvaluator {
 
     /** Logs a command that has run, if there is room for it. */
     private Optional<Next> accept(Done done, PendingBatch batch, RedisBatchLog log) {
+        int database = batch.request.database();
+        if (!limits.readOnly.isEmpty()
+                && (limits.readOnly.refuses(batch.running, done.changes().databases(database))
+                        || (batch.waiter != null && batch.request.writes() && limits.readOnly.has(database)))) {
+            log.add(ReadOnlyDatabases.ERROR);
+            return Optional.empty();
+        }
         LimitedDatabase limited = limits.sizes.isEmpty()
                 ? null
                 : limits.sizes.use(done.changes().usedKeys()).orElse(null);
@@ -532,11 +546,16 @@ final class RedisEvaluator {
             return new Next.AwaitTurn(limited.get()::await);
         }
 
+        return longRequests.next(detached(batch, log, events));
+    }
+
+    /** Returns the first command of a request, in a form that can run off the event loop. */
+    private LongRequests.Request detached(PendingBatch batch, RedisBatchLog log, KeyspaceEvents events) {
         Interpreter.Scope scope = new Interpreter.Scope(
                 batch.scope.user(), batch.scope.permissions(), batch.scope.programs(), leader.ownsOnAnotherThread());
         var input = new LongEvaluation.Input(
                 batch.request, scope, events, batch.misdirected().orElseThrow(), context.level());
-        return longRequests.next(new LongRequests.Request(batch, input, log, () -> finish(batch, log)));
+        return new LongRequests.Request(batch, input, log, () -> finish(batch, log));
     }
 
     private Next load(PendingBatch batch) {

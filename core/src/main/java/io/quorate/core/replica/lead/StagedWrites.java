@@ -323,7 +323,8 @@ final class StagedWrites implements LeaderComponent {
         writes.remove().ended().accept(index);
     }
 
-    private void read(Bytes id, RequestView view, Consumer<Optional<Record>> then) {
+    /** Reads one system record at a time, and tries again until the term ends. */
+    void read(Bytes id, RequestView view, Consumer<Optional<Record>> then) {
         Optional<Record> found = view.read(Space.SYSTEM, id);
         if (view.hasMisses()) {
             view.load(() -> read(id, view, then), () -> {

@@ -381,6 +381,12 @@ final class Waiters implements LeaderComponent {
         return ready;
     }
 
+    /** Makes all waiters try again, because their commands may now be refused. */
+    void wakeAll() {
+        removeAndWake(
+                waiters.values().stream().filter(waiter -> waiter.held == null).toList());
+    }
+
     private void wake(Waiter waiter) {
         replica.responder().respond(waiter.client, new ClientReply.Executed(new RedisOutcome.Woken()));
     }

@@ -184,6 +184,9 @@ final class WriteEvaluator {
      * of feature level 4, when other gateways may already have used other databases.
      */
     private Next clear(Attempt attempt) {
+        if (!limits.readOnly.isEmpty()) {
+            return attempt.refuse(ReadOnlyDatabases.REJECTION);
+        }
         if (Databases.isFlushKey(attempt.request.key())
                 && Databases.anyIsMarked(key -> attempt.view.read(Space.KEYS, key))) {
             return new Next.Reject(
@@ -211,6 +214,12 @@ final class WriteEvaluator {
     /** Accepts a write that is not a retry. */
     private Next accept(Attempt attempt) {
         WriteRequest request = attempt.request;
+        if (!limits.readOnly.isEmpty()
+                && limits.readOnly.refuses(request.commands().stream()
+                        .filter(each -> !(each instanceof Command.Get))
+                        .map(Command::key))) {
+            return attempt.refuse(ReadOnlyDatabases.REJECTION);
+        }
         if (attempt.lacksRemoteKeys()) {
             return Next.ACQUIRE;
         }

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 /** Admission control for writes: rejects those that cannot commit in time, and applies backpressure. */
 final class WriteLimits {
     final SizeLimits sizes;
+    final ReadOnlyDatabases readOnly;
     private final Replica replica;
     private final WorkerContext context;
     private final Backpressure pressure;
@@ -31,10 +32,11 @@ final class WriteLimits {
     private final StallDetector stall;
     private final WriteResponder responder;
 
-    WriteLimits(Replica replica, WorkerContext context, Quorum quorum, Backpressure pressure, SizeLimits sizes) {
+    WriteLimits(LeaderContext leader, Quorum quorum, Backpressure pressure, SizeLimits sizes) {
         this.sizes = sizes;
-        this.replica = replica;
-        this.context = context;
+        this.readOnly = new ReadOnlyDatabases(leader);
+        this.replica = leader.replica();
+        this.context = leader.worker();
         this.pressure = pressure;
         this.term = quorum.term;
         this.stall = quorum.stall;

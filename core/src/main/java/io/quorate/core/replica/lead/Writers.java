@@ -29,13 +29,14 @@ record Writers(
             WriteResponder responder,
             RedisRuntime runtime,
             Coordinator coordinator,
-            Watches watches) {
+            Watches watches,
+            CopyRequests copies) {
         NotificationSetting notifications = new NotificationSetting(leader);
         StagedWrites staged = new StagedWrites(leader, limits, watches);
         LongRequests longRequests = new LongRequests(leader, staged, limits);
         return new Writers(
                 new WriteEvaluator(leader, limits, responder),
-                new RedisEvaluator(leader, runtime, limits, notifications, coordinator, longRequests),
+                new RedisEvaluator(leader, runtime, limits, notifications, coordinator, longRequests, copies),
                 longRequests,
                 staged,
                 new ExpirySweeper(leader, notifications));

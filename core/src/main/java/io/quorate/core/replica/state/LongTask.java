@@ -22,4 +22,9 @@ public interface LongTask {
     }
 
     void run(Host host);
+
+    /** Whether the task keeps its snapshot until it is released, so that it can be run again once it has ended. */
+    default boolean keepsSnapshot() {
+        return false;
+    }
 }

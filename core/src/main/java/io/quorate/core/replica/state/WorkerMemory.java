@@ -16,6 +16,12 @@ public final class WorkerMemory {
 
     public final TableMemory tables = new TableMemory();
     final MessageRing.Pool messages;
+
+    /** The leaders that remember the names of changed keys, and the memory of those names. */
+    public int changeTrackers;
+
+    public long changedKeyBytes;
+
     private final WorkerSettings settings;
     private long transferBytes;
     private long retainedBytes;

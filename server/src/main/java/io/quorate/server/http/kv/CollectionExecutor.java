@@ -51,6 +51,10 @@ final class CollectionExecutor {
         return service.map().partitioning();
     }
 
+    int level() {
+        return service.level();
+    }
+
     boolean isUpgraded() {
         return service.level() >= FeatureLevel.V0_4;
     }
@@ -182,6 +186,7 @@ final class CollectionExecutor {
         String detail = Character.toUpperCase(codeAndMessage[1].charAt(0)) + codeAndMessage[1].substring(1) + ".";
         return switch (codeAndMessage[0]) {
             case "NOPERM" -> ProblemException.of(Problem.FORBIDDEN, "The user's roles do not permit this request.");
+            case "READONLY" -> ProblemException.of(Problem.FORBIDDEN, detail);
             case "OOM" -> ProblemException.of(Problem.OVERLOADED, detail);
             case "MISCONF" -> ProblemException.of(Problem.DISK_FULL, detail);
             case "WRONGTYPE" ->

@@ -6,9 +6,11 @@ import io.quorate.api.Limits;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.json.ElementJson;
+import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.transfer.Elements;
 import io.quorate.core.redis.transfer.TransferCommands;
+import io.quorate.core.wire.CopyCommandsV1;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.ProblemException;
 import io.quorate.server.http.exchange.Query;
@@ -26,23 +28,26 @@ public final class CollectionReads {
 
     static void handle(Exchange exchange, Bytes key, CollectionExecutor executor) {
         Query query = exchange.query(PARAMETERS);
-        String cursor = query.text("cursor").orElse("0");
+        Cursors.Snapshot snapshot = Cursors.Snapshot.of(query, executor.level());
+        String cursor = snapshot.position().orElse("0");
         if (!cursor.matches("\\d{1,18}")) {
             throw ProblemException.badRequest("Invalid cursor. Read the collection again without a cursor.");
         }
         int limit = query.number("limit", 1, Elements.MAX_LIMIT, DEFAULT_LIMIT);
-        executor.run(
-                exchange,
-                key,
-                false,
-                0,
-                List.of(TransferCommands.read(key, Long.parseLong(cursor), limit)),
-                replies -> {
-                    if (replies.getFirst() instanceof Reply.Null) {
-                        throw ProblemException.of(Problem.KEY_NOT_FOUND, "Key '" + key + "' does not exist.");
-                    }
-                    respond(exchange, key, TransferCommands.page(replies.getFirst()), executor);
-                });
+        Arguments page = TransferCommands.read(key, Long.parseLong(cursor), limit);
+        Arguments command = snapshot.id().isEmpty() ? page : CopyCommandsV1.at(snapshot.id(), page);
+        Runnable read = () -> executor.run(exchange, key, false, 0, List.of(command), replies -> {
+            if (replies.getFirst() instanceof Reply.Null) {
+                throw ProblemException.of(Problem.KEY_NOT_FOUND, "Key '" + key + "' does not exist.");
+            }
+            respond(exchange, key, TransferCommands.page(replies.getFirst()), snapshot, executor);
+        });
+        if (snapshot.isNew()) {
+            Arguments open = CopyCommandsV1.snapshot(snapshot.id(), key, Cursors.Snapshot.COLLECTION_IDLE_MILLIS);
+            executor.run(exchange, key, false, 0, List.of(open), _ -> read.run());
+        } else {
+            read.run();
+        }
     }
 
     private static Element truncated(Element element) {
@@ -60,7 +65,12 @@ public final class CollectionReads {
                 : element;
     }
 
-    private static void respond(Exchange exchange, Bytes key, TransferCommands.Page page, CollectionExecutor executor) {
+    private static void respond(
+            Exchange exchange,
+            Bytes key,
+            TransferCommands.Page page,
+            Cursors.Snapshot snapshot,
+            CollectionExecutor executor) {
         boolean isMinimal = KvHandler.MINIMAL.equals(exchange.header("Prefer"));
         boolean hasTtls = isMinimal || "field-ttls".equals(exchange.header("Prefer"));
         List<Element> elements = page.elements().stream()
@@ -85,7 +95,7 @@ public final class CollectionReads {
                 json.writeBooleanProperty("truncated", true);
             }
             if (page.next() != 0) {
-                json.writeStringProperty("cursor", Long.toString(page.next()));
+                json.writeStringProperty("cursor", snapshot.at(Long.toString(page.next())));
             }
         });
     }

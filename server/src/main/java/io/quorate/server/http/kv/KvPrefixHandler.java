@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -83,7 +84,12 @@ public final class KvPrefixHandler {
 
     private void page(Exchange exchange, Query query, boolean withValues) {
         Bytes prefix = RequestKeys.prefix(query);
-        Supplier<MergedScan> scans = scans(query, withValues ? ScanDetail.VALUES : ScanDetail.KEYS);
+        Cursors.Snapshot cursor = Cursors.Snapshot.of(query, service.level());
+        Supplier<MergedScan> scans = scans(query, cursor.position(), withValues ? ScanDetail.VALUES : ScanDetail.KEYS);
+        if (!cursor.id().isEmpty()) {
+            pageOfSnapshot(exchange, query, cursor, scans);
+            return;
+        }
         int partitions = service.map().partitions();
         boolean isTagged = partitions > 0 && taggedListings < MAX_TAGGED_LISTINGS && Partitioning.hasHashTag(prefix);
         if (!isTagged) {
@@ -99,9 +105,29 @@ public final class KvPrefixHandler {
                 scans,
                 scan -> {
                     count.accept(-1);
-                    respond(exchange, query, withValues, scan);
+                    respond(exchange, query, cursor, scan);
                 });
         page.start(TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
+    }
+
+    private void pageOfSnapshot(Exchange exchange, Query query, Cursors.Snapshot cursor, Supplier<MergedScan> scans) {
+        Bytes prefix = RequestKeys.prefix(query);
+        if (!exchange.permissions().canRead(prefix)) {
+            throw ProblemException.of(settings.access().deny(exchange.caller(), "list " + prefix));
+        }
+        if (!query.flag("values")) {
+            throw ProblemException.badRequest("A snapshot requires values=true.");
+        }
+        if (settings.access().auditsAllRequests()) {
+            settings.access().audit("asked", exchange.caller(), "list " + prefix, "served");
+        }
+        int partitions = admitScan().partitions();
+        MergedScan scan = scans.get();
+        run(
+                exchange,
+                scan,
+                request -> cursor.request(request, partitions),
+                () -> respond(exchange, query, cursor, scan));
     }
 
     private void count(Exchange exchange, Query query) {
@@ -142,17 +168,17 @@ public final class KvPrefixHandler {
 
     private void scannedCount(Exchange exchange, Bytes prefix) {
         CountScan scan = new CountScan(admitScan(), prefix);
-        run(exchange, scan, () -> {
+        run(exchange, scan, ClientRequest.Scan::new, () -> {
             throwIfFailed(scan.failure());
             exchange.with(KvHeaders.CONSISTENCY, LINEARIZABLE)
                     .json(200, json -> json.writeNumberProperty("count", scan.count()));
         });
     }
 
-    private Supplier<MergedScan> scans(Query query, ScanDetail detail) {
+    private Supplier<MergedScan> scans(Query query, Optional<String> cursor, ScanDetail detail) {
         Bytes prefix = RequestKeys.prefix(query);
         int limit = query.number("limit", 1, ScanRequest.MAX_LIMIT, DEFAULT_LIMIT);
-        Bytes from = Cursors.next(query);
+        Bytes from = Cursors.next(cursor);
         Delimiters delimiters = delimiters(query);
         return () -> new MergedScan(service.map().partitioning(), prefix, from, limit, detail, delimiters);
     }
@@ -165,7 +191,8 @@ public final class KvPrefixHandler {
         return new Delimiters(characters);
     }
 
-    private static void respond(Exchange exchange, Query query, boolean withValues, MergedScan scan) {
+    private static void respond(Exchange exchange, Query query, Cursors.Snapshot cursor, MergedScan scan) {
+        boolean withValues = query.flag("values");
         if (scan.records().isEmpty()) {
             throwIfFailed(scan.failure());
         }
@@ -190,7 +217,8 @@ public final class KvPrefixHandler {
                 ResponseJson.objects(json, "prefixes", groups, group -> ResponseJson.bytes(json, "prefix", group));
             }
             json.writeNumberProperty("count", items.size());
-            scan.next().ifPresent(next -> json.writeStringProperty("cursor", Cursors.ofNext(next)));
+            (cursor.isNew() ? Optional.of("") : scan.next().map(Cursors::ofNext))
+                    .ifPresent(next -> json.writeStringProperty("cursor", cursor.at(next)));
         });
     }
 
@@ -212,10 +240,14 @@ public final class KvPrefixHandler {
                     "This request deletes every key with the prefix. Add confirm=yes to proceed. Nothing"
                             + " was deleted.");
         }
-        Supplier<MergedScan> scans = scans(query, ScanDetail.KEYS);
+        Supplier<MergedScan> scans = scans(query, query.text("cursor"), ScanDetail.KEYS);
         admitScan();
         MergedScan scan = scans.get();
-        run(exchange, scan, () -> deleteAll(exchange, Cursors.next(query), scan));
+        run(
+                exchange,
+                scan,
+                ClientRequest.Scan::new,
+                () -> deleteAll(exchange, Cursors.next(query.text("cursor")), scan));
     }
 
     private void deleteAll(Exchange exchange, Bytes from, MergedScan scan) {
@@ -238,9 +270,10 @@ public final class KvPrefixHandler {
                 .advance();
     }
 
-    private void run(Exchange exchange, PartitionScans scans, Runnable onEnd) {
+    private void run(
+            Exchange exchange, PartitionScans scans, Function<ScanRequest, ClientRequest> requests, Runnable onEnd) {
         inFlight++;
-        new ScanDriver(service, settings.requestTimeoutMillis(), exchange, scans, () -> {
+        new ScanDriver(service, settings.requestTimeoutMillis(), exchange, scans, requests, () -> {
                     inFlight--;
                     onEnd.run();
                 })

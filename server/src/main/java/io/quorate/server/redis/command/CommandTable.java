@@ -19,7 +19,8 @@ public final class CommandTable {
 
     private static final List<CommandSpec<Preparation>> SORTED = List.copyOf(byName().values());
 
-    private static final CommandIndex<Preparation> INDEX = new CommandIndex<>(SORTED);
+    private static final CommandIndex<Preparation> INDEX = new CommandIndex<>(
+            Stream.concat(SORTED.stream(), MigrationCommands.all().stream()).toList());
     private static final CommandIndex<Preparation> SENTINEL = new CommandIndex<>(SentinelCommands.all(SORTED));
 
     private CommandTable() {}

@@ -11,6 +11,7 @@ import io.quorate.server.redis.pubsub.SubscriptionCounts;
 import io.quorate.server.redis.pubsub.Subscriptions;
 import io.quorate.server.redis.pubsub.Tracking;
 import io.quorate.server.redis.stats.KeyspaceStats;
+import io.quorate.server.redis.stats.Migrations;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -24,7 +25,8 @@ public record SharedState(
         Subscriptions subscriptions,
         Tracking tracking,
         Monitors monitors,
-        KeyspaceStats keyspace) {
+        KeyspaceStats keyspace,
+        Migrations migrations) {
     /** See {@link Subscriptions#Subscriptions} for the last two parameters. Subscriptions may take twice {@code maxUnsentBytes}. */
     public static SharedState of(
             PeerQueries peers,
@@ -42,6 +44,7 @@ public record SharedState(
                         maxUnsentBytes),
                 new Tracking(leaders, scheduler, maxUnsentBytes),
                 new Monitors(peers, scheduler),
-                new KeyspaceStats());
+                new KeyspaceStats(),
+                new Migrations());
     }
 }

@@ -15,6 +15,7 @@ import io.quorate.server.redis.execution.RedisSettings;
 import io.quorate.server.redis.execution.SharedState;
 import io.quorate.server.redis.peers.PositionSource;
 import io.quorate.server.redis.pubsub.PubSubMetrics;
+import io.quorate.server.redis.stats.Migrations;
 import io.quorate.server.wiring.SecureLinks;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -33,6 +34,7 @@ final class ClientServers {
     private final ScanPositionClient positions;
     private final LocalWorkerService service;
     private final PubSubMetrics pubSub;
+    private final Migrations migrations;
     private final ClientMemory memory;
     private volatile int redisPort;
 
@@ -48,6 +50,7 @@ final class ClientServers {
         this.service = service;
         this.memory =
                 new ClientMemory(clientMemoryBytes(options), (millis, step) -> vertx.setTimer(millis, _ -> step.run()));
+        this.migrations = shared.migrations();
         this.pubSub = shared.subscriptions().metrics();
         HttpSettings settings = HttpSettings.of(options.host(), options.httpPort())
                 .withAllowedHosts(options.allowedHosts())
@@ -186,7 +189,8 @@ final class ClientServers {
                 redis.map(server -> server.tracking().flushes()).orElse(0L),
                 redis.map(server -> server.discovery().forwarded()).orElse(0L),
                 redis.map(server -> server.discovery().switches()).orElse(0L),
-                redis.filter(server -> server.discovery().isCutOff()).isPresent());
+                redis.filter(server -> server.discovery().isCutOff()).isPresent(),
+                migrations.state());
         return stats.with(memory.usage(), http.watches(), ofRedis, pubSub, service.storeStats());
     }
 }

@@ -87,16 +87,17 @@ final class LongTaskRunner {
         Consumer<WorkerCore> ended = running -> running.taskEnded(partition, task, Clock.SYSTEM.now());
         Run run;
         try {
-            run = new Run(store.openView(partition));
+            Run previous = runs.get(task);
+            run = new Run(previous == null ? store.openView(partition) : previous.view);
         } catch (CorruptionException corruption) {
             onCorruption.accept(corruption);
             core.post(ended);
             return;
         }
         runs.put(task, run);
-        started.increment();
+        started.add(task.keepsSnapshot() ? 0 : 1);
         threads.execute(() -> {
-            try (var _ = run.view) {
+            try (var _ = task.keepsSnapshot() ? null : run.view) {
                 task.run(run);
             } catch (CorruptionException corruption) {
                 onCorruption.accept(corruption);
@@ -106,7 +107,11 @@ final class LongTaskRunner {
                     core.failed(e);
                 }
             }
-            run.hasEnded = true;
+            if (task.keepsSnapshot()) {
+                run.releaseMemory();
+            } else {
+                run.hasEnded = true;
+            }
             core.post(ended);
         });
     }
@@ -147,11 +152,14 @@ final class LongTaskRunner {
         }
 
         void cancel() {
-            synchronized (this) {
-                isCancelled = true;
-                FREE_BYTES.addAndGet(reservedBytes);
-            }
+            isCancelled = true;
+            releaseMemory();
             view.close();
+        }
+
+        synchronized void releaseMemory() {
+            FREE_BYTES.addAndGet(reservedBytes);
+            reservedBytes = 0;
         }
 
         @SuppressWarnings("ThreadPriorityCheck") // Only latency depends on it.

@@ -95,7 +95,8 @@ final class WorkerActivity {
                         Optional.of(now.clients().bytes()),
                         Optional.of(redis.longRequests()),
                         Optional.of(redis.redelivered()),
-                        Optional.of((long) redis.trackingClients())),
+                        Optional.of((long) redis.trackingClients()),
+                        Optional.of(redis.migrations())),
                 now.transactions());
     }
 }

@@ -2,11 +2,14 @@ package io.quorate.server.wiring.worker;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
+import io.quorate.core.activity.MigrationState;
 import io.quorate.server.redis.pubsub.PubSubMetrics;
 import io.quorate.server.telemetry.Telemetry;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /** Registers a worker's statistics as {@code quorate_…} metrics, in base units. */
 public final class WorkerMeters {
@@ -63,6 +66,7 @@ public final class WorkerMeters {
         meters.bindRedis();
         meters.bindPubSub();
         meters.bindDiscovery();
+        meters.bindMigrations();
         meters.bindTransactions();
         meters.counter("quorate.watch.changes", "Changes sent to watches.", WorkerStats::changesWatched);
     }
@@ -161,6 +165,38 @@ public final class WorkerMeters {
                 current -> current.redis().trackingFlushes());
     }
 
+    private void bindMigrations() {
+        gauge(
+                "quorate.redis.read.only.databases",
+                "Number of Redis databases that this worker refuses to write, as their leader, since a reverse migration.",
+                current -> current.redis().migrations().readOnly().size());
+        for (String direction : MigrationState.DIRECTIONS) {
+            Function<WorkerStats, Stream<MigrationState.Report>> reports =
+                    current -> current.redis().migrations().running().stream()
+                            .filter(each -> each.direction().equals(direction));
+            gauge(
+                    "quorate.migration.lag.seconds",
+                    "Largest lag of the migrations that report to this worker, or 0 if there is none.",
+                    current -> reports.apply(current)
+                                    .mapToLong(MigrationState.Report::lagMillis)
+                                    .max()
+                                    .orElse(0)
+                            / 1e3,
+                    "direction",
+                    direction);
+            MigrationState.PHASES.forEach(phase -> gauge(
+                    "quorate.migrations",
+                    "Number of migrations that report to this worker.",
+                    current -> (double) reports.apply(current)
+                            .filter(each -> each.phase().equals(phase))
+                            .count(),
+                    "direction",
+                    direction,
+                    "phase",
+                    phase));
+        }
+    }
+
     private void bindDiscovery() {
         counter(
                 "quorate.redis.forwarded",
@@ -229,8 +265,9 @@ public final class WorkerMeters {
         }
     }
 
-    private void gauge(String name, String description, ToDoubleFunction<WorkerStats> value) {
+    private void gauge(String name, String description, ToDoubleFunction<WorkerStats> value, String... tags) {
         Gauge.builder(name, () -> value.applyAsDouble(stats.get()))
+                .tags(tags)
                 .description(description)
                 .tags(telemetry.tags())
                 .register(telemetry.registry());

@@ -7,6 +7,7 @@ import io.quorate.core.access.Permissions;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.log.Space;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.KeyValueStore;
@@ -20,6 +21,7 @@ import io.quorate.server.redis.execution.SharedState;
 import io.quorate.server.redis.peers.SharedScripts;
 import io.quorate.server.redis.pubsub.SubscriptionCounts;
 import io.quorate.server.redis.stats.KeyspaceStats;
+import io.quorate.server.redis.stats.Migrations;
 import io.quorate.server.store.json.JsonStore;
 import io.quorate.server.wiring.Release;
 import io.quorate.server.wiring.WorkerRedisConfig;
@@ -48,6 +50,7 @@ final class WorkerRedisEnvironment implements RedisEnvironment {
     private final ScriptEngine scripts;
     private final SubscriptionCounts counts;
     private final KeyspaceStats stats;
+    private final Migrations migrations;
     private final KeyValueStore store;
     private final AccessService access;
     private final Counters counters;
@@ -67,6 +70,7 @@ final class WorkerRedisEnvironment implements RedisEnvironment {
         this.scripts = shared.scripts().engine();
         this.counts = shared.subscriptions().counts();
         this.stats = shared.keyspace();
+        this.migrations = shared.migrations();
         this.store = store;
         this.access = access;
         this.counters = counters;
@@ -176,6 +180,18 @@ final class WorkerRedisEnvironment implements RedisEnvironment {
         } catch (CorruptionException reportedByReads) {
             return true;
         }
+    }
+
+    @Override
+    public boolean storesReadOnly(int partition) {
+        return readNow(partition, Space.SYSTEM, SystemKeys.READ_ONLY)
+                .map(stored -> stored.record().isPresent())
+                .orElse(true);
+    }
+
+    @Override
+    public void readOnly(int partition, List<Integer> databases) {
+        migrations.readOnly(partition, databases);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.quorate.server.wiring.worker;
 
+import io.quorate.core.activity.MigrationState;
 import io.quorate.core.activity.TransactionCounts;
 import io.quorate.core.port.ClientMemory;
 import io.quorate.server.http.watch.WatchMetrics;
@@ -65,7 +66,8 @@ public record WorkerStats(
             long trackingFlushes,
             long forwarded,
             long masterSwitches,
-            boolean isCutOff) {}
+            boolean isCutOff,
+            MigrationState migrations) {}
 
     /** The statistics before the first sample. */
     public static final WorkerStats NONE = new WorkerStats(
@@ -84,7 +86,7 @@ public record WorkerStats(
             0,
             0,
             new ClientMemory.Usage(0, 0, 0, 0, 0),
-            new Redis(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false),
+            new Redis(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false, MigrationState.NONE),
             new PubSubMetrics(),
             StoreStats.NONE,
             TransactionCounts.Totals.NONE);

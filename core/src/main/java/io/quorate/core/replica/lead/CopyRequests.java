@@ -1,0 +1,95 @@
+package io.quorate.core.replica.lead;
+
+import io.quorate.api.Problem;
+import io.quorate.api.Revision;
+import io.quorate.core.log.Change;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
+import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.replica.copy.ChangedKeys;
+import io.quorate.core.replica.copy.PinnedSnapshots;
+import io.quorate.core.replica.evaluation.LongEvaluation;
+import io.quorate.core.replica.lock.Claim;
+import io.quorate.core.replica.state.WorkerMemory;
+import io.quorate.core.wire.CopyCommandsV1;
+import java.util.List;
+
+/** Evaluates the {@link CopyCommandsV1}, which use the state of the leader instead of a keyspace. */
+final class CopyRequests {
+    private static final List<String> NAMES =
+            List.of(CopyCommandsV1.SNAPSHOT, CopyCommandsV1.AT, CopyCommandsV1.CHANGES, CopyCommandsV1.READ_ONLY);
+
+    private static final Next ENDED = new Next.Reject(
+            Problem.POSITION_GONE, "the snapshot has ended, because it was idle or its partition has another leader");
+
+    final PinnedSnapshots snapshots;
+    final ChangedKeys changes;
+    private final LeaderContext leader;
+    private final ReadOnlyDatabases readOnly;
+
+    CopyRequests(LeaderContext leader, WorkerMemory memory, ReadOnlyDatabases readOnly) {
+        this.leader = leader;
+        this.readOnly = readOnly;
+        this.snapshots = new PinnedSnapshots(leader.replica(), leader.worker());
+        this.changes = new ChangedKeys(leader.replica(), leader.worker(), memory);
+    }
+
+    static boolean includes(AtomicCommand command) {
+        return command instanceof Arguments arguments
+                && arguments.at(0).startsWith(CopyCommandsV1.PREFIX)
+                && NAMES.contains(arguments.keyword(0));
+    }
+
+    /** Evaluates the first command of a request. Its gateway has checked the arguments, the permissions and the feature level. */
+    Next evaluate(LongRequests.Request request, Waiters waiters) {
+        Arguments command = request.input().request().command();
+        return switch (command.keyword(0)) {
+            case CopyCommandsV1.AT -> new Next.AwaitTurn(_ -> read(request, command));
+            case CopyCommandsV1.CHANGES ->
+                reply(
+                        request,
+                        changes.after(
+                                Databases.of(command.at(1)),
+                                Revision.parse(command.keyword(2)).orElse(Revision.NONE)));
+            case CopyCommandsV1.SNAPSHOT ->
+                log(request, Claim.toList(command.at(2)), () -> {
+                    leader.openEntry().close();
+                    leader.openEntry().add(new Change.Time());
+                    leader.openEntry().close();
+                    snapshots.open(
+                            command.at(1).compact(), command.at(2).compact(), Long.parseLong(command.keyword(3)));
+                });
+            default ->
+                log(request, Claim.toClear(), () -> {
+                    readOnly.set(Databases.of(command.at(1)), command.keyword(2).equals("ON"));
+                    leader.commits().await(leader.openEntry().lastAssignedIndex(), waiters::wakeAll);
+                });
+        };
+    }
+
+    private Next log(LongRequests.Request request, Claim claim, Runnable change) {
+        if (leader.locks().blocks(claim)) {
+            return new Next.AwaitLocks(claim);
+        }
+        change.run();
+        request.pending().view.require(leader.openEntry().lastAssignedIndex());
+        return reply(request, Reply.OK);
+    }
+
+    private void read(LongRequests.Request request, Arguments command) {
+        LongEvaluation.Input input = request.input();
+        RedisBatch read = input.request().with(List.of(new Arguments(command.from(2))));
+        snapshots.read(
+                command.at(1),
+                new LongEvaluation.Input(read, input.scope(), input.events(), input.misdirected(), input.level()),
+                reply -> request.pending()
+                        .proceed(reply.map(found -> reply(request, found)).orElse(ENDED)));
+    }
+
+    private static Next reply(LongRequests.Request request, Reply reply) {
+        request.log().add(reply);
+        return request.finish().get();
+    }
+}

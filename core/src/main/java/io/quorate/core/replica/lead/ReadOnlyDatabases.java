@@ -1,0 +1,92 @@
+package io.quorate.core.replica.lead;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Outcome;
+import io.quorate.api.Problem;
+import io.quorate.api.Record;
+import io.quorate.core.log.Space;
+import io.quorate.core.log.SystemKeys;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
+import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.command.InternalCommands;
+import io.quorate.core.redis.delivery.DeliveryCommands;
+import io.quorate.core.replica.state.LeaderComponent;
+import io.quorate.core.replica.table.Lookup;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The Redis databases whose keys a partition refuses to write, as of the end of the log (ADR 87). The record {@link
+ * SystemKeys#READ_ONLY} has one bit for each, the least significant first.
+ */
+final class ReadOnlyDatabases implements LeaderComponent {
+    private static final String DETAIL =
+            "the database is read-only since the cutover of a reverse migration: see 'quorate database allow-writes'";
+    static final Reply ERROR = Errors.failure("READONLY " + DETAIL);
+    static final Outcome.NotApplied REJECTION = new Outcome.NotApplied(Problem.FORBIDDEN, DETAIL);
+
+    private final LeaderContext leader;
+    private final BitSet databases = new BitSet();
+
+    ReadOnlyDatabases(LeaderContext leader) {
+        this.leader = leader;
+    }
+
+    /** Whether earlier leaders may have left a record. Most partitions have none, and need not wait for a load. */
+    boolean mayBeStored() {
+        return leader.openEntry().lookup(Space.SYSTEM, SystemKeys.READ_ONLY) instanceof Lookup.Found
+                || leader.worker().redis().storesReadOnly(leader.replica().partition);
+    }
+
+    void inherit(Optional<Record> stored) {
+        stored.ifPresent(
+                record -> databases.or(BitSet.valueOf(record.value().bytes().toArray())));
+        report(databases);
+    }
+
+    boolean isEmpty() {
+        return databases.isEmpty();
+    }
+
+    boolean has(int database) {
+        return databases.get(database);
+    }
+
+    /** Whether a write of these stored keys is refused. */
+    boolean refuses(Stream<Bytes> keys) {
+        return keys.anyMatch(key -> has(Databases.of(key)));
+    }
+
+    /** Expiry, eviction and redelivery continue. */
+    boolean refuses(AtomicCommand command, BitSet changed) {
+        return databases.intersects(changed)
+                && !(command instanceof Arguments own
+                        && (InternalCommands.find(own).isPresent() || DeliveryCommands.isHousekeeping(own)));
+    }
+
+    /** Logs the change. No key may be locked, so that no earlier write takes effect after it. */
+    void set(int database, boolean isReadOnly) {
+        if (has(database) != isReadOnly) {
+            databases.set(database, isReadOnly);
+            leader.openEntry().makeRoomFor(List.of(), Optional.of(SystemKeys.READ_ONLY));
+            leader.openEntry().putSystem(SystemKeys.READ_ONLY, Bytes.wrap(databases.toByteArray()), Record.NEVER);
+            report(databases);
+        }
+    }
+
+    private void report(BitSet current) {
+        leader.worker()
+                .redis()
+                .readOnly(leader.replica().partition, current.stream().boxed().toList());
+    }
+
+    @Override
+    public void stepDown() {
+        report(new BitSet());
+    }
+}
