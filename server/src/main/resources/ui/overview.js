@@ -136,7 +136,7 @@ const LATENCIES = [
 /** @param {{ polled: import("./poll.js").Polled<Overview> }} properties */
 function Traffic({ polled }) {
   const overview = polled.value;
-  /** @type {{ time: string, kind: string, who: string }[]} */
+  /** @type {{ time: string, kind: string, who: string, what: string }[]} */
   const recent = usePoll(events, POLL_MILLIS).value ?? [];
   const marks = recent.filter(({ kind }) => kind === "suspected").map(({ time, who, what }) => ({ atMillis: Date.parse(time), label: `${who} ${what.endsWith("degraded") ? "degraded" : "failed"}` }));
   const hint = overview?.points.length === 0 ? "The first point takes a few seconds" : "HTTP and Redis, up to one hour";

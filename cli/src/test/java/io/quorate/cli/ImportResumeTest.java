@@ -129,7 +129,9 @@ class ImportResumeTest {
     @Test
     void anExportIsNotResumedFromAnotherCluster() {
         worker.server.createContext("/kv", exchange -> {
-            if (exchange.getRequestURI().getQuery().contains("cursor")) {
+            if (exchange.getRequestURI().getQuery().contains("snapshot")) {
+                StoringWorker.reject(exchange, 400, "bad-request", "Invalid cursor.");
+            } else if (exchange.getRequestURI().getQuery().contains("cursor")) {
                 StoringWorker.reject(exchange, 403, "forbidden", "No.");
             } else {
                 StoringWorker.respond(

@@ -81,7 +81,10 @@ class TransferCommandsTest {
 
         assertThat(run("export", file.toString(), "--prefix", "a/b")).isZero();
         assertThat(file).hasContent(LINE);
-        assertThat(requests).containsExactly("GET /kv?prefix=a%2Fb&limit=1000&values=true ");
+        assertThat(requests)
+                .containsExactly(
+                        "GET /kv?prefix=a%2Fb&limit=4000&values=true&cursor=snapshot ",
+                        "GET /kv?prefix=a%2Fb&limit=4000&values=true ");
         assertThat(printed.toString().strip()).isEqualTo("1 keys written to " + file);
 
         printed.getBuffer().setLength(0);

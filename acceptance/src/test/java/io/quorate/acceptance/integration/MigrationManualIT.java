@@ -8,6 +8,9 @@ import io.quorate.acceptance.cluster.PortBlock;
 import io.quorate.acceptance.harness.RedisConnection;
 import io.quorate.acceptance.redis.ExternalPrograms;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,6 +18,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -37,8 +43,7 @@ import org.slf4j.LoggerFactory;
  * Runs the commands of the migration page in Bash, under BullMQ load, and changes only their ports. {@code
  * -Dquorate.migration.keys} sets the size.
  *
- * <p>The two migrations use different databases, so they share one cluster, which has the flags of both, and in a small run few partitions. The first one
- * exports all of it.
+ * <p>The two migrations use different databases, so they share one cluster, which has the flags of both, and in a small run few partitions. A large run has separate processes, so that a worker can be killed.
  */
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
@@ -72,21 +77,24 @@ class MigrationManualIT {
     private Programs programs = quorate;
     private String variables = "";
 
+    /** The server that receives the changes of the sorted set, or 0. */
+    private volatile int scoring;
+
     MigrationManualIT() throws IOException {
         blocks = Pattern.compile("(?s)```bash\n(.*?)```")
                 .matcher(Files.readString(Path.of("../docs/migrate-from-redis.md")))
                 .results()
                 .map(block -> block.group(1))
                 .toList();
-        assertThat(blocks).hasSize(12);
+        assertThat(blocks).hasSize(13);
     }
 
     @BeforeAll
     void startQuorate() throws IOException {
         install("quorate", List.of(Programs.QUORATE, "\"$@\""));
         String clusterFlags =
-                blocks.get(10).strip().replace("quorate up --port 8000", "").replace("27001", "28001");
-        start("up", blocks.get(0).strip() + clusterFlags + (IS_LARGE ? "" : " --partitions 8"));
+                blocks.get(11).strip().replace("quorate up --port 8000", "").replace("27001", "28001");
+        start("up", blocks.get(0).strip() + clusterFlags + (IS_LARGE ? " --processes" : " --partitions 8"));
     }
 
     @AfterAll
@@ -120,25 +128,101 @@ class MigrationManualIT {
             start("sentinel", "valkey-server %d.conf --sentinel --port %1$d".formatted(sentinel));
             eventually(() -> assertThat(call(sentinel, "PING")).contains("PONG"));
         }
+        script("for i = 1, " + KEYS / 5 + " do redis.call('ZADD', 'scores', 0, 'player-' .. i) end");
+        scoring = 6_379;
+        FutureTask<Long> player = new FutureTask<>(this::play);
+        Thread.ofPlatform().daemon().start(player);
         migrate("sentinel", SENTINELS, List.of(6_379), SENTINEL_PORTS);
+        List<String> digests = digests(6_379);
+        call(
+                6_379,
+                "CONFIG SET min-replicas-to-write 0; FLUSHALL; SET outdated 1; CONFIG SET min-replicas-to-write 1000");
+        migrateBack("sentinel", SENTINELS, SENTINEL_PORTS, true);
+        scoring = 0;
+        long points = player.get();
 
-        run("export", blocks.get(6));
-        start("loaded", blocks.get(7));
-        eventually(() -> assertThat(call(6_390, "PING")).contains("PONG"));
-        run("compare-export", blocks.get(8));
-        assertThat(digests(6_390).equals(digests(6_379)))
+        assertThat(digests(6_379).equals(digests))
                 .as("Valkey's own digests are equal")
                 .isTrue();
-        run("sentinels", blocks.get(9));
-        stop("returned", application("returned", "sentinel", SENTINELS));
-        assertThat(call(6_390, "INFO commandstats")).contains("cmdstat_eval");
-        assertThat(call(6_379, "ROLE")).contains("slave", ":" + port(6_390));
+        String total = script(
+                "local all, sum = redis.call('ZRANGE', 'scores', 0, -1, 'WITHSCORES'), 0 for i = 2, #all, 2 do sum = sum + all[i] end return sum");
+        LOG.warn("{} changes of the sorted set", points);
+        assertThat(total).isEqualTo(":" + points + "\r\n");
+    }
+
+    /** Keeps changing a large sorted set, at a server that does not fail. */
+    private long play() throws IOException {
+        long points = 0;
+        Random random = new Random(1);
+        for (int server = scoring; server > 0; server = scoring) {
+            try (RedisConnection client = new RedisConnection(
+                    new Socket(), new InetSocketAddress(InetAddress.getLoopbackAddress(), port(server)), TIMEOUT)) {
+                while (server == scoring) {
+                    points += client.callRaw("ZINCRBY scores 1 player-" + (1 + random.nextInt(KEYS / 5)))
+                                    .startsWith("$")
+                            ? 1
+                            : 0;
+                    LockSupport.parkNanos(IS_LARGE ? 2_000_000 : 20_000_000);
+                }
+            }
+        }
+        return points;
+    }
+
+    /** Returns the number of the worker that leads database 0. */
+    private int master() throws IOException {
+        String address = call(27_001, "SENTINEL get-master-addr-by-name mymaster");
+        return Integer.parseInt(address.lines().toList().getLast()) - port(7_001) + 1;
+    }
+
+    private int survivor() throws IOException {
+        return master() == 3 ? 7_002 : 7_003;
+    }
+
+    private String script(String text) throws IOException {
+        try (RedisConnection client = new RedisConnection(port(6_379))) {
+            return client.pipeline(List.of(List.of("EVAL", text, "0"))).getFirst();
+        }
+    }
+
+    private void migrateBack(String mode, List<Integer> addresses, List<Integer> workers, boolean hasFaults)
+            throws Exception {
+        Process application = application("returned", mode, workers);
+        run("unblock", blocks.get(6));
+        Process follow = follow("reverse", blocks.get(7));
+        if (hasFaults) {
+            follow.destroyForcibly().waitFor();
+            follow = follow("resumed", blocks.get(7));
+            int master = master();
+            String worker = "w" + (7_000 + master == scoring ? 1 : master);
+            quorate.run(Programs.words("quorate " + (IS_LARGE ? "kill " : "stop ") + worker));
+            quorate.run(Programs.words("quorate start " + worker));
+        }
+        run("compare-back", blocks.get(8));
+        run("cutover-back", blocks.get(9));
+        scoring = scoring == 0 ? 0 : 6_379;
+        switchTo("returned", addresses);
+        stop("returned", application, 10_000);
+        String last = hasFaults ? "resumed" : "reverse";
+        awaitSuccess(last, follow);
+        programs.printed(last).lines().filter(line -> line.contains("again")).forEach(LOG::warn);
+        run("allow", blocks.get(10));
+    }
+
+    private Process follow(String name, String block) throws IOException {
+        long startNanos = System.nanoTime();
+        Process follow = start(name, block);
+        await().atMost(TIMEOUT)
+                .until(() -> !follow.isAlive() || programs.printed(name).contains("in sync"));
+        assertThat(programs.printed(name)).contains("in sync").doesNotContain("new snapshot");
+        LOG.warn("{}, {} ms", name, (System.nanoTime() - startNanos) / 1_000_000);
+        return follow;
     }
 
     @Test
     @Order(2)
     void fromAClusterOfThreeShards() throws Exception {
-        variables = blocks.get(11);
+        variables = blocks.get(12);
         List<Integer> shards = List.of(6_379, 6_380, 6_381);
         for (int shard : shards) {
             server(
@@ -148,6 +232,8 @@ class MigrationManualIT {
         }
         SourceServers.formCluster(shards.stream().map(this::port).toList(), port(26_379));
         migrate("cluster", shards, shards, CLUSTER_PORTS);
+        variables += "\nSOURCE=\"$SOURCE --db 0:0\"\n";
+        migrateBack("cluster", shards, CLUSTER_PORTS, false);
     }
 
     private void migrate(String mode, List<Integer> addresses, List<Integer> primaries, List<Integer> workers)
@@ -169,16 +255,14 @@ class MigrationManualIT {
                 .until(() -> !killed.isAlive() || call(7_003, count).matches(":([5-9].|100)\r\n"));
         assertThat(killed.isAlive()).as(programs.printed("killed")).isTrue();
         killed.destroyForcibly().waitFor();
-        Process follow = start("follow", blocks.get(3));
-        await().atMost(TIMEOUT)
-                .until(() -> !follow.isAlive() || programs.printed("follow").contains("in sync"));
-        assertThat(programs.printed("follow")).contains("in sync").doesNotContain("new snapshot");
-        LOG.warn("follow, {} ms", (System.nanoTime() - startNanos) / 1_000_000);
+        Process follow = follow("follow", blocks.get(3));
+        LOG.warn("both runs of follow, {} ms", (System.nanoTime() - startNanos) / 1_000_000);
 
         run("compare", blocks.get(4));
         run("cutover", blocks.get(5));
+        scoring = scoring == 0 ? 0 : survivor();
         switchTo("application", workers);
-        stop("application", application);
+        stop("application", application, 5_000);
         awaitSuccess("follow", follow);
     }
 
@@ -226,13 +310,13 @@ class MigrationManualIT {
         eventually(() -> assertThat(programs.printed(name)).contains("writing to " + port(addresses.getFirst())));
     }
 
-    private void stop(String name, Process application) throws IOException {
+    private void stop(String name, Process application, int maxPauseMillis) throws IOException {
         Files.writeString(programs.directory.resolve("ports"), "stop");
         String result = awaitSuccess(name, application);
         LOG.warn(result);
         assertThat(Integer.parseInt(result.replaceAll(".* (\\d+) ms", "$1")))
                 .as(result)
-                .isLessThan(5_000);
+                .isLessThan(maxPauseMillis);
     }
 
     private void server(int port, String options) throws IOException {
@@ -281,7 +365,6 @@ class MigrationManualIT {
         return firstPort
                 + switch (documented) {
                     case 6_379, 6_380, 6_381 -> documented - 6_379 + 200;
-                    case 6_390 -> 203;
                     case 26_379, 26_380, 26_381 -> documented - 26_379 + 204;
                     case 27_001, 27_002, 27_003 -> documented - 27_001 + 101;
                     case 28_001, 28_002, 28_003 -> documented - 28_001 + 105;

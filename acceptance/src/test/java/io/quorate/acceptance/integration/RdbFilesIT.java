@@ -95,8 +95,7 @@ class RdbFilesIT {
             assertThat(quorate("export out.rdb --format rdb", 0)).contains((KEYS + 9) + " keys", "--databases");
             assertThat(copy.callRaw("INFO commandstats"))
                     .as("small collections are pipelined")
-                    .containsPattern("cmdstat_restore:calls=\\d{4}.*failed_calls=0")
-                    .containsPattern("cmdstat_evalsha_ro:calls=\\d{4}.*failed_calls=0");
+                    .containsPattern("cmdstat_restore:calls=\\d{4}.*failed_calls=0");
         }
         try (RedisConnection loaded = load("out.rdb")) {
             assertThat(contents(loaded)).isEqualTo(expected);

@@ -102,7 +102,7 @@ public final class RequestFailedException extends Exception {
             return Sentence.terminated(detail)
                     + " Credentials are read from the file given by --credentials or CREDENTIALS.";
         }
-        return type.equals(Problem.FORBIDDEN.type())
+        return type.equals(Problem.FORBIDDEN.type()) && !detail.contains("read-only")
                 ? Sentence.terminated(detail) + " An administrator can assign another role with 'quorate user set'."
                 : detail;
     }
@@ -121,6 +121,10 @@ public final class RequestFailedException extends Exception {
     /** Whether the content or the size of the request was rejected. */
     public boolean isInvalidRequest() {
         return !isUnknown() && ProblemBody.isInvalidRequest(new Refusal(type, retryable, message()));
+    }
+
+    public boolean is(Problem problem) {
+        return type.equals(problem.type());
     }
 
     public int exitCode() {

@@ -20,6 +20,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,12 @@ public final class ElementSpool implements Iterable<Element>, AutoCloseable {
     private long lastBytes;
     private long bytes;
     private long length;
+
+    public static ElementSpool of(Stream<Element> elements) {
+        ElementSpool spool = new ElementSpool();
+        elements.forEachOrdered(spool::add);
+        return spool;
+    }
 
     public void add(Element element) {
         if (last.size() == CHUNK_ELEMENTS || (!last.isEmpty() && lastBytes + element.bytes() > CHUNK_BYTES)) {

@@ -1,4 +1,4 @@
-/** Holds whole Redis collections between a source and a destination, in bounded memory. */
+/** What the commands that copy keys share: their record, and its reads and writes in a cluster. */
 @NullMarked
 package io.quorate.cli.collection;
 

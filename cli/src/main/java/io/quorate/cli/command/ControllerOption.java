@@ -6,15 +6,14 @@ import io.quorate.cli.client.CredentialsFile;
 import io.quorate.cli.client.Http;
 import io.quorate.cli.cluster.ClusterDirectory;
 import io.quorate.cli.cluster.SecurityFiles;
-import io.quorate.cli.source.RedisAddress;
-import io.quorate.cli.source.RedisSockets;
+import io.quorate.cli.redis.RedisAddress;
+import io.quorate.cli.redis.RedisSockets;
 import io.quorate.client.QuorateClientBuilder;
 import io.quorate.client.http.Address;
 import io.quorate.client.http.CaCertificates;
 import io.quorate.client.http.ConnectionSecurity;
 import io.quorate.server.config.Setting;
 import io.quorate.server.peer.HostPort;
-import io.quorate.server.tls.InvalidCertificateException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -98,7 +97,7 @@ public final class ControllerOption {
     }
 
     /** Connects to the Redis port of a worker as securely as to the controllers. */
-    public RedisSockets redisSockets(HostPort address) throws CommandFailedException, InvalidCertificateException {
+    public RedisSockets redisSockets(HostPort address) throws CommandFailedException {
         Optional<CredentialsFile> login = credentialsFile();
         return new RedisSockets(
                 new RedisAddress(

@@ -1,94 +1,79 @@
 package io.quorate.cli.export;
 
+import io.quorate.api.CollectionSummary;
 import io.quorate.api.KeyedRecord;
+import io.quorate.api.Limits;
+import io.quorate.api.Value;
+import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.collection.ElementSpool;
-import io.quorate.cli.transfer.InvalidTransferException;
+import io.quorate.cli.collection.WholeKey;
+import io.quorate.core.redis.transfer.StringElements;
 import io.quorate.server.files.Directories;
 import io.quorate.server.store.json.RecordDirectory;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
-/** Exports to a directory with one JSON file per key. The directory appears atomically when the export is complete. */
-public final class DirectoryTarget implements ExportTarget {
-    private final PartialExport export;
+/** Exports to a new or empty directory, with one JSON file per key. */
+public final class DirectoryTarget extends PartialExport {
+    /** At most one page of keys. */
+    private final List<KeyedRecord> unwritten = new ArrayList<>();
 
-    /** @param destination a directory that is empty or does not exist */
-    public DirectoryTarget(Path destination) throws IOException, InvalidTransferException {
-        this.export = PartialExport.of(destination);
-        if (Files.exists(export.destination()) && !isEmptyDirectory(export.destination())) {
-            throw new InvalidTransferException(destination + " already exists. Specify a new or empty directory.");
+    public DirectoryTarget(Path destination) throws IOException, CommandFailedException {
+        super(destination, "", false);
+        if (Files.exists(destination)
+                && !(Files.isDirectory(destination) && files(destination).isEmpty())) {
+            throw CommandFailedException.usage(destination + " already exists. Specify a new or empty directory.");
         }
     }
 
-    private static boolean isEmptyDirectory(Path path) throws IOException {
-        if (!Files.isDirectory(path)) {
-            return false;
-        }
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(path)) {
-            return !files.iterator().hasNext();
+    private static List<Path> files(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.toList();
         }
     }
 
     @Override
-    public ExportProgress open(String prefix, boolean resume) throws IOException, InvalidTransferException {
-        ExportProgress start = export.open(prefix, resume);
-        Path part = export.part();
-        if (start.cursor().isEmpty()) {
-            removeFiles(part);
+    public ExportProgress open(String prefix, boolean resume) throws IOException, CommandFailedException {
+        ExportProgress start = start(prefix, resume);
+        Path part = Directories.ensurePrivate(part());
+        unwritten.clear();
+        for (Path file : start.cursor().isEmpty() ? files(part) : List.<Path>of()) {
+            Files.delete(file);
         }
-        Directories.ensurePrivate(part);
-        if (isCaseInsensitive(part)) {
-            throw new InvalidTransferException("The file system of " + part
+        Path other = part.resolveSibling(String.valueOf(part.getFileName()).toUpperCase(Locale.ROOT));
+        if (Files.exists(other) && Files.isSameFile(part, other)) {
+            throw CommandFailedException.usage("The file system of " + part
                     + " is case-insensitive, so one key's file could overwrite another's. Export to a file instead.");
         }
         return start;
     }
 
-    private static void removeFiles(Path part) throws IOException {
-        if (Files.isDirectory(part)) {
-            try (DirectoryStream<Path> files = Files.newDirectoryStream(part)) {
-                for (Path file : files) {
-                    Files.delete(file);
-                }
-            }
+    @Override
+    public boolean holds(CollectionSummary collection) {
+        return collection.type().equals("string") && collection.length() <= Limits.MAX_LARGE_VALUE_BYTES;
+    }
+
+    @Override
+    public void write(WholeKey whole) throws IOException {
+        Value value = whole.elements()
+                .map(ElementSpool::iterator)
+                .map(chunks -> StringElements.join(chunks.next(), chunks))
+                .orElse(whole.record().value());
+        unwritten.add(new KeyedRecord(whole.key(), whole.record().withValue(value)));
+        if (whole.elements().isPresent()) {
+            sync();
         }
     }
 
-    private static boolean isCaseInsensitive(Path part) throws IOException {
-        Path other = part.resolveSibling(String.valueOf(part.getFileName()).toUpperCase(Locale.ROOT));
-        return Files.exists(other) && Files.isSameFile(part, other);
-    }
-
     @Override
-    public long write(List<KeyedRecord> page) throws IOException {
-        new RecordDirectory(export.part()).write(page);
+    public long sync() throws IOException {
+        new RecordDirectory(part()).write(unwritten);
+        unwritten.clear();
         return 0;
     }
-
-    @Override
-    public long write(KeyedRecord collection, ElementSpool elements) {
-        throw new IllegalStateException("a directory holds only strings");
-    }
-
-    @Override
-    public boolean holdsCollections() {
-        return false;
-    }
-
-    @Override
-    public void saveProgress(ExportProgress progress) throws IOException {
-        export.saveProgress(progress);
-    }
-
-    @Override
-    public void finish() throws IOException {
-        export.finish();
-    }
-
-    @Override
-    public void close() {}
 }

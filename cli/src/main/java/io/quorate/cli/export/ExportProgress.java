@@ -27,7 +27,7 @@ public record ExportProgress(
         return new ExportProgress(FORMAT, prefix, "", 0, 0, "", layout);
     }
 
-    ExportProgress afterPage(String next, long pageKeys, long bytesNow, String from) {
-        return new ExportProgress(FORMAT, prefix, next, keys + pageKeys, bytesNow, from, layout);
+    ExportProgress afterPage(String next, long keysNow, long bytesNow, String from) {
+        return new ExportProgress(FORMAT, prefix, next, keysNow, bytesNow, from, layout);
     }
 }

@@ -3,24 +3,25 @@ package io.quorate.cli.export;
 import io.quorate.api.Bytes;
 import io.quorate.api.CollectionSummary;
 import io.quorate.api.KeyedRecord;
-import io.quorate.api.Limits;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
+import io.quorate.api.Value;
+import io.quorate.api.json.ElementJson;
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.Pause;
 import io.quorate.cli.Printable;
-import io.quorate.cli.client.DatabaseMarker;
+import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
-import io.quorate.cli.collection.CollectionRead;
+import io.quorate.cli.collection.ClusterCalls;
+import io.quorate.cli.collection.DatabaseMarkers;
 import io.quorate.cli.collection.ElementSpool;
-import io.quorate.cli.transfer.InvalidTransferException;
+import io.quorate.cli.collection.WholeKey;
 import io.quorate.cli.transfer.ProgressFile;
 import io.quorate.client.ListOptions;
 import io.quorate.client.ListedKey;
 import io.quorate.client.PageResult;
 import io.quorate.client.QuorateClient;
-import io.quorate.client.ReadResult;
-import io.quorate.client.RecordsResult;
 import io.quorate.client.Refusal;
-import io.quorate.client.protocol.ProblemBody;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.transfer.StagingKeys;
 import java.io.IOException;
@@ -28,195 +29,216 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Exports all keys with a prefix, one page at a time. Progress is saved after every page, so that an interrupted export
- * can be resumed. If a collection has to be left out, the export writes the other keys, but is not finished.
+ * Exports all keys with a prefix, in order, from a snapshot of each partition (ADR 86). Progress is saved between pages, so
+ * that an interrupted export can be resumed, but never within a Redis database. If a collection has to be left out, the export
+ * writes the other keys, but is not finished.
  */
 public final class Exporter {
-    /** Each collection takes at least one request. */
+    private static final int PAGE_KEYS = 4_000;
+
+    /** Each collection that a page does not include takes at least one request. */
     private static final int CONCURRENT_COLLECTIONS = 4;
 
     private static final int MAX_NAMED_KEYS = 5;
 
+    /** How often the export starts again because a snapshot has ended. After that, it continues with a new one. */
+    private static final int MAX_RESTARTS = 3;
+
+    private static final int MAX_SNAPSHOTS = 1_000;
+
+    /** A snapshot ends after a minute without a page, which a large collection or a slow reader could cause. */
+    private static final long RENEWAL_MILLIS = 15_000;
+
+    private final QuorateClient client;
+    private final ExportTarget target;
+    private final ListOptions listing;
     private final LongConsumer progress;
+    private final Consumer<String> notes;
     private final List<String> omittedKeys = new ArrayList<>();
+    private volatile Optional<String> snapshot = Optional.empty();
+    private ExportProgress done;
+    private Bytes lastKey = Bytes.EMPTY;
     private long omitted;
     private long keys;
-    private long bytes;
 
-    /** @param progress receives the number of keys written */
-    public Exporter(LongConsumer progress) {
+    /** @param progress receives the number of keys written, including those before a resume */
+    public Exporter(
+            QuorateClient client, String prefix, ExportTarget target, LongConsumer progress, Consumer<String> notes) {
+        this.client = client;
+        this.target = target;
         this.progress = progress;
+        this.notes = notes;
+        this.listing = ListOptions.of(Bytes.utf8(prefix)).withValues().pageSize(PAGE_KEYS);
+        this.done = ExportProgress.start(prefix, "");
     }
 
-    /**
-     * Runs the export.
-     *
-     * @param cluster the ID of the cluster; empty if unknown
-     * @param resume whether to resume an interrupted export, if there is one
-     */
-    public void run(QuorateClient client, String cluster, String prefix, ExportTarget target, boolean resume)
-            throws RequestFailedException, IOException, InvalidTransferException {
-        ExportProgress done = target.open(prefix, resume);
-        ProgressFile.requireCluster(done.cluster(), cluster);
-        boolean more = true;
-        while (more) {
-            keys = done.keys();
-            progress.accept(keys);
-            PageResult.Page page = page(client, prefix, done.cursor());
-            if (done.cursor().isEmpty() && !page.items().isEmpty()) {
-                writeMarker(client, Bytes.utf8(prefix), target);
-            }
-            write(client, page.items().stream().map(Exporter::record).toList(), target);
-            String next = page.cursor().orElse("");
-            done = done.afterPage(next, keys - done.keys(), bytes, cluster);
-            more = !next.isEmpty();
-            // A resumed export must try the omitted collections again.
-            if (more && omitted == 0) {
-                target.saveProgress(done);
+    /** @param cluster the ID of the cluster; empty if unknown */
+    public void run(String cluster, boolean resume) throws RequestFailedException, IOException, CommandFailedException {
+        open(cluster, resume);
+        boolean isResumed = !done.cursor().isEmpty();
+        for (int snapshots = 1; !copy(cluster, snapshots == MAX_SNAPSHOTS); snapshots++) {
+            if (keys == 0 || (snapshots <= MAX_RESTARTS && target instanceof PartialExport)) {
+                notes.accept("A partition has lost its snapshot, so the export starts again.");
+                open(cluster, isResumed);
+            } else {
+                notes.accept(Printable.of("Warning: a partition has lost its snapshot, so the keys after " + lastKey
+                        + " are from a later one."));
             }
         }
         if (omitted > 0) {
-            throw new InvalidTransferException(
-                    "The export is incomplete: it lacks " + omitted + " of the collections ("
-                            + String.join(", ", omittedKeys) + (omitted > omittedKeys.size() ? ", …" : "")
-                            + "), because "
-                            + (target.holdsCollections()
-                                    ? "they kept changing while they were read. Pause their writers, or use a backup."
-                                    : "a directory holds only strings of up to 64 MiB that do not change meanwhile. Export to a file."));
+            throw CommandFailedException.usage("The export is incomplete: it lacks " + omitted + " of the collections ("
+                    + String.join(", ", omittedKeys) + (omitted > omittedKeys.size() ? ", …" : "") + "), because "
+                    + (target instanceof DirectoryTarget
+                            ? "a directory holds only strings of up to 64 MiB. Export to a file."
+                            : "they kept changing while they were read. Pause their writers, or use a backup."));
         }
         target.finish();
+    }
+
+    private void open(String cluster, boolean resume)
+            throws RequestFailedException, IOException, CommandFailedException {
+        done = target.open(done.prefix(), resume);
+        ProgressFile.requireCluster(done.cluster(), cluster);
+        keys = done.keys();
+        lastKey = Bytes.EMPTY;
+        omitted = 0;
+        omittedKeys.clear();
         progress.accept(keys);
     }
 
-    /** Without the marker, an import would take a part of a Redis database for keys of database 0. */
-    private void writeMarker(QuorateClient client, Bytes prefix, ExportTarget target)
-            throws RequestFailedException, IOException {
-        int database = Databases.of(prefix);
-        if (database > 0 && !prefix.equals(Databases.prefix(database))) {
-            write(client, new DatabaseMarker(client, database).find().stream().toList(), target);
-        }
-    }
-
-    private void write(QuorateClient client, List<KeyedRecord> listed, ExportTarget target)
-            throws RequestFailedException, IOException {
-        List<KeyedRecord> page = new ArrayList<>();
-        for (KeyedRecord each : listed) {
-            if (target.accepts(each.key())) {
-                page.add(each);
+    /** Writes the remaining keys. Returns false if the snapshot has ended first. */
+    private boolean copy(String cluster, boolean isLastAttempt) throws RequestFailedException, IOException {
+        snapshot = takeSnapshot();
+        Thread renewal = Thread.startVirtualThread(() -> {
+            while (Pause.millis(RENEWAL_MILLIS)) {
+                snapshot.ifPresent(id -> client.page(listing.pageSize(1).from(id)));
             }
-        }
-        List<Bytes> collections = page.stream()
-                .filter(each -> isCollection(each.record()) && !StagingKeys.matches(each.key()))
-                .map(KeyedRecord::key)
-                .collect(Collectors.toCollection(ArrayList::new));
-        Set<Bytes> copied = target.copy(collections);
-        collections.removeAll(copied);
-        keys += copied.size();
-        writeStrings(page.stream().filter(each -> !isCollection(each.record())).toList(), target);
-        if (!target.holdsCollections()) {
-            for (KeyedRecord each : page) {
-                if (collections.contains(each.key())) {
-                    writeChunkedString(client, each, target);
+        });
+        try {
+            do {
+                String cursor = snapshot.orElse("") + done.cursor();
+                PageResult.Page page = ClusterCalls.list(client, cursor.isEmpty() ? listing : listing.from(cursor));
+                write(page.items());
+                String next = page.cursor()
+                        .map(text -> text.substring(text.indexOf('.') + 1))
+                        .orElse("");
+                done = done.afterPage(next, keys, target.sync(), cluster);
+                // A resumed export must try the omitted collections again.
+                if (!next.isEmpty() && omitted == 0 && (snapshot.isEmpty() || Databases.of(lastKey) == 0)) {
+                    target.saveProgress(done);
                 }
+                progress.accept(keys);
+            } while (!done.cursor().isEmpty());
+            return true;
+        } catch (RequestFailedException failure) {
+            if (isLastAttempt || !failure.is(Problem.POSITION_GONE)) {
+                throw failure;
             }
-            return;
+            return false;
+        } finally {
+            renewal.interrupt();
         }
-        Iterator<CollectionRead> reads = collections.stream()
-                .gather(Gatherers.mapConcurrent(CONCURRENT_COLLECTIONS, key -> CollectionRead.of(client, key)))
-                .iterator();
-        for (Bytes key : collections) {
-            switch (reads.next()) {
-                case CollectionRead.Complete(Record record, ElementSpool elements) -> {
-                    try (elements) {
-                        bytes = target.write(new KeyedRecord(key, record), elements);
-                        keys++;
-                    }
-                }
-                case CollectionRead.Missing _ -> {}
-                case CollectionRead.Failed(Refusal why)
-                when why.is(Problem.BAD_REQUEST) -> writeReplacement(client, key, target);
-                case CollectionRead.Changing _ -> omit(key);
-                case CollectionRead.Failed(Refusal why) -> throw RequestFailedException.of(why);
+    }
+
+    private Optional<String> takeSnapshot() throws RequestFailedException {
+        return switch (client.page(listing.from(ClusterCalls.SNAPSHOT))) {
+            case PageResult.Page page -> page.cursor();
+            case PageResult.NotServed(Refusal why)
+            when why.is(Problem.BAD_REQUEST) -> {
+                notes.accept("Warning: an export is not a snapshot until every node runs release 0.5.0.");
+                yield Optional.empty();
             }
-        }
-    }
-
-    /** Omits any other collection, and a string that has changed, because only the listing has its exact expiry. */
-    private void writeChunkedString(QuorateClient client, KeyedRecord listed, ExportTarget target)
-            throws RequestFailedException, IOException {
-        if (!fitsOneRead(listed.record())) {
-            omit(listed.key());
-            return;
-        }
-        switch (client.get(listed.key())) {
-            case ReadResult.Found found
-            when found.revision().equals(listed.record().revision()) ->
-                writeStrings(
-                        List.of(new KeyedRecord(listed.key(), listed.record().withValue(found.value()))), target);
-            case ReadResult.NotServed(Refusal why) -> throw RequestFailedException.of(why);
-            default -> omit(listed.key());
-        }
-    }
-
-    private static boolean fitsOneRead(Record record) {
-        return CollectionSummary.of(record.value())
-                .filter(summary -> summary.type().equals("string") && summary.length() <= Limits.MAX_LARGE_VALUE_BYTES)
-                .isPresent();
-    }
-
-    /** Exports the string that has replaced a listed collection, if there is one. */
-    private void writeReplacement(QuorateClient client, Bytes key, ExportTarget target)
-            throws RequestFailedException, IOException {
-        Optional<Record> current = switch (client.getRecords(List.of(key))) {
-            case RecordsResult.Records(List<Optional<Record>> records) -> records.getFirst();
-            case RecordsResult.NotServed(Refusal why) -> throw RequestFailedException.of(why);
-        };
-        if (current.filter(Exporter::isCollection).isPresent()) {
-            omit(key);
-        } else if (current.isPresent()) {
-            writeStrings(List.of(new KeyedRecord(key, current.get())), target);
-        }
-    }
-
-    private void writeStrings(List<KeyedRecord> strings, ExportTarget target) throws IOException {
-        bytes = target.write(strings);
-        keys += strings.size();
-    }
-
-    private static boolean isCollection(Record record) {
-        return CollectionSummary.of(record.value()).isPresent();
-    }
-
-    private void omit(Bytes key) {
-        if (++omitted <= MAX_NAMED_KEYS) {
-            omittedKeys.add(Printable.of(key.toString()));
-        }
-    }
-
-    /** Returns the number of keys written, including those written before a resume. */
-    public long keys() {
-        return keys;
-    }
-
-    private static PageResult.Page page(QuorateClient client, String prefix, String cursor)
-            throws RequestFailedException {
-        ListOptions options = ListOptions.of(Bytes.utf8(prefix)).withValues();
-        return switch (client.page(cursor.isEmpty() ? options : options.from(cursor))) {
-            case PageResult.Page page
-            when page.items().stream().allMatch(item -> item.value().isPresent()) -> page;
-            case PageResult.Page _ -> throw RequestFailedException.of(ProblemBody.MALFORMED);
             case PageResult.NotServed(Refusal why) -> throw RequestFailedException.of(why);
         };
     }
 
-    private static KeyedRecord record(ListedKey item) {
-        long expiresMillis = item.expiresMillis().orElse(Record.NEVER);
-        return new KeyedRecord(item.key(), Record.of(item.value().orElseThrow(), item.revision(), 0, expiresMillis));
+    private void write(List<ListedKey> items) throws RequestFailedException, IOException {
+        List<WholeKey> page = new ArrayList<>();
+        for (ListedKey item : items.isEmpty() || keys > 0 ? items : withMarker(items)) {
+            boolean isUpload = StagingKeys.matches(item.key())
+                    && item.value().flatMap(CollectionSummary::of).isPresent();
+            if (item.key().compareTo(lastKey) > 0 && !isUpload && target.accepts(item.key())) {
+                page.add(listed(item));
+            }
+        }
+        Iterator<AdminClient.Call<Optional<WholeKey>>> reads = page.stream()
+                .filter(this::needsRead)
+                .gather(Gatherers.mapConcurrent(CONCURRENT_COLLECTIONS, each -> read(each.key())))
+                .iterator();
+        for (WholeKey listed : page) {
+            try (WholeKey whole = needsRead(listed) ? reads.next().run().orElse(null) : listed) {
+                if (whole != null
+                        && summary(whole).stream()
+                                .allMatch(each ->
+                                        target.holds(each) && whole.elements().isPresent())) {
+                    target.write(whole);
+                    keys++;
+                } else if (whole != null && ++omitted <= MAX_NAMED_KEYS) {
+                    omittedKeys.add(Printable.of(whole.key().toString()));
+                }
+            }
+            lastKey = listed.key();
+        }
+    }
+
+    /** Without the marker, an import would take a part of a Redis database for keys of database 0. */
+    private List<ListedKey> withMarker(List<ListedKey> items) throws RequestFailedException {
+        int database = Databases.of(listing.prefix());
+        Bytes key = Databases.prefix(database);
+        List<ListedKey> all = new ArrayList<>(items);
+        if (database > 0
+                && !key.equals(listing.prefix())
+                && new DatabaseMarkers(client, false).state(database) == DatabaseMarkers.State.MARKED) {
+            all.addAll(
+                    0,
+                    ClusterCalls.list(client, ListOptions.of(key).withValues().pageSize(1))
+                            .items());
+        }
+        return all;
+    }
+
+    /** In a snapshot, a small collection has its elements in place of its summary. */
+    private static WholeKey listed(ListedKey item) {
+        Value value = item.value().orElseThrow();
+        WholeKey whole = WholeKey.of(new KeyedRecord(
+                item.key(),
+                Record.of(value, item.revision(), 0, item.expiresMillis().orElse(Record.NEVER))));
+        if (!value.contentType().equals(CollectionSummary.CONTENT_TYPE)
+                || !value.bytes().startsWith(Bytes.utf8("[{"))) {
+            return whole;
+        }
+        Object json = JsonMapper.shared().readValue(value.bytes().toArray(), Object.class);
+        return whole.with(ElementSpool.of(ElementJson.read(json).orElseThrow().stream()));
+    }
+
+    private boolean needsRead(WholeKey listed) {
+        return listed.elements().isEmpty()
+                && summary(listed).filter(target::holds).isPresent();
+    }
+
+    private static Optional<CollectionSummary> summary(WholeKey whole) {
+        return CollectionSummary.of(whole.record().value());
+    }
+
+    /** Without a snapshot, the result may be a string that has replaced the collection, or the summary of one that keeps changing. */
+    private AdminClient.Call<Optional<WholeKey>> read(Bytes key) {
+        try {
+            Optional<WholeKey> whole = ClusterCalls.collection(client, key, snapshot);
+            return () -> whole.isPresent()
+                    ? whole
+                    : ClusterCalls.read(client, List.of(key))
+                            .getFirst()
+                            .map(record -> WholeKey.of(new KeyedRecord(key, record)));
+        } catch (RequestFailedException failure) {
+            return () -> {
+                throw failure;
+            };
+        }
     }
 }

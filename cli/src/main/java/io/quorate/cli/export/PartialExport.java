@@ -1,6 +1,8 @@
 package io.quorate.cli.export;
 
-import io.quorate.cli.transfer.InvalidTransferException;
+import static io.quorate.cli.transfer.ProgressFile.require;
+
+import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.transfer.ProgressFile;
 import io.quorate.server.files.Directories;
 import io.quorate.server.store.DurableFiles;
@@ -11,32 +13,28 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The temporary files of an incomplete export: the data in {@code <name>.part}, and the progress in {@code
  * <name>.export-progress}.
- *
- * @param destination the absolute final path
- * @param layout see {@link ExportProgress}
  */
-record PartialExport(Path destination, String layout) {
-    static PartialExport of(Path path) throws InvalidTransferException {
-        Path destination = path.toAbsolutePath().normalize();
-        if (destination.getFileName() == null) {
-            throw new InvalidTransferException(path + " is not a valid name for an export.");
-        }
-        return new PartialExport(destination, "");
-    }
+abstract class PartialExport implements ExportTarget {
+    private final Path destination;
+    private final String layout;
+    private @Nullable FileChannel file;
 
-    /** @param path a file, which is replaced if it exists */
-    static PartialExport ofFile(Path path, String layout) throws InvalidTransferException {
-        Path destination = of(path).destination();
-        if (Files.exists(destination) && !Files.isRegularFile(destination)) {
-            throw new InvalidTransferException(
-                    path + " is not a regular file. Specify a file, - for standard output, or a directory with"
-                            + " --folder.");
+    /** @param layout see {@link ExportProgress} */
+    PartialExport(Path path, String layout, boolean isFile) throws CommandFailedException {
+        this.destination = path.toAbsolutePath().normalize();
+        this.layout = layout;
+        if (destination.getFileName() == null) {
+            throw CommandFailedException.usage(path + " is not a valid name for an export.");
         }
-        return new PartialExport(destination, layout);
+        if (isFile && Files.exists(destination) && !Files.isRegularFile(destination)) {
+            throw CommandFailedException.usage(path
+                    + " is not a regular file. Specify a file, - for standard output, or a directory with --folder.");
+        }
     }
 
     Path part() {
@@ -52,54 +50,62 @@ record PartialExport(Path destination, String layout) {
     }
 
     /** Returns the saved progress if {@code resume} is set and there is any, and the initial progress otherwise. */
-    ExportProgress open(String prefix, boolean resume) throws IOException, InvalidTransferException {
+    ExportProgress start(String prefix, boolean resume) throws IOException, CommandFailedException {
         ExportProgress start = ExportProgress.start(prefix, layout);
-        boolean hasProgress = Files.exists(progress().path());
-        if (Files.exists(part()) && !hasProgress) {
-            throw new InvalidTransferException(
+
+        if (Files.exists(part()) && !Files.exists(progress().path())) {
+            throw CommandFailedException.usage(
                     part() + " already exists and does not belong to an export. Move or delete it.");
         }
         if (!Files.exists(part()) || !resume) {
             progress().save(start);
             return start;
         }
-        ExportProgress saved = progress().load().orElse(start);
-        if (saved.format() != ExportProgress.FORMAT) {
-            throw new InvalidTransferException(
-                    progress().path() + " was written by another release. Run the command without --resume.");
-        }
-        if (!saved.prefix().equals(prefix)) {
-            throw new InvalidTransferException("The export in " + part() + " was started with the prefix '"
-                    + saved.prefix() + "'. Use the same prefix, or run the command without --resume.");
-        }
-        if (!Objects.requireNonNullElse(saved.layout(), "").equals(layout)) {
-            throw new InvalidTransferException("The export in " + part() + " was started with another format or other"
-                    + " databases. Use the same options, or run the command without --resume.");
-        }
+        ExportProgress saved = progress().load(start);
+        String started = "The export in " + part() + " was started with ";
+        require(saved.format() == ExportProgress.FORMAT, progress().path() + " was written by another release.");
+        require(saved.prefix().equals(prefix), started + "the prefix '" + saved.prefix() + "'. Use the same prefix");
+        require(
+                Objects.requireNonNullElse(saved.layout(), "").equals(layout),
+                started + "another format or other databases. Use the same options");
         return saved;
     }
 
     /** Opens the data at the position of the progress, and discards what follows it. */
-    FileChannel openFile(ExportProgress start) throws IOException, InvalidTransferException {
-        if (start.bytes() > 0 && Files.size(part()) < start.bytes()) {
-            throw new InvalidTransferException(part() + " has been truncated. Run the command without --resume.");
-        }
-        return FileChannel.open(
+    FileChannel openFile(ExportProgress start) throws IOException, CommandFailedException {
+        require(start.bytes() == 0 || Files.size(part()) >= start.bytes(), part() + " has been truncated.");
+        close();
+        file = FileChannel.open(
                         part(),
                         Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE),
                         Directories.PRIVATE_FILE)
                 .truncate(start.bytes())
                 .position(start.bytes());
+        return file;
     }
 
-    void saveProgress(ExportProgress progress) throws IOException {
+    @Override
+    public long sync() throws IOException {
+        Objects.requireNonNull(file).force(true);
+        return file.size();
+    }
+
+    @Override
+    public void saveProgress(ExportProgress progress) throws IOException {
         progress().save(progress);
     }
 
-    /** Renames the data, which must already be synced, to its final name. */
-    void finish() throws IOException {
+    @Override
+    public void finish() throws IOException {
         DurableFiles.move(part(), destination);
-        DurableFiles.syncDirectory(ProgressFile.directoryOf(destination));
-        progress().delete();
+        DurableFiles.syncDirectory(destination.resolveSibling(""));
+        Files.deleteIfExists(progress().path());
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (file != null) {
+            file.close();
+        }
     }
 }

@@ -1,19 +1,18 @@
 package io.quorate.cli.migrate;
 
-import static io.quorate.cli.migrate.RespClient.bytes;
-import static io.quorate.cli.migrate.RespClient.list;
-import static io.quorate.cli.migrate.RespClient.text;
+import static io.quorate.cli.redis.RespClient.bytes;
+import static io.quorate.cli.redis.RespClient.list;
 
 import io.quorate.api.Bytes;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Pause;
-import io.quorate.cli.collection.ElementSpool;
+import io.quorate.cli.collection.WholeKey;
 import io.quorate.cli.migrate.KeyHistory.Fact;
 import io.quorate.cli.migrate.Operation.Mode;
 import io.quorate.cli.migrate.TargetWriter.Stale;
-import io.quorate.cli.source.RedisAddress;
-import io.quorate.core.redis.rdb.Payload;
-import io.quorate.core.redis.rdb.RdbException;
+import io.quorate.cli.redis.RedisAddress;
+import io.quorate.cli.redis.RespClient;
+import io.quorate.cli.redis.Servers;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,11 +28,7 @@ import java.util.stream.Gatherers;
  * positions.
  */
 final class Applier implements AutoCloseable {
-    private static final long ROUND_MILLIS = 100;
-
-    private interface ReadConsumer {
-        void accept(DatabaseKey key, KeyDump dump) throws IOException, CommandFailedException;
-    }
+    static final long ROUND_MILLIS = 100;
 
     private final Route route;
     private final Replication replication;
@@ -116,63 +111,49 @@ final class Applier implements AutoCloseable {
     }
 
     /** Reads keys from the source, and passes each on when the stream has been queued up to that read. May omit some. */
-    private void atEqualOffsets(List<DatabaseKey> keys, Stale kind, ReadConsumer consumer)
+    private void atEqualOffsets(List<DatabaseKey> keys, Stale kind, RespClient.Sink<ShardApplier.Read> consumer)
             throws IOException, CommandFailedException {
         Servers.Topology topology = replication.topology();
         for (List<DatabaseKey> group : keys.stream()
                 .collect(Collectors.groupingBy(key -> List.of(topology.shardOf(key.name()), key.database())))
                 .values()) {
             ShardApplier shard = shards.get(topology.shardOf(group.getFirst().name()));
-            int database = route.sourceOf(group.getFirst().database()).orElseThrow();
+            int database = route.redisOf(group.getFirst().database()).orElseThrow();
             for (List<DatabaseKey> page : group.stream()
                     .gather(Gatherers.windowFixed(RespClient.PIPELINE_KEYS))
                     .toList()) {
                 for (ShardApplier.Read read : shard.read(database, page, kind)) {
                     shard.advanceTo(read.offset());
-                    consumer.accept(read.key(), read.dump());
+                    consumer.accept(read);
                 }
             }
         }
     }
 
-    private void copy(DatabaseKey key, KeyDump dump) throws IOException, CommandFailedException {
-        if (!dump.error().isEmpty()) {
-            throw CommandTranslator.cannotApply("the key " + key, dump.error());
-        }
-        KeyCopy copy = new KeyCopy(key, dump.expiresMillis(), target.history(), target::add);
-        try (ElementSpool elements = new ElementSpool()) {
-            Optional<Bytes> string =
-                    dump.payload().isEmpty() ? Optional.empty() : Payload.decode(dump.payload(), elements::add);
-            if (string.isPresent()) {
-                copy.string(string.get());
-            } else if (elements.isEmpty()) {
+    private void copy(ShardApplier.Read read) throws IOException, CommandFailedException {
+        DatabaseKey key = read.key();
+        try (WholeKey whole = read.dump().decode(key).orElse(null)) {
+            if (whole == null) {
                 target.add(Operation.of(Mode.REPLACE, key, "DEL", key.name()));
             } else {
-                copy.collection(elements);
+                new KeyCopy(key, read.dump().expiresMillis(), target.history, target::add).write(whole);
             }
-        } catch (RdbException e) {
-            throw CommandTranslator.cannotApply("the key " + key, text(e.getMessage()));
         }
     }
 
-    private void copyTtl(DatabaseKey key, KeyDump dump) throws IOException, CommandFailedException {
-        new KeyCopy(key, dump.expiresMillis(), target.history(), target::add).ttl();
+    private void copyTtl(ShardApplier.Read read) throws IOException, CommandFailedException {
+        new KeyCopy(read.key(), read.dump().expiresMillis(), target.history, target::add).ttl();
     }
 
     /** A stale key is copied first, as it would be before a cutover. */
-    private void recheck(DatabaseKey key, KeyDump source) throws IOException, CommandFailedException {
+    private void recheck(ShardApplier.Read read) throws IOException, CommandFailedException {
+        DatabaseKey key = read.key();
         target.flush();
         if (target.isStale(key)) {
-            copy(key, source);
+            copy(read);
             target.flush();
         }
-        target.client().select(key.database());
-        KeyDump.request(target.client(), key.name());
-        KeyDump copy = KeyDump.read(target.client());
-        long nowMillis = System.currentTimeMillis();
-        String difference = new Fingerprint(source, nowMillis).difference(new Fingerprint(copy, nowMillis));
-        progress.rechecks.removeIf(
-                each -> each.key().equals(key) && each.result().complete(difference));
+        progress.rechecked(key, read.dump().difference(KeyDump.read(target.client, key.database(), key.name())));
     }
 
     /** Functions cannot change atomically with a position, so their current state is copied instead of their changes. */
@@ -181,21 +162,27 @@ final class Applier implements AutoCloseable {
         for (ShardApplier shard : shards) {
             wanted.putAll(libraries(shard.primary()));
         }
-        for (Map.Entry<Bytes, Bytes> present : libraries(target.client()).entrySet()) {
-            if (!wanted.remove(present.getKey(), present.getValue())
-                    && target.history().has(Fact.LIBRARY, new DatabaseKey(0, present.getValue()))) {
-                target.client().call("FUNCTION", "DELETE", present.getKey());
-            }
-        }
-        for (Bytes code : wanted.values()) {
-            target.history().add(Fact.LIBRARY, new DatabaseKey(0, code));
-            target.flush();
-            target.client().call("FUNCTION", "LOAD", code);
-        }
+        writeLibraries(wanted, target.client, target.history, false);
         state.put("functions", "copied");
     }
 
-    private static Map<Bytes, Bytes> libraries(RespClient server) throws IOException, CommandFailedException {
+    /** @param replaces whether a library that the migration has not written may be replaced */
+    static void writeLibraries(Map<Bytes, Bytes> wanted, RespClient server, KeyHistory history, boolean replaces)
+            throws IOException, CommandFailedException {
+        for (Map.Entry<Bytes, Bytes> present : libraries(server).entrySet()) {
+            if (!wanted.remove(present.getKey(), present.getValue())
+                    && history.has(Fact.LIBRARY, new DatabaseKey(0, present.getValue()))) {
+                server.call("FUNCTION", "DELETE", present.getKey());
+            }
+        }
+        for (Bytes code : wanted.values()) {
+            history.add(Fact.LIBRARY, new DatabaseKey(0, code));
+            history.save();
+            server.call("FUNCTION", "LOAD", replaces ? "REPLACE" : List.of(), code);
+        }
+    }
+
+    static Map<Bytes, Bytes> libraries(RespClient server) throws IOException, CommandFailedException {
         return list(server.call("FUNCTION", "LIST", "WITHCODE")).stream()
                 .map(RespClient::list)
                 .collect(Collectors.toMap(library -> bytes(library.get(1)), library -> bytes(library.getLast())));
@@ -211,7 +198,7 @@ final class Applier implements AutoCloseable {
         boolean isSame = drain.topology()
                         .equals(new Servers.Topology(
                                 primaries, replication.topology().slots()))
-                && drain.topology().equals(route.source().settledTopology());
+                && drain.topology().equals(route.redis().settledTopology());
         return drain.isDrained().complete(isSame) && isSame;
     }
 

@@ -8,6 +8,7 @@ import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Printable;
 import io.quorate.cli.migrate.KeyHistory.Fact;
 import io.quorate.cli.migrate.Operation.Mode;
+import io.quorate.cli.redis.RespClient;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.command.LeaderCommands;
@@ -236,6 +237,6 @@ final class CommandTranslator {
     static CommandFailedException cannotApply(String what, String reason) {
         return new CommandFailedException(
                 "The migration stopped at " + what + ": " + reason.replaceFirst("\\.$", "")
-                        + ". The source is unaffected. Fix the cause in Quorate and run the command again, or remove it from the source and add --resync.");
+                        + ". The source is unaffected. Fix the cause in the target and run the command again, or remove it from the source and add --resync.");
     }
 }

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import redis.clients.jedis.util.IOUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
@@ -38,7 +39,7 @@ public record ControlClient(Path directory, long timeoutMillis) {
         CompletableFuture<Boolean> isLate = new CompletableFuture<Boolean>()
                 .completeOnTimeout(true, timeoutMillis + RESPONSE_MILLIS, TimeUnit.MILLISECONDS);
         try (SocketChannel connection = SocketChannel.open(StandardProtocolFamily.UNIX)) {
-            var _ = isLate.thenRun(() -> abort(connection));
+            var _ = isLate.thenRun(() -> IOUtils.closeQuietly(connection));
             connection.connect(ControlSocket.address(directory));
             Channels.newOutputStream(connection).write(message);
             connection.shutdownOutput();
@@ -57,14 +58,6 @@ public record ControlClient(Path directory, long timeoutMillis) {
             return Optional.empty();
         } finally {
             isLate.complete(false);
-        }
-    }
-
-    private static void abort(SocketChannel connection) {
-        try {
-            connection.close();
-        } catch (IOException closed) {
-            // The request has ended either way.
         }
     }
 
@@ -112,6 +105,10 @@ public record ControlClient(Path directory, long timeoutMillis) {
         }
         return Optional.of(ask(new ControlSocket.Cutover(stopsWrites, timeoutMillis), Long.class)
                 .orElseThrow(ControlClient::interruptedCutover));
+    }
+
+    public static boolean isReverse(Path directory) throws IOException {
+        return new MigrationStateV1(directory).has("cluster");
     }
 
     CommandFailedException notRunning() {

@@ -1,6 +1,6 @@
 package io.quorate.cli.migrate;
 
-import static io.quorate.cli.migrate.RespClient.text;
+import static io.quorate.cli.redis.RespClient.text;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.quorate.cli.CommandFailedException;

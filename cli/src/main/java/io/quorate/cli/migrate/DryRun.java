@@ -1,20 +1,23 @@
 package io.quorate.cli.migrate;
 
-import static io.quorate.cli.migrate.RespClient.list;
-import static io.quorate.cli.migrate.RespClient.text;
+import static io.quorate.cli.redis.RespClient.list;
+import static io.quorate.cli.redis.RespClient.text;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Printable;
 import io.quorate.cli.migrate.Compatibility.Finding;
-import io.quorate.cli.source.RedisAddress;
+import io.quorate.cli.redis.RedisAddress;
+import io.quorate.cli.redis.RespClient;
+import io.quorate.cli.redis.Servers;
 import io.quorate.cli.source.RedisCollections;
 import io.quorate.core.redis.rdb.Payload;
 import io.quorate.core.redis.rdb.RdbException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -52,15 +55,15 @@ public final class DryRun {
     }
 
     public Result run() throws IOException, CommandFailedException {
-        Servers.Topology topology = route.source().settledTopology();
+        Servers.Topology topology = route.redis().settledTopology();
         Map<Integer, Integer> databases = new TreeMap<>();
         List<String> descriptions = new ArrayList<>();
-        for (int database : route.source().databases()) {
+        for (int database : route.redis().databases()) {
             descriptions.add(route.describe(database));
-            route.targetOf(database).ifPresent(stored -> databases.put(database, stored));
+            route.storedOf(database).ifPresent(stored -> databases.put(database, stored));
         }
         route.sharedSourceWarning().ifPresent(text -> findings.add(new Finding(false, text)));
-        try (RespClient target = route.target().connect()) {
+        try (RespClient target = route.quorate().connect()) {
             for (int stored : databases.values()) {
                 try {
                     TargetWriter.requireWritable(target, stored);
@@ -73,15 +76,13 @@ public final class DryRun {
                     .map(Long::valueOf)
                     .filter(limit -> limit < Limits.MAX_LARGE_VALUE_BYTES)
                     .orElse((long) Limits.MAX_LARGE_VALUE_BYTES);
-            for (RedisAddress primary : topology.primaries()) {
-                try (RespClient source = route.source().connect(primary)) {
-                    checkServer(source, target, !topology.isCluster() && databases.containsValue(0));
-                    checkPermissions(primary);
-                    for (Map.Entry<Integer, Integer> pair : databases.entrySet()) {
-                        source.scan(pair.getKey(), page -> checkKeys(source, pair, page, maxBytes));
-                    }
+            route.redis().forEach(topology, source -> {
+                checkServer(source, target, !topology.isCluster() && databases.containsValue(0));
+                checkPermissions(source.address());
+                for (Map.Entry<Integer, Integer> pair : databases.entrySet()) {
+                    source.scan(pair.getKey(), page -> checkKeys(source, pair, page, maxBytes));
                 }
-            }
+            });
         }
         return new Result(
                 keys,
@@ -101,8 +102,7 @@ public final class DryRun {
         WriteBlock.obstacle(source)
                 .ifPresent(reason -> findings.add(
                         new Finding(false, "The source " + reason + ", so the cutover needs --writes-stopped.")));
-        source.send("MODULE", "LIST");
-        list(source.replyOrError()).stream()
+        list(source.attempt("MODULE", "LIST")).stream()
                 .map(module -> text(list(module).get(1)))
                 .filter(name -> !name.equals("lua"))
                 .forEach(name -> findings.add(new Finding(
@@ -121,8 +121,7 @@ public final class DryRun {
                 .collect(Collectors.toCollection(HashSet::new));
         for (String command : List.copyOf(supported)) {
             if (used.stream().anyMatch(name -> name.startsWith(command + "|"))) {
-                target.send(command, "HELP");
-                list(target.replyOrError())
+                list(target.attempt(command, "HELP"))
                         .forEach(line -> supported.add(
                                 command + "|" + text(line).split(" ", 2)[0].toLowerCase(Locale.ROOT)));
             }
@@ -132,7 +131,7 @@ public final class DryRun {
 
     /** Tries the commands that {@code follow} and {@code compare} send to the source, in forms that have no effect. */
     private void checkPermissions(RedisAddress primary) throws IOException, CommandFailedException {
-        try (RespClient source = route.source().connect(primary)) {
+        try (RespClient source = route.redis().connect(primary)) {
             for (String command : List.of(
                     "REPLCONF capa psync2",
                     "ROLE",
@@ -172,8 +171,7 @@ public final class DryRun {
                 .ifPresent(denial -> findings.add(new Finding(
                         true,
                         "The source has functions, which the user of --credentials may not load: " + denial + ".")));
-        source.send("FUNCTION", "LIST", "WITHCODE");
-        if (list(source.replyOrError()).stream()
+        if (list(source.attempt("FUNCTION", "LIST", "WITHCODE")).stream()
                         .mapToLong(library ->
                                 RespClient.bytes(list(library).getLast()).length())
                         .sum()
@@ -226,8 +224,7 @@ public final class DryRun {
     /** A later release of the source may store a type in a form that the snapshot's reader does not know. */
     private void checkEncodings(RespClient source, int database, List<DatabaseKey> samples) throws IOException {
         for (DatabaseKey key : samples) {
-            source.send("DUMP", key.name());
-            if (source.replyOrError() instanceof byte[] payload) {
+            if (source.attempt("DUMP", key.name()) instanceof byte[] payload) {
                 try {
                     Payload.decode(Bytes.wrap(payload), _ -> {});
                 } catch (RdbException e) {
@@ -239,19 +236,11 @@ public final class DryRun {
 
     /** The statistics of commands do not show their options, but a stream counts its idempotent entries. */
     private void checkProducers(RespClient source, int database, List<DatabaseKey> streams) throws IOException {
+        Iterator<?> replies = source.pipeline(streams, key -> List.of("XINFO", "STREAM", key.name()))
+                .iterator();
         for (DatabaseKey key : streams) {
-            source.send("XINFO", "STREAM", key.name());
-        }
-        for (DatabaseKey key : streams) {
-            List<?> fields = list(source.replyOrError());
-            for (int at = 0; at < fields.size(); at += 2) {
-                if (text(fields.get(at)).equals("iids-added") && RespClient.number(fields.get(at + 1)) > 0) {
-                    report(
-                            true,
-                            key,
-                            database,
-                            "is written with XADD IDMP or IDMPAUTO, which Quorate does not support");
-                }
+            if (RespClient.number(RedisCollections.members(replies.next()).getOrDefault("iids-added", 0)) > 0) {
+                report(true, key, database, "is written with XADD IDMP or IDMPAUTO, which Quorate does not support");
             }
         }
     }

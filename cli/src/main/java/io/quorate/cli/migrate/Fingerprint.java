@@ -1,11 +1,12 @@
 package io.quorate.cli.migrate;
 
-import static io.quorate.cli.migrate.RespClient.number;
+import static io.quorate.cli.redis.RespClient.number;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Element;
 import io.quorate.api.Record;
 import io.quorate.cli.Printable;
+import io.quorate.cli.redis.RespClient;
 import io.quorate.core.redis.rdb.Payload;
 import io.quorate.core.redis.rdb.RdbException;
 import java.util.List;

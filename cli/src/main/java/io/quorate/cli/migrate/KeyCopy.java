@@ -5,8 +5,10 @@ import io.quorate.api.Element;
 import io.quorate.api.Record;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.collection.ElementSpool;
+import io.quorate.cli.collection.WholeKey;
 import io.quorate.cli.migrate.KeyHistory.Fact;
 import io.quorate.cli.migrate.Operation.Mode;
+import io.quorate.cli.redis.RespClient;
 import io.quorate.core.redis.rdb.Payload;
 import io.quorate.core.redis.rdb.RdbFormat;
 import java.io.IOException;
@@ -17,24 +19,17 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Turns a whole key into operations. A large key takes several, and is stale until the last. It performs no I/O. */
-record KeyCopy(DatabaseKey key, long expiresMillis, KeyHistory history, Sink sink) {
+record KeyCopy(DatabaseKey key, long expiresMillis, KeyHistory history, RespClient.Sink<Operation> sink) {
     /** A larger RESTORE would be a long request, whose memory is limited. */
     static final int MAX_RESTORE_BYTES = 512 << 10;
 
-    interface Sink {
-        void accept(Operation operation) throws IOException, CommandFailedException;
-    }
-
-    void string(Bytes value) throws IOException, CommandFailedException {
-        emit(
-                Mode.REPLACE,
-                "SET",
-                key.name(),
-                value,
-                expiresMillis == Record.NEVER ? List.of() : List.of("PXAT", expiry()));
-    }
-
-    void collection(ElementSpool elements) throws IOException, CommandFailedException {
+    void write(WholeKey whole) throws IOException, CommandFailedException {
+        List<?> ttl = expiresMillis == Record.NEVER ? List.of() : List.of("PXAT", expiry());
+        ElementSpool elements = whole.elements().orElse(null);
+        if (elements == null) {
+            emit(Mode.REPLACE, "SET", key.name(), whole.record().value().bytes(), ttl);
+            return;
+        }
         for (Element element : elements) {
             if (element.kind() == Element.Kind.EXPIRING_FIELD) {
                 history.add(Fact.MAY_EXPIRE, key);
@@ -43,14 +38,7 @@ record KeyCopy(DatabaseKey key, long expiresMillis, KeyHistory history, Sink sin
             }
         }
         if (elements.bytes() <= MAX_RESTORE_BYTES && !elements.summary().type().equals("string")) {
-            emit(
-                    Mode.REPLACE,
-                    "RESTORE",
-                    key.name(),
-                    expiresMillis == Record.NEVER ? 0 : expiry(),
-                    payload(elements),
-                    "REPLACE",
-                    "ABSTTL");
+            emit(Mode.REPLACE, whole.restore(RdbFormat.REDIS_7_2, true));
             return;
         }
         emit(Mode.INVALIDATE);
@@ -85,7 +73,7 @@ record KeyCopy(DatabaseKey key, long expiresMillis, KeyHistory history, Sink sin
                 groups.add(element);
             }
         }
-        emit(Mode.BUILD, "RESTORE", key.name(), 0, payload(groups));
+        emit(Mode.BUILD, "RESTORE", key.name(), 0, Payload.encode(groups, RdbFormat.REDIS_7_2));
     }
 
     private void append(List<Element> elements) throws IOException, CommandFailedException {
@@ -125,10 +113,6 @@ record KeyCopy(DatabaseKey key, long expiresMillis, KeyHistory history, Sink sin
     private long expiry() {
         history.add(Fact.MAY_EXPIRE, key);
         return Math.max(1, expiresMillis);
-    }
-
-    private static Bytes payload(Iterable<Element> elements) {
-        return Payload.encode(elements, RdbFormat.REDIS_7_2);
     }
 
     private void emit(Mode mode, Object... command) throws IOException, CommandFailedException {

@@ -1,13 +1,19 @@
 package io.quorate.cli.migrate;
 
-import static io.quorate.cli.migrate.RespClient.bytes;
-import static io.quorate.cli.migrate.RespClient.number;
+import static io.quorate.cli.redis.RespClient.bytes;
+import static io.quorate.cli.redis.RespClient.number;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Printable;
+import io.quorate.cli.collection.WholeKey;
+import io.quorate.cli.redis.RespClient;
+import io.quorate.cli.redis.UnavailableException;
+import io.quorate.core.redis.rdb.Payload;
+import io.quorate.core.redis.rdb.RdbException;
 import java.io.IOException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.exceptions.JedisDataException;
 
@@ -21,10 +27,6 @@ record KeyDump(Bytes payload, long expiresMillis, String error) {
     /** Sends the two commands whose replies {@link #read} takes. */
     static void request(RespClient server, Bytes key) throws UnavailableException {
         server.send("DUMP", key);
-        requestTtl(server, key);
-    }
-
-    static void requestTtl(RespClient server, Bytes key) throws UnavailableException {
         server.send(ttlCommand(server), key);
     }
 
@@ -32,13 +34,37 @@ record KeyDump(Bytes payload, long expiresMillis, String error) {
         return server.isAtLeast(7, 0, 0) ? "PEXPIRETIME" : "PTTL";
     }
 
+    static KeyDump read(RespClient server, int database, Bytes key) throws IOException, CommandFailedException {
+        server.select(database);
+        request(server, key);
+        return read(server);
+    }
+
     static KeyDump read(RespClient server) throws IOException, CommandFailedException {
         return of(server, server.replyOrError(), server.replyOrError());
     }
 
-    /** Takes the reply to {@link #requestTtl}. The payload is empty. */
+    /** Takes the reply to the {@link #ttlCommand}. The payload is empty. */
     static KeyDump readTtl(RespClient server) throws IOException, CommandFailedException {
         return of(server, null, server.replyOrError());
+    }
+
+    /** Returns empty if the key does not exist. */
+    Optional<WholeKey> decode(DatabaseKey key) throws CommandFailedException {
+        try {
+            RdbException.require(error.isEmpty(), error);
+            return payload.isEmpty()
+                    ? Optional.empty()
+                    : WholeKey.decode(key.name(), expiresMillis, sink -> Payload.decode(payload, sink));
+        } catch (RdbException e) {
+            throw CommandTranslator.cannotApply("the key " + key, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Returns how a copy differs; see {@link Fingerprint#difference}. */
+    String difference(KeyDump copy) {
+        long nowMillis = System.currentTimeMillis();
+        return new Fingerprint(this, nowMillis).difference(new Fingerprint(copy, nowMillis));
     }
 
     private static KeyDump of(RespClient server, @Nullable Object dump, @Nullable Object expiry)

@@ -10,6 +10,7 @@ import java.nio.channels.FileChannel;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What has ever been true of each key, as a Bloom filter (Bloom, 1970): it can claim too much, but never too little. It
@@ -25,7 +26,9 @@ final class KeyHistory {
         WRITTEN(1),
         MAY_EXPIRE(2),
         FIELDS_MAY_EXPIRE(3),
-        LIBRARY(4);
+        LIBRARY(4),
+        /** A reverse migration has written the key to Redis, or may replace it there. */
+        RETURNED(5);
 
         private final long seed;
 
@@ -36,6 +39,7 @@ final class KeyHistory {
 
     private final BitSet bits = new BitSet(BITS);
     private final List<Long> unsaved = new ArrayList<>();
+    private @Nullable FileChannel file;
 
     void add(Fact fact, DatabaseKey key) {
         if (!has(fact, key)) {
@@ -70,6 +74,7 @@ final class KeyHistory {
 
     /** Reads the file, and positions it after its last complete hash. */
     void load(FileChannel file) throws IOException {
+        this.file = file;
         long hashes = file.size() / Long.BYTES;
         DataInputStream in = new DataInputStream(new BufferedInputStream(Channels.newInputStream(file.position(0))));
         for (long read = 0; read < hashes; read++) {
@@ -79,8 +84,8 @@ final class KeyHistory {
     }
 
     /** Appends the new facts durably. */
-    void save(FileChannel file) throws IOException {
-        if (!unsaved.isEmpty()) {
+    void save() throws IOException {
+        if (file != null && !unsaved.isEmpty()) {
             ByteBuffer hashes = ByteBuffer.allocate(unsaved.size() * Long.BYTES);
             unsaved.forEach(hashes::putLong);
             Channels.newOutputStream(file).write(hashes.array());

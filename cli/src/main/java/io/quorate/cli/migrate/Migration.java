@@ -1,12 +1,14 @@
 package io.quorate.cli.migrate;
 
-import static io.quorate.cli.migrate.RespClient.text;
+import static io.quorate.cli.redis.RespClient.text;
 
 import io.quorate.api.Bytes;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.Pause;
-import io.quorate.cli.source.RedisAddress;
+import io.quorate.cli.redis.RespClient;
+import io.quorate.cli.redis.Servers;
+import io.quorate.cli.redis.UnavailableException;
 import io.quorate.server.files.Directories;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -20,7 +22,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /** {@code quorate migrate follow}: owns the state directory, restarts what fails, and performs the cutover. */
 public final class Migration {
@@ -30,24 +31,19 @@ public final class Migration {
     private final Route route;
     private final Path directory;
     private final Progress progress;
-    private final Consumer<String> notes;
     private final MigrationStateV1 state;
     private final KeyHistory history = new KeyHistory();
-    private final FileChannel historyFile;
     private final WriteBlock block;
 
     /** Completes when the migration ends, with whether a cutover has been stored. */
     private final CompletableFuture<Boolean> outcome = new CompletableFuture<>();
 
-    private Migration(Route route, Path directory, FileChannel historyFile, Progress progress, Consumer<String> notes)
-            throws IOException {
+    private Migration(Route route, Path directory, FileChannel historyFile, Progress progress) throws IOException {
         this.route = route;
         this.directory = directory;
-        this.historyFile = historyFile;
         this.progress = progress;
-        this.notes = notes;
         this.state = new MigrationStateV1(directory);
-        this.block = new WriteBlock(route.source(), state);
+        this.block = new WriteBlock(route, state);
         history.load(historyFile);
     }
 
@@ -55,8 +51,9 @@ public final class Migration {
      * Follows the source until the cutover.
      *
      * @param resync whether to begin with a new snapshot
+     * @param overwrites whether a reverse migration may replace keys that it has not written
      */
-    public static void follow(Route route, Path directory, boolean resync, Progress progress, Consumer<String> notes)
+    public static void follow(Route route, Path directory, boolean resync, boolean overwrites, Progress progress)
             throws IOException, CommandFailedException {
         try (FileChannel history = FileChannel.open(
                 Directories.createPrivate(directory).resolve("history"),
@@ -67,27 +64,39 @@ public final class Migration {
                 throw new CommandFailedException("Another migration is running in " + directory
                         + ". Stop it, or specify another directory with --state.");
             }
-            new Migration(route, directory, history, progress, notes).run(resync);
+            new Migration(route, directory, history, progress).run(resync, overwrites);
         }
     }
 
-    private void run(boolean resync) throws IOException, CommandFailedException {
+    private void run(boolean resync, boolean overwrites) throws IOException, CommandFailedException {
         if (state.isCutOver()) {
             release();
             throw new CommandFailedException(
                     "The migration in " + directory + " was cut over at " + state.value("cutover")
                             + ", so nothing was copied. A new migration needs another --state directory.");
         }
-        block.lift();
         prepare(resync);
+        var reverse = route.isReverse() ? new ReverseCopier(route, state, history, overwrites, progress) : null;
+        if (reverse == null) {
+            claimQuorate();
+        }
         try (ControlSocket _ = new ControlSocket(directory, this::handle)) {
             Thread.ofPlatform().daemon().name("unblock").start(() -> {
                 while (Pause.millis(Replication.RETRY_MILLIS) && !outcome.isDone()) {
                     block.lift();
                 }
             });
+            Thread.ofPlatform().daemon().name("report").start(this::report);
             try {
-                followUntilCutOver();
+                if (reverse != null) {
+                    retry(worker -> {
+                        try (Primaries redis = new Primaries(route)) {
+                            reverse.run(worker, redis);
+                        }
+                    });
+                } else {
+                    followRedis();
+                }
             } finally {
                 outcome.complete(false);
             }
@@ -95,12 +104,14 @@ public final class Migration {
         }
     }
 
-    /** Claims the target's databases before the source has to make a snapshot. */
     private void prepare(boolean resync) throws IOException, CommandFailedException {
+        block.lift();
+        boolean isReverse = route.isReverse() || state.has("cluster");
         boolean isOther = !state.value("origin").equals(route.origin());
-        if (isOther && !resync && !state.databases().isEmpty()) {
+        if (isOther && (isReverse || !resync) && !state.databases().isEmpty()) {
             throw CommandFailedException.usage(directory + " belongs to the migration of " + state.value("origin")
-                    + ". Specify another directory with --state, or replace what it has copied with --resync.");
+                    + ". Specify another directory with --state"
+                    + (isReverse ? "." : ", or replace what it has copied with --resync."));
         }
         if (!state.has("id")) {
             state.put("id", UUID.randomUUID());
@@ -109,37 +120,81 @@ public final class Migration {
             state.nextGeneration();
             state.put("origin", route.origin());
         }
-        try (RespClient worker = route.target().connect()) {
-            TargetWriter target = new TargetWriter(worker, state, history, historyFile);
-            for (int database : route.source().databases()) {
-                Optional<Integer> stored = route.targetOf(database);
+    }
+
+    /** Claims the target's databases before the source has to make a snapshot. */
+    private void claimQuorate() throws IOException, CommandFailedException {
+        try (RespClient worker = route.quorate().connect()) {
+            TargetWriter target = new TargetWriter(worker, state, history);
+            for (int database : route.redis().databases()) {
+                Optional<Integer> stored = route.storedOf(database);
                 if (stored.isPresent()) {
                     target.claim(stored.get());
                 }
-                notes.accept(route.describe(database));
+                progress.notes.accept(route.describe(database));
             }
         }
-        route.sharedSourceWarning().ifPresent(notes);
-        for (RedisAddress primary : route.source().topology().primaries()) {
-            try (RespClient source = route.source().connect(primary)) {
-                Compatibility.ofBacklog(source.section("default"))
-                        .filter(Compatibility.Finding::isProblem)
-                        .ifPresent(finding -> notes.accept(finding.text()));
+        route.sharedSourceWarning().ifPresent(progress.notes);
+        route.redis()
+                .forEach(
+                        route.redis().topology(),
+                        source -> Compatibility.ofBacklog(source.section("default"))
+                                .filter(Compatibility.Finding::isProblem)
+                                .ifPresent(finding -> progress.notes.accept(finding.text())));
+    }
+
+    /** Repeats a copy that returns when the source is drained, and then stores the cutover. */
+    private void retry(RespClient.Sink<RespClient> copy) throws IOException, CommandFailedException {
+        while (!outcome.isDone()) {
+            try (RespClient worker = route.quorate().connect()) {
+                // A worker that is cut off still accepts connections, so the next attempt uses another.
+                route.quorate().avoid(worker.address());
+                copy.accept(worker);
+                state.put("cutover", Instant.now().truncatedTo(ChronoUnit.SECONDS));
+                outcome.complete(true);
+            } catch (UnavailableException e) {
+                // A new leader knows only its last changes, so the first retry does not wait.
+                boolean isFirst = progress.status().trouble().isEmpty();
+                progress.waiting(e);
+                Pause.millis(isFirst ? 0 : Replication.RETRY_MILLIS);
             }
         }
     }
 
-    private void followUntilCutOver() throws IOException, CommandFailedException {
+    /** Shows the migration in a worker's metrics, and in the console. Workers before release 0.5.0 reject that. */
+    private void report() {
+        while (!outcome.isDone()) {
+            try (RespClient worker = route.quorate().connect()) {
+                worker.select(state.databases().stream().findFirst().orElse(0));
+                do {
+                    Progress.Status now = progress.status();
+                    worker.attempt(
+                            "QUORATE.REPORT",
+                            route.isReverse() ? "reverse" : "forward",
+                            now.phase(),
+                            now.lagMillis(),
+                            now.keys());
+                } while (Pause.millis(Replication.RETRY_MILLIS) && !outcome.isDone());
+            } catch (IOException | CommandFailedException unavailable) {
+                Pause.millis(Replication.RETRY_MILLIS);
+            }
+        }
+    }
+
+    private void followRedis() throws IOException, CommandFailedException {
         while (true) {
-            try (Replication replication = new Replication(route.source(), state, directory, progress)) {
-                while (!apply(replication)) {
-                    Pause.millis(Replication.RETRY_MILLIS);
+            try (Replication replication = new Replication(route.redis(), state, directory, progress)) {
+                retry(worker -> {
                     replication.check();
-                }
+                    TargetWriter target = new TargetWriter(worker, state, history);
+                    try (Applier applier = new Applier(route, replication, target, state, progress)) {
+                        applier.run();
+                    }
+                });
                 return;
             } catch (ResyncException e) {
                 progress.update(Progress.Phase.RECEIVING, 0);
-                notes.accept("Starting again with a new snapshot, because " + e.getMessage() + ".");
+                progress.notes.accept("Starting again with a new snapshot, because " + e.getMessage() + ".");
                 state.nextGeneration();
             } catch (UnavailableException e) {
                 progress.waiting(e);
@@ -148,26 +203,12 @@ public final class Migration {
         }
     }
 
-    private boolean apply(Replication replication) throws IOException, CommandFailedException {
-        try (RespClient worker = route.target().connect()) {
-            // A worker that is cut off still accepts connections, so the next attempt uses another.
-            route.target().avoid(worker.address());
-            try (Applier applier = new Applier(
-                    route, replication, new TargetWriter(worker, state, history, historyFile), state, progress)) {
-                applier.run();
-            }
-            state.put("cutover", Instant.now().truncatedTo(ChronoUnit.SECONDS));
-            outcome.complete(true);
-            return true;
-        } catch (UnavailableException e) {
-            progress.waiting(e);
-            return false;
-        }
-    }
-
     private void release() throws IOException, CommandFailedException {
-        try (RespClient worker = route.target().connect()) {
-            new TargetWriter(worker, state, history, historyFile).release();
+        if (state.has("cluster")) {
+            return;
+        }
+        try (RespClient worker = route.quorate().connect()) {
+            new TargetWriter(worker, state, history).release();
         }
         Replication.discard(directory);
     }
@@ -228,7 +269,7 @@ public final class Migration {
     /** Returns why the target has not received the last changes, after trying to allow writes again. */
     private Optional<Exception> drain(boolean stopsWrites, CompletableFuture<Boolean> isDrained) {
         try {
-            Servers.Topology topology = route.source().settledTopology();
+            Servers.Topology topology = route.redis().settledTopology();
             synchronized (block) {
                 if (stopsWrites) {
                     block.impose(topology, isDrained::isDone);
@@ -236,7 +277,9 @@ public final class Migration {
                 progress.request(new Progress.Drain(topology, isDrained));
                 if (!isDrained.join()) {
                     throw new UnavailableException(
-                            "Quorate did not catch up within --timeout, or the source failed over");
+                            route.isReverse()
+                                    ? "Redis did not catch up within --timeout"
+                                    : "Quorate did not catch up within --timeout, or the source failed over");
                 }
                 outcome.join();
                 return Optional.empty();

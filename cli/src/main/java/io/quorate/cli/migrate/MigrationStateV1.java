@@ -1,6 +1,7 @@
 package io.quorate.cli.migrate;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.Checksums;
 import io.quorate.core.redis.Databases;
 import io.quorate.server.store.DurableFiles;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.zip.CRC32C;
 
 /**
  * The file {@code state} of a migration: a header line, lines {@code name=value}, and the CRC32C of all that in
@@ -90,8 +90,7 @@ final class MigrationStateV1 {
     }
 
     private static String withChecksum(String body) {
-        CRC32C checksum = new CRC32C();
-        checksum.update(body.getBytes(StandardCharsets.UTF_8));
-        return body + HexFormat.of().toHexDigits((int) checksum.getValue()) + "\n";
+        return body
+                + HexFormat.of().toHexDigits(Checksums.crc32c(Bytes.utf8(body).asBuffer())) + "\n";
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.cli.migrate;
 
 import io.quorate.api.Bytes;
+import io.quorate.cli.redis.RespClient;
 import java.util.List;
 
 /**

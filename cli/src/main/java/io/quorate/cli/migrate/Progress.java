@@ -1,11 +1,14 @@
 package io.quorate.cli.migrate;
 
+import io.quorate.cli.redis.Servers;
+import io.quorate.cli.redis.UnavailableException;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /** What the thread that applies changes shares with those that report on it and control it. Thread-safe. */
 public final class Progress {
@@ -20,6 +23,7 @@ public final class Progress {
         RECEIVING,
         CLEARING,
         LOADING,
+        COPYING,
         FOLLOWING
     }
 
@@ -44,6 +48,7 @@ public final class Progress {
                 case RECEIVING -> "receiving the snapshot, %,.1f MB".formatted(pendingBytes / 1e6);
                 case CLEARING -> "deleting the previous copy";
                 case LOADING -> "loading the snapshot, %,d keys, %,.1f MB left".formatted(keys, pendingBytes / 1e6);
+                case COPYING -> "copying, %,d keys".formatted(keys);
                 case FOLLOWING ->
                     inSync
                             ? "in sync, %.1f s behind, %,d changes".formatted(lagMillis / 1e3, changes)
@@ -63,10 +68,11 @@ public final class Progress {
     /** At most one page of keys for each control connection. */
     final Queue<Recheck> rechecks = new ConcurrentLinkedQueue<>();
 
+    final Consumer<String> notes;
     final AtomicLong keys = new AtomicLong();
     final AtomicLong changes = new AtomicLong();
 
-    private Phase phase = Phase.RECEIVING;
+    private Phase phase;
     private long pendingBytes;
     private long staleKeys;
     private boolean hasReached;
@@ -74,6 +80,15 @@ public final class Progress {
     private String trouble = "";
     private long troubleNanos;
     private Optional<Drain> drain = Optional.empty();
+
+    public Progress(Route route, Consumer<String> notes) {
+        this.notes = notes;
+        phase = route.isReverse() ? Phase.COPYING : Phase.RECEIVING;
+    }
+
+    void rechecked(DatabaseKey key, String difference) {
+        rechecks.removeIf(each -> each.key().equals(key) && each.result().complete(difference));
+    }
 
     synchronized void request(Drain next) {
         drain = Optional.of(next);

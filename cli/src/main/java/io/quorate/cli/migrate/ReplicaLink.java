@@ -2,7 +2,10 @@ package io.quorate.cli.migrate;
 
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Printable;
-import io.quorate.cli.source.RedisAddress;
+import io.quorate.cli.redis.RedisAddress;
+import io.quorate.cli.redis.RespClient;
+import io.quorate.cli.redis.Servers;
+import io.quorate.cli.redis.UnavailableException;
 import io.quorate.server.store.DurableFiles;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -117,8 +120,7 @@ final class ReplicaLink implements AutoCloseable {
         client.call("REPLCONF", "capa", "eof", "capa", "psync2");
         if (!client.info("valkey_version").isEmpty()) {
             // Valkey 9 sends the TTLs of fields only to a replica of that version. Valkey 7 rejects the option.
-            client.send("REPLCONF", "version", "9.0.0");
-            client.replyOrError();
+            client.attempt("REPLCONF", "version", "9.0.0");
         }
         StreamSpool stream = spool;
         client.send("PSYNC", stream == null ? List.of("?", -1) : List.of(replicationId(), stream.end() + 1));

@@ -1,7 +1,9 @@
 package io.quorate.cli.migrate;
 
 import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.source.RedisAddress;
+import io.quorate.cli.redis.RedisAddress;
+import io.quorate.cli.redis.Servers;
+import io.quorate.cli.redis.UnavailableException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,43 +1,64 @@
 package io.quorate.cli.migrate;
 
+import io.quorate.api.Bytes;
+import io.quorate.api.Partitioner;
+import io.quorate.api.Partitioning;
 import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.redis.RespClient;
+import io.quorate.cli.redis.Servers;
+import io.quorate.cli.redis.UnavailableException;
+import io.quorate.cli.source.DatabaseMapping;
 import io.quorate.core.redis.Databases;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * What is migrated where.
  *
- * @param databases for each database of the source, the stored number of its target
+ * @param databases for each database of Redis, its stored number in Quorate
  * @param isComplete whether no database was left out on purpose
+ * @param isReverse whether Redis is the target
  */
-public record Route(Servers source, Servers target, SortedMap<Integer, Integer> databases, boolean isComplete) {
-    /** @param chosen the values of {@code --db}. Without any, clients find each database under its old number. */
-    public static Route of(Servers source, Servers target, Map<Integer, Integer> chosen)
+public record Route(
+        Servers redis, Servers quorate, SortedMap<Integer, Integer> databases, boolean isComplete, boolean isReverse) {
+    public static Route of(Servers redis, Servers quorate, DatabaseMapping given, boolean isReverse)
             throws IOException, CommandFailedException {
-        boolean isCluster = source.topology().isCluster();
-        SortedMap<Integer, Integer> databases = new TreeMap<>(chosen);
-        try (RespClient worker = target.connect()) {
+        Servers.Topology topology = redis.topology();
+        try (RespClient worker = quorate.connect();
+                RespClient primary = redis.connect(topology.primaries().getFirst())) {
             if (worker.info("quorate_partitions").isEmpty()
                     || !worker.info("redis_mode").equals("standalone")) {
                 throw CommandFailedException.usage(
                         worker.address() + " is not the Redis port of a Quorate worker of release 0.4.0 or later.");
             }
-            boolean hasProfile = worker.info("quorate_redis_profile").equals("1");
-            databases.replaceAll((_, number) -> hasProfile ? worker.swapped(number) : number);
-            for (int database = 0; chosen.isEmpty() && database < Databases.COUNT; database++) {
-                databases.put(database, isCluster ? database : worker.swapped(database));
+            boolean isSwapped = given.isDefault()
+                    ? !topology.isCluster()
+                    : worker.info("quorate_redis_profile").equals("1");
+            int count = !isReverse
+                    ? Databases.COUNT
+                    : topology.isCluster()
+                            ? 1
+                            : primary.config("databases").map(Integer::valueOf).orElse(DatabaseMapping.REDIS_DATABASES);
+            SortedMap<Integer, Integer> databases = given.in(isSwapped ? worker.swapped(0) : 0, false)
+                    .resolve(IntStream.range(0, count).boxed().toList());
+            for (int stored : isReverse && given.isDefault() ? worker.databases() : List.<Integer>of()) {
+                if (!databases.containsValue(stored)) {
+                    throw CommandFailedException.usage("Quorate has keys in database " + worker.swapped(stored)
+                            + ", for which Redis has no database. Choose the databases with --db.");
+                }
             }
+            return new Route(redis, quorate, databases, given.isDefault(), isReverse);
         }
-        return new Route(source, target, databases, chosen.isEmpty());
     }
 
-    /** Returns the target of a database; empty if it is left out. */
-    Optional<Integer> targetOf(int database) throws CommandFailedException {
+    /** Returns the stored number for a database of Redis; empty if it is left out. */
+    Optional<Integer> storedOf(int database) throws CommandFailedException {
         if (isComplete && !databases.containsKey(database)) {
             throw CommandFailedException.usage("The source uses database " + database
                     + ", which Quorate does not have. Map the databases with --db.");
@@ -45,16 +66,16 @@ public record Route(Servers source, Servers target, SortedMap<Integer, Integer> 
         return Optional.ofNullable(databases.get(database));
     }
 
-    Optional<Integer> sourceOf(int database) {
+    Optional<Integer> redisOf(int stored) {
         return databases.entrySet().stream()
-                .filter(pair -> pair.getValue() == database)
+                .filter(pair -> pair.getValue() == stored)
                 .map(Map.Entry::getKey)
                 .findFirst();
     }
 
     String describe(int database) throws CommandFailedException {
         return "Database " + database
-                + targetOf(database)
+                + storedOf(database)
                         .map(stored -> stored == 0
                                 ? " goes to the sharded keyspace."
                                 : " goes to " + Databases.prefix(stored) + ", in one partition.")
@@ -63,26 +84,55 @@ public record Route(Servers source, Servers target, SortedMap<Integer, Integer> 
 
     /** Returns a warning if the source has keys that are not migrated, because a cutover would stop their writes too. */
     Optional<String> sharedSourceWarning() throws IOException, CommandFailedException {
-        List<String> omitted = isComplete
+        List<String> omitted = isComplete || isReverse
                 ? List.of()
-                : source.databases().stream()
+                : redis.databases().stream()
                         .filter(database -> !databases.containsKey(database))
                         .map(String::valueOf)
                         .toList();
-        return omitted.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        "The cutover stops the writes to the whole source, including "
-                                + (omitted.size() == 1 ? "database " : "databases ") + String.join(", ", omitted)
-                                + ", which --db leaves out. To avoid that, stop the writers of the migrated databases yourself, and cut over with --writes-stopped.");
+        String named = (omitted.size() == 1 ? "database " : "databases ") + String.join(", ", omitted);
+        return Optional.of(
+                        "The cutover stops the writes to the whole source, including " + named
+                                + ", which --db leaves out. To avoid that, stop the writers of the migrated databases yourself, and cut over with --writes-stopped.")
+                .filter(_ -> !omitted.isEmpty());
     }
 
-    /** Describes the source and the mapping. The target's addresses may change between runs. */
+    /** Describes Redis and the mapping. The addresses of Quorate may change between runs. */
     String origin() {
-        return source + (isComplete ? ", all databases, 0 to " + databases.get(0) : ", databases " + databases);
+        return (isReverse ? "Quorate back to " : "")
+                + redis
+                + (isComplete ? ", all databases, 0 to " + databases.get(0) : ", databases " + databases);
     }
 
     String identity() {
-        return origin() + ", into " + target;
+        return origin() + ", into " + quorate;
+    }
+
+    static Partitioning partitioning(RespClient worker) throws UnavailableException {
+        int partitions = Integer.parseInt("0" + worker.info("quorate_partitions"));
+        if (partitions == 0) {
+            throw new UnavailableException(worker.address() + " is not ready");
+        }
+        return new Partitioning(
+                partitions,
+                Partitioner.parse(worker.info("quorate_partitioner")).orElseThrow());
+    }
+
+    /** Returns a hash tag for each partition of a database, in their order. */
+    static List<Integer> tags(Partitioning partitioning, int database) {
+        SortedMap<Integer, Integer> found = new TreeMap<>();
+        for (int tag = 0; found.size() < (database > 0 ? 1 : partitioning.partitions()); tag++) {
+            found.putIfAbsent(partitioning.of(RespClient.bytes(tag)), tag);
+        }
+        return List.copyOf(found.values());
+    }
+
+    /** Returns a stored key for each partition of each of the databases. */
+    static List<Bytes> parts(RespClient worker, Collection<Integer> stored) throws UnavailableException {
+        Partitioning partitioning = partitioning(worker);
+        return stored.stream()
+                .flatMap(database -> tags(partitioning, database).stream()
+                        .map(tag -> Databases.stored(database, RespClient.bytes(tag))))
+                .toList();
     }
 }

@@ -1,15 +1,18 @@
 package io.quorate.cli.migrate;
 
-import static io.quorate.cli.migrate.RespClient.list;
-import static io.quorate.cli.migrate.RespClient.number;
-import static io.quorate.cli.migrate.RespClient.text;
+import static io.quorate.cli.redis.RespClient.list;
+import static io.quorate.cli.redis.RespClient.number;
+import static io.quorate.cli.redis.RespClient.text;
 
 import io.quorate.api.Bytes;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Pause;
+import io.quorate.cli.collection.WholeKey;
 import io.quorate.cli.migrate.TargetWriter.Stale;
 import io.quorate.cli.rdb.RdbReader;
 import io.quorate.cli.rdb.RdbRecord;
+import io.quorate.cli.redis.RespClient;
+import io.quorate.cli.redis.UnavailableException;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.rdb.RdbException;
 import java.io.IOException;
@@ -65,7 +68,7 @@ final class ShardApplier implements AutoCloseable {
         this.state = state;
         this.progress = progress;
         spool = link.spool().orElseThrow();
-        translator = new CommandTranslator(route::targetOf, target.partitioning(), target.history());
+        translator = new CommandTranslator(route::storedOf, target.partitioning, target.history);
         String[] saved = (state.has(link.name() + ".applied")
                         ? state.value(link.name() + ".applied")
                         : link.start() + " 0")
@@ -99,29 +102,21 @@ final class ShardApplier implements AutoCloseable {
         Files.deleteIfExists(link.snapshot());
     }
 
-    private void load(RdbRecord record, KeyCopy.Sink sink) throws IOException, CommandFailedException {
+    private void load(RdbRecord record, RespClient.Sink<Operation> sink) throws IOException, CommandFailedException {
         switch (record) {
-            case RdbRecord.Aux _ -> {}
+            case RdbRecord.Selected _ -> {}
             case RdbRecord.Library _ -> state.put("functions", "changed");
             case RdbRecord.Unsupported(int database, Bytes key, String reason) -> {
-                if (route.targetOf(database).isPresent()) {
+                if (route.storedOf(database).isPresent()) {
                     throw CommandTranslator.cannotApply("the key " + new DatabaseKey(database, key), reason);
                 }
             }
-            case RdbRecord.Key key -> {
-                try (key) {
-                    Optional<Integer> database = route.targetOf(key.database());
-                    if (database.isPresent()) {
-                        KeyCopy copy = new KeyCopy(
-                                new DatabaseKey(database.get(), key.key()),
-                                key.expiresMillis(),
-                                target.history(),
-                                sink);
-                        if (key.elements().isPresent()) {
-                            copy.collection(key.elements().get());
-                        } else {
-                            copy.string(key.string());
-                        }
+            case RdbRecord.Key(int database, WholeKey whole) -> {
+                try (whole) {
+                    Optional<Integer> stored = route.storedOf(database);
+                    if (stored.isPresent()) {
+                        DatabaseKey key = new DatabaseKey(stored.get(), whole.key());
+                        new KeyCopy(key, whole.record().expiresMillis(), target.history, sink).write(whole);
                         progress.keys.incrementAndGet();
                     }
                 }
@@ -190,7 +185,7 @@ final class ShardApplier implements AutoCloseable {
 
     RespClient primary() throws IOException, CommandFailedException {
         if (primary == null) {
-            primary = route.source().connect(link.primary());
+            primary = route.redis().connect(link.primary());
             replicationId = primary.section("replication").getOrDefault("master_replid", "");
         }
         return primary;
@@ -219,7 +214,7 @@ final class ShardApplier implements AutoCloseable {
         for (DatabaseKey key : keys) {
             switch (kind) {
                 case KEY -> KeyDump.request(source, key.name());
-                case TTL -> KeyDump.requestTtl(source, key.name());
+                case TTL -> source.send(KeyDump.ttlCommand(source), key.name());
             }
             source.send("ROLE");
         }

@@ -1,29 +1,28 @@
 package io.quorate.cli.migrate;
 
-import static io.quorate.cli.migrate.RespClient.bytes;
-import static io.quorate.cli.migrate.RespClient.list;
-import static io.quorate.cli.migrate.RespClient.number;
-import static io.quorate.cli.migrate.RespClient.text;
+import static io.quorate.cli.redis.RespClient.bytes;
+import static io.quorate.cli.redis.RespClient.list;
+import static io.quorate.cli.redis.RespClient.number;
+import static io.quorate.cli.redis.RespClient.text;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Printable;
 import io.quorate.cli.migrate.KeyHistory.Fact;
 import io.quorate.cli.migrate.Operation.Mode;
+import io.quorate.cli.redis.RespClient;
+import io.quorate.cli.source.RedisCollections;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.ReservedKeys;
 import io.quorate.server.files.Resources;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +69,7 @@ final class TargetWriter {
         final List<Bytes> reservedKeys;
 
         /** As of the claim. */
-        final Map<String, String> positions = new HashMap<>();
+        final Map<String, Object> positions = new HashMap<>();
 
         final List<Queued> queued = new ArrayList<>();
 
@@ -87,45 +86,25 @@ final class TargetWriter {
         }
     }
 
-    private final RespClient client;
+    final RespClient client;
     private final MigrationStateV1 state;
-    private final KeyHistory history;
-    private final FileChannel historyFile;
-    private final Partitioning partitioning;
+    final KeyHistory history;
+    final Partitioning partitioning;
     private final Bytes script;
     private final long writer;
     private final Map<Integer, List<Partition>> databases = new TreeMap<>();
     private String shard = "";
     private long queuedBytes;
 
-    TargetWriter(RespClient client, MigrationStateV1 state, KeyHistory history, FileChannel historyFile)
-            throws IOException {
+    TargetWriter(RespClient client, MigrationStateV1 state, KeyHistory history) throws IOException {
         this.client = client;
         this.state = state;
         this.history = history;
-        this.historyFile = historyFile;
-        int partitions = Integer.parseInt("0" + client.info("quorate_partitions"));
-        if (partitions == 0) {
-            throw new UnavailableException(client.address() + " is not ready");
-        }
-        partitioning = new Partitioning(
-                partitions,
-                Partitioner.parse(client.info("quorate_partitioner")).orElseThrow());
+
+        partitioning = Route.partitioning(client);
         script = Resources.read(TargetWriter.class, "apply.lua");
         writer = Long.parseLong("0" + state.value("writer")) + 1;
         state.put("writer", writer);
-    }
-
-    RespClient client() {
-        return client;
-    }
-
-    Partitioning partitioning() {
-        return partitioning;
-    }
-
-    KeyHistory history() {
-        return history;
     }
 
     /** Takes over a database. One that the migration has not used yet must be empty. */
@@ -143,10 +122,7 @@ final class TargetWriter {
         for (int index = 0; index < partitions.size(); index++) {
             List<?> reply = owned(database, client.checked(replies.get(index)));
             partitions.get(index).staleKeys = number(reply.getFirst());
-            List<?> fields = list(reply.getLast());
-            for (int at = 0; at < fields.size(); at += 2) {
-                partitions.get(index).positions.put(text(fields.get(at)), text(fields.get(at + 1)));
-            }
+            partitions.get(index).positions.putAll(RedisCollections.members(reply.getLast()));
         }
         state.put("database." + database, "claimed");
         databases.put(database, partitions);
@@ -186,11 +162,7 @@ final class TargetWriter {
     }
 
     private List<Partition> partitions(int database) {
-        SortedMap<Integer, Partition> found = new TreeMap<>();
-        for (int tag = 0; found.size() < (database > 0 ? 1 : partitioning.partitions()); tag++) {
-            found.putIfAbsent(partitioning.of(bytes(tag)), new Partition(tag));
-        }
-        return List.copyOf(found.values());
+        return Route.tags(partitioning, database).stream().map(Partition::new).toList();
     }
 
     private Partition partitionOf(DatabaseKey key) throws IOException, CommandFailedException {
@@ -207,8 +179,8 @@ final class TargetWriter {
         }
         boolean isNew = false;
         for (Operation operation : operations) {
-            String reached = partitionOf(operation.keys().getFirst()).positions.get(shard);
-            if (reached == null || Long.parseLong(reached) < position) {
+            Object reached = partitionOf(operation.keys().getFirst()).positions.get(shard);
+            if (reached == null || number(reached) < position) {
                 queue(operation, operations.size() == 1 ? Long.toString(position) : "");
                 isNew = true;
             }
@@ -239,7 +211,7 @@ final class TargetWriter {
 
     /** Applies the queued operations, after the history that describes them is durable. */
     void flush() throws IOException, CommandFailedException {
-        history.save(historyFile);
+        history.save();
         for (Map.Entry<Integer, List<Partition>> database : databases.entrySet()) {
             apply(
                     database.getKey(),
@@ -301,23 +273,13 @@ final class TargetWriter {
     private List<@Nullable Object> run(
             int database, List<Partition> partitions, Object source, Function<Partition, List<?>> arguments)
             throws IOException, CommandFailedException {
-        List<@Nullable Object> replies = new ArrayList<>();
-        while (replies.size() < partitions.size()) {
+        if (!partitions.isEmpty()) {
             client.select(database);
-            int end = Math.min(partitions.size(), replies.size() + RespClient.PIPELINE_KEYS);
-            for (Partition partition : partitions.subList(replies.size(), end)) {
-                client.send(
-                        "EVAL",
-                        source,
-                        partition.reservedKeys.size(),
-                        partition.reservedKeys,
-                        arguments.apply(partition));
-            }
-            while (replies.size() < end) {
-                replies.add(client.replyOrError());
-            }
         }
-        return replies;
+        return client.pipeline(
+                partitions,
+                each -> RespClient.command(
+                        "EVAL", source, each.reservedKeys.size(), each.reservedKeys, arguments.apply(each)));
     }
 
     long countStale() {

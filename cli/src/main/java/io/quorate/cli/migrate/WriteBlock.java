@@ -2,7 +2,11 @@ package io.quorate.cli.migrate;
 
 import io.quorate.api.Bytes;
 import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.source.RedisAddress;
+import io.quorate.cli.redis.RedisAddress;
+import io.quorate.cli.redis.RespClient;
+import io.quorate.cli.redis.Servers;
+import io.quorate.cli.redis.UnavailableException;
+import io.quorate.core.wire.CopyCommandsV1;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -13,24 +17,28 @@ import java.util.stream.Stream;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * Makes the primaries of the source reject writes, by demanding more replicas than they have. Unlike CLIENT PAUSE, that
+ * Makes the source reject writes. Quorate has a command for that. The primaries of Redis do so if they need more replicas
+ * than they have. Unlike CLIENT PAUSE, that
  * does not block Sentinel's messages, which would cause a failover.
  *
  * <p>Each previous value is in the state before it is replaced, and until it has been restored. So a later attempt or
  * process can lift the block. Thread-safe; a cutover holds the monitor until its outcome is known.
  */
-final class WriteBlock {
+public final class WriteBlock {
     private static final String MIN_REPLICAS = "min-replicas-to-write";
     private static final String UNREACHABLE_REPLICAS = "1000";
 
     /** Followed by a port, a space and a host. */
     private static final String PREVIOUS = "blocked.";
 
-    private final Servers source;
+    /** In the state while Quorate may reject writes. */
+    private static final String READ_ONLY = "read-only";
+
+    private final Route route;
     private final MigrationStateV1 state;
 
-    WriteBlock(Servers source, MigrationStateV1 state) {
-        this.source = source;
+    WriteBlock(Route route, MigrationStateV1 state) {
+        this.route = route;
         this.state = state;
     }
 
@@ -51,14 +59,14 @@ final class WriteBlock {
     /** After a failure, the caller must {@link #lift} the block. */
     synchronized void impose(Servers.Topology topology, BooleanSupplier isCanceled)
             throws IOException, CommandFailedException {
-        for (RedisAddress primary : topology.primaries()) {
-            try (RespClient client = source.connect(primary)) {
-                refuse(primary, obstacle(client));
-            }
+        if (route.isReverse()) {
+            setReadOnly(true);
+            return;
         }
+        route.redis().forEach(topology, primary -> refuse(primary.address(), obstacle(primary)));
         for (int shard = 0; shard < topology.primaries().size(); shard++) {
             RedisAddress primary = topology.primaries().get(shard);
-            try (RespClient client = source.connect(primary)) {
+            try (RespClient client = route.redis().connect(primary)) {
                 String current = client.config(MIN_REPLICAS)
                         .orElseThrow(() -> new UnavailableException(primary + " did not report " + MIN_REPLICAS));
                 if (isCanceled.getAsBoolean()) {
@@ -103,12 +111,39 @@ final class WriteBlock {
 
     /** Restores the previous values on the servers that respond, unless the cutover is complete. */
     void lift() {
+        try {
+            if (state.has(READ_ONLY)) {
+                setReadOnly(false);
+            }
+        } catch (IOException | CommandFailedException unavailable) {
+            // The next call tries again.
+        }
         for (String name : state.withPrefix(PREVIOUS).keySet()) {
-            try (RespClient client = source.connect(address(name))) {
+            try (RespClient client = route.redis().connect(address(name))) {
                 restore(client, name);
             } catch (IOException | CommandFailedException unavailable) {
                 // The value stays in the state, for the next call.
             }
+        }
+    }
+
+    private synchronized void setReadOnly(boolean isOn) throws IOException, CommandFailedException {
+        if (!state.isCutOver()) {
+            try (RespClient worker = route.quorate().connect()) {
+                state.put(READ_ONLY, "yes");
+                setReadOnly(worker, state.databases(), isOn);
+                state.put(READ_ONLY, isOn ? "yes" : "");
+            }
+        }
+    }
+
+    /** Makes databases of Quorate reject writes, or accept them again. */
+    public static void setReadOnly(RespClient worker, List<Integer> stored, boolean isOn)
+            throws IOException, CommandFailedException {
+        worker.select(0);
+        for (Object reply : worker.pipeline(
+                Route.parts(worker, stored), part -> List.of(CopyCommandsV1.READ_ONLY, part, isOn ? "ON" : "OFF"))) {
+            worker.checked(reply);
         }
     }
 
@@ -124,7 +159,11 @@ final class WriteBlock {
 
     /** Returns a sentence for each server that may still reject writes. */
     String advice() {
-        return state.withPrefix(PREVIOUS).entrySet().stream().map(this::advice).collect(Collectors.joining());
+        return state.has(READ_ONLY)
+                ? " Quorate may reject writes until 'migrate follow' reaches it, or you run 'quorate database allow-writes'."
+                : state.withPrefix(PREVIOUS).entrySet().stream()
+                        .map(this::advice)
+                        .collect(Collectors.joining());
     }
 
     private String advice(Map.Entry<String, String> previous) {
@@ -134,6 +173,6 @@ final class WriteBlock {
 
     private RedisAddress address(String name) {
         String[] parts = name.substring(PREVIOUS.length()).split(" ", 2);
-        return source.at(parts[1], Integer.parseInt(parts[0]));
+        return route.redis().at(parts[1], Integer.parseInt(parts[0]));
     }
 }

@@ -11,6 +11,9 @@
  * A change to an unknown set of keys, such as a flush, starts a new generation with a new snapshot.
  *
  * <p>For the cutover, a {@code WriteBlock} makes the source reject writes, and the {@code Applier} reaches its last offset.
+ *
+ * <p>On the way back, a {@code ReverseCopier} finds the changed keys, and
+ * replaces them in the {@code Primaries} (ADR 87).
  */
 @NullMarked
 package io.quorate.cli.migrate;

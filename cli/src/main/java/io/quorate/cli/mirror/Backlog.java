@@ -1,6 +1,7 @@
 package io.quorate.cli.mirror;
 
 import io.quorate.api.Bytes;
+import io.quorate.cli.collection.CollectionSchedule;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;

@@ -3,14 +3,12 @@ package io.quorate.cli.mirror;
 import io.quorate.api.Bytes;
 import io.quorate.api.CollectionSummary;
 import io.quorate.api.Element;
-import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.cli.client.RequestFailedException;
-import io.quorate.cli.collection.CollectionRead;
 import io.quorate.cli.collection.ElementSpool;
-import io.quorate.client.Refusal;
+import io.quorate.cli.collection.WholeKey;
 import io.quorate.core.Checksums;
 import io.quorate.core.redis.transfer.StringElements;
 import java.security.MessageDigest;
@@ -80,16 +78,11 @@ final class ChunkedStrings {
 
     /** Returns null if the key no longer has this version. */
     private static @Nullable ElementSpool chunks(Site site, Bytes key, Record version) throws RequestFailedException {
-        CollectionRead read = site.readCollection(key);
-        if (read instanceof CollectionRead.Failed(Refusal why) && !why.is(Problem.BAD_REQUEST)) {
-            throw RequestFailedException.of(why);
+        Optional<WholeKey> read = site.readCollection(key);
+        if (read.isPresent() && read.get().record().revision().equals(version.revision())) {
+            return read.get().elements().orElseThrow();
         }
-        if (read instanceof CollectionRead.Complete(Record record, ElementSpool elements)) {
-            if (record.revision().equals(version.revision())) {
-                return elements;
-            }
-            elements.close();
-        }
+        read.ifPresent(WholeKey::close);
         return null;
     }
 

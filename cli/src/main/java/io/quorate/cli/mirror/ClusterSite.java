@@ -13,11 +13,10 @@ import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
 import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
-import io.quorate.cli.collection.CollectionRead;
+import io.quorate.cli.collection.ClusterCalls;
+import io.quorate.cli.collection.WholeKey;
 import io.quorate.client.BulkResult;
 import io.quorate.client.QuorateClient;
-import io.quorate.client.RecordsResult;
-import io.quorate.client.Refusal;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.redis.transfer.StagingKeys;
@@ -64,27 +63,24 @@ public record ClusterSite(String id, AdminClient controllers, QuorateClient clie
         if (!health.path("cluster").asString("").equals(id)) {
             throw Reconciler.stopped("A different cluster has replaced cluster " + id);
         }
-        return health.path("rollbacks")
-                .valueStream()
-                .map(each -> each.asString(""))
-                .toList();
+        return health.path("rollbacks").valueStream().map(JsonNode::asString).toList();
     }
 
     /** A reserved key or an unfinished upload counts as absent. */
     @Override
     public List<Optional<Record>> read(List<Bytes> keys) throws RequestFailedException {
-        return switch (client.getRecords(keys)) {
-            case RecordsResult.Records(List<Optional<Record>> records) ->
-                IntStream.range(0, keys.size())
-                        .mapToObj(index -> records.get(index)
-                                .filter(record -> !ReservedKeys.matches(keys.get(index))
-                                        && !(StagingKeys.matches(keys.get(index))
-                                                && CollectionSummary.of(record.value())
-                                                        .isPresent()))
-                                .map(ClusterSite::asCopied))
-                        .toList();
-            case RecordsResult.NotServed(Refusal why) -> throw RequestFailedException.of(why);
-        };
+        List<Optional<Record>> records = ClusterCalls.read(client, keys);
+        return IntStream.range(0, keys.size())
+                .mapToObj(index -> records.get(index)
+                        .filter(record -> isListed(keys.get(index), record))
+                        .map(ClusterSite::asCopied))
+                .toList();
+    }
+
+    private static boolean isListed(Bytes key, Record record) {
+        return !ReservedKeys.matches(key)
+                && !(StagingKeys.matches(key)
+                        && CollectionSummary.of(record.value()).isPresent());
     }
 
     /** A copy of a JSON value that is not UTF-8 is stored as raw bytes, and the two must compare equal. */
@@ -109,8 +105,8 @@ public record ClusterSite(String id, AdminClient controllers, QuorateClient clie
     }
 
     @Override
-    public CollectionRead readCollection(Bytes key) {
-        return CollectionRead.of(client, key);
+    public Optional<WholeKey> readCollection(Bytes key) throws RequestFailedException {
+        return ClusterCalls.collection(client, key, Optional.empty());
     }
 
     @Override
@@ -120,21 +116,15 @@ public record ClusterSite(String id, AdminClient controllers, QuorateClient clie
     }
 
     private static Optional<Revision> revisionOf(BulkResult result) throws RequestFailedException {
-        return switch (result) {
-            case BulkResult.Applied(Revision revision) -> Optional.of(revision);
-            case BulkResult.ConditionFailed(boolean inDoubt) when !inDoubt -> Optional.empty();
-            // Reported as a conflict, the mirror's own write could later be mistaken for a client's.
-            case BulkResult.ConditionFailed _ ->
-                throw RequestFailedException.unknownOutcome("The response to a write was lost.");
-            case BulkResult.Unknown(String detail) -> throw RequestFailedException.unknownOutcome(detail);
-            case BulkResult.NotApplied(Refusal why) -> throw RequestFailedException.of(why);
-        };
+        // Reported as a conflict, the mirror's own write could later be mistaken for a client's.
+        if (result instanceof BulkResult.ConditionFailed(boolean inDoubt) && inDoubt) {
+            throw RequestFailedException.unknownOutcome("The response to a write was lost.");
+        }
+        return ClusterCalls.revision(result);
     }
 
     private static Command command(Copy copy) {
-        Condition unchanged = copy.expected().equals(Revision.NONE)
-                ? new Condition.Absent()
-                : new Condition.AnyOf(List.of(copy.expected()));
+        Condition unchanged = ClusterCalls.unchanged(copy.expected());
         if (copy.version().isEmpty()) {
             return new Command.Delete(copy.key(), unchanged);
         }

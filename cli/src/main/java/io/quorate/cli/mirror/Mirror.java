@@ -7,12 +7,14 @@ import io.quorate.api.WriteRequest;
 import io.quorate.cli.Pause;
 import io.quorate.cli.Printable;
 import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.collection.DatabaseMarkers;
 import io.quorate.client.ListOptions;
 import io.quorate.client.ListingEndedException;
 import io.quorate.client.Watch;
 import io.quorate.client.WatchEndedException;
 import io.quorate.client.WatchEvent;
 import io.quorate.client.WatchOptions;
+import io.quorate.core.redis.Databases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,9 +45,6 @@ public final class Mirror {
     private final Backlog backlog = new Backlog(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     private final CompletableFuture<RequestFailedException> stopped = new CompletableFuture<>();
 
-    /** The collections that changed too often to be read at their last attempt. */
-    private final Set<Bytes> unreadable = ConcurrentHashMap.newKeySet();
-
     private volatile String lastError = "";
 
     /**
@@ -63,18 +62,28 @@ public final class Mirror {
         this.to = to;
         this.prefix = prefix;
         this.ledger = ledger;
-        this.reconciler = new Reconciler(
-                from, to, ledger, bothWays, System::currentTimeMillis, new MirrorMarkers(from, to, prefix, notes));
+        DatabaseMarkers atFrom = new DatabaseMarkers(from.client(), false);
+        DatabaseMarkers atTo = new DatabaseMarkers(to.client(), false);
+        Set<String> printed = ConcurrentHashMap.newKeySet();
+        // Keys are replicated in any order, and the marker of their database may be outside the prefix.
+        this.reconciler = new Reconciler(from, to, ledger, bothWays, System::currentTimeMillis, (target, keys) -> {
+            for (int database : keys.stream()
+                    .map(Databases::of)
+                    .filter(n -> n > 0)
+                    .distinct()
+                    .toList()) {
+                target.pick(atFrom, atTo)
+                        .copy(target.pick(to, from).client(), database, prefix)
+                        .filter(printed::add)
+                        .ifPresent(notes);
+            }
+        });
     }
 
     public Status status() {
         long lagMillis = backlog.lagMillis();
-        String error = unreadable.stream()
-                .findAny()
-                .filter(_ -> lastError.isEmpty())
-                .map(key -> "the collection " + Printable.of(key.toString()) + " changes faster than it can be read")
-                .orElse(lastError);
-        return new Status(lagMillis, reconciler.copied.get(), lagMillis == 0 ? "" : error);
+
+        return new Status(lagMillis, reconciler.copied.get(), lagMillis == 0 ? "" : lastError);
     }
 
     /** Starts the threads. The future completes with the cause if the mirror stops. */
@@ -135,10 +144,9 @@ public final class Mirror {
     private boolean copyCollection(Bytes key) {
         try {
             if (reconciler.copyCollection(key)) {
-                unreadable.remove(key);
                 return true;
             }
-            unreadable.add(key);
+            lastError = "the collection " + Printable.of(key.toString()) + " changes faster than it can be read";
         } catch (RequestFailedException failure) {
             pauseOrStop(failure.isInvalidRequest() ? failure.withAdvice("The key is " + key + ".") : failure);
         }

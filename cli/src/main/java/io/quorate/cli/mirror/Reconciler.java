@@ -6,9 +6,7 @@ import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.cli.client.RequestFailedException;
-import io.quorate.cli.collection.CollectionRead;
-import io.quorate.cli.collection.ElementSpool;
-import io.quorate.client.Refusal;
+import io.quorate.cli.collection.WholeKey;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -107,7 +105,9 @@ final class Reconciler {
             }
         }
         ledger.save(updates);
-        return write(steps);
+        List<Bytes> conflicts = new ArrayList<>(write(Side.FROM, steps));
+        conflicts.addAll(write(Side.TO, steps));
+        return conflicts;
     }
 
     private static boolean isCollection(Optional<Record> record) {
@@ -135,37 +135,25 @@ final class Reconciler {
      */
     boolean copyCollection(Bytes key) throws RequestFailedException {
         Optional<Record> replaced = to.read(List.of(key)).getFirst();
-        CollectionRead read = from.readCollection(key);
-        if (read instanceof CollectionRead.Failed(Refusal why) && !why.is(Problem.BAD_REQUEST)) {
-            throw RequestFailedException.of(why);
-        }
-        if (read instanceof CollectionRead.Complete(Record record, ElementSpool elements)) {
-            try (elements) {
-                Optional<Record> version = Optional.of(record);
-                CommonAncestor before = ledger.get(key);
-                requireNoRegression(Side.FROM, before, version);
-                requireNoRollback(Side.FROM);
-                preparation.beforeWriting(Side.TO, List.of(key));
-                ledger.save(Map.of(key, before.sending(Side.TO, version, replaced)));
-                Optional<Revision> written =
-                        to.writeCollection(new Site.Copy(key, version, CommonAncestor.revisionOf(replaced)), elements);
-                if (written.isPresent()) {
-                    ledger.save(Map.of(key, CommonAncestor.of(record.revision(), written.get())));
-                    copied.incrementAndGet();
-                }
+        try (WholeKey whole = from.readCollection(key).orElse(null)) {
+            if (whole == null) {
+                return !isCollection(from.read(List.of(key)).getFirst());
             }
+            Optional<Record> version = Optional.of(whole.record());
+            CommonAncestor before = ledger.get(key);
+            requireNoRegression(Side.FROM, before, version);
+            requireNoRollback(Side.FROM);
+            preparation.beforeWriting(Side.TO, List.of(key));
+            ledger.save(Map.of(key, before.sending(Side.TO, version, replaced)));
+            Optional<Revision> written = to.writeCollection(
+                    new Site.Copy(key, version, CommonAncestor.revisionOf(replaced)),
+                    whole.elements().orElseThrow());
+            if (written.isPresent()) {
+                ledger.save(Map.of(key, CommonAncestor.of(whole.record().revision(), written.get())));
+                copied.incrementAndGet();
+            }
+            return true;
         }
-        return !(read instanceof CollectionRead.Changing);
-    }
-
-    private List<Bytes> write(List<Step> steps) throws RequestFailedException {
-        List<Bytes> conflicts = new ArrayList<>();
-        for (Side target : Side.values()) {
-            conflicts.addAll(write(
-                    target,
-                    steps.stream().filter(step -> step.target() == target).toList()));
-        }
-        return conflicts;
     }
 
     /**
@@ -226,7 +214,8 @@ final class Reconciler {
                         + LedgerV1.NEW_LEDGER_ADVICE);
     }
 
-    private List<Bytes> write(Side target, List<Step> steps) throws RequestFailedException {
+    private List<Bytes> write(Side target, List<Step> all) throws RequestFailedException {
+        List<Step> steps = all.stream().filter(step -> step.target() == target).toList();
         if (steps.isEmpty()) {
             return List.of();
         }

@@ -5,7 +5,7 @@ import io.quorate.api.Element;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.cli.client.RequestFailedException;
-import io.quorate.cli.collection.CollectionRead;
+import io.quorate.cli.collection.WholeKey;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,7 +28,8 @@ interface Site {
      */
     List<Optional<Revision>> write(List<Copy> copies) throws RequestFailedException;
 
-    CollectionRead readCollection(Bytes key);
+    /** See {@code ClusterCalls.collection}. */
+    Optional<WholeKey> readCollection(Bytes key) throws RequestFailedException;
 
     /**
      * Like {@link #write}, for one collection. The revision is {@link Revision#NONE} if the cluster did not report it.

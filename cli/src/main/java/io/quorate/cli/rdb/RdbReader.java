@@ -3,9 +3,11 @@ package io.quorate.cli.rdb;
 import static io.quorate.core.redis.rdb.RdbException.require;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Element;
 import io.quorate.api.Limits;
 import io.quorate.api.Record;
 import io.quorate.cli.collection.ElementSpool;
+import io.quorate.cli.collection.WholeKey;
 import io.quorate.cli.rdb.AppendOnlyFiles.LaterWrites;
 import io.quorate.core.redis.rdb.Crc64;
 import io.quorate.core.redis.rdb.RdbException;
@@ -17,6 +19,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Reads an RDB file from a stream, which it does not close. A large collection goes to a temporary file. Not thread-safe. */
@@ -136,7 +139,6 @@ public final class RdbReader {
                 if (laterWrites == LaterWrites.UNKNOWN && name.equals("aof-base") && value.equals(Bytes.utf8("1"))) {
                     throw new IOException(AppendOnlyFiles.LONE_BASE);
                 }
-                return Optional.of(new RdbRecord.Aux(name, value));
             }
             case Opcode.FUNCTION -> {
                 return Optional.of(new RdbRecord.Library(in.string()));
@@ -156,30 +158,26 @@ public final class RdbReader {
         }
     }
 
-    /** As in Redis, an empty collection is ignored. */
     private Optional<RdbRecord> key(int type, Bytes key) {
-        ElementSpool elements = new ElementSpool();
         try {
-            Optional<Bytes> string = new ValueReader(in, version, element -> {
-                        pendingBytes = 0;
-                        if (keepsElements) {
-                            elements.add(element);
-                        }
-                    })
-                    .read(type);
-            if (isOversized) {
-                throw RdbException.unsupported("an element has more than " + Limits.MAX_LARGE_VALUE_BYTES + " bytes");
+            return WholeKey.decode(key, expiresMillis, sink -> value(type, sink))
+                    .map(whole -> new RdbRecord.Key(database, whole));
+        } catch (RdbException rejected) {
+            if (!rejected.isUnsupported()) {
+                throw rejected;
             }
-            return elements.isEmpty()
-                    ? string.map(value -> new RdbRecord.Key(database, key, expiresMillis, value, Optional.empty()))
-                    : Optional.of(new RdbRecord.Key(database, key, expiresMillis, Bytes.EMPTY, Optional.of(elements)));
-        } catch (RdbException | UncheckedIOException failure) {
-            elements.close();
-            if (failure instanceof RdbException rejected && rejected.isUnsupported()) {
-                return Optional.of(new RdbRecord.Unsupported(database, key, String.valueOf(rejected.getMessage())));
-            }
-            throw failure;
+            return Optional.of(new RdbRecord.Unsupported(database, key, String.valueOf(rejected.getMessage())));
         }
+    }
+
+    private Optional<Bytes> value(int type, Consumer<Element> sink) {
+        Consumer<Element> counted = _ -> pendingBytes = 0;
+        Optional<Bytes> string =
+                new ValueReader(in, version, keepsElements ? counted.andThen(sink) : counted).read(type);
+        if (isOversized) {
+            throw RdbException.unsupported("an element has more than " + Limits.MAX_LARGE_VALUE_BYTES + " bytes");
+        }
+        return string;
     }
 
     private boolean admit(long length) {

@@ -20,13 +20,12 @@ import java.util.Objects;
  * Writes an RDB file, or continues one that ends after a record. The signature is raised in place when a value needs a later
  * version, so the checksum is computed at the end. Not thread-safe.
  */
-public final class RdbWriter implements AutoCloseable {
+public final class RdbWriter {
     private static final int BUFFER_BYTES = 1 << 16;
 
     private final FileChannel file;
     private final OutputStream buffered;
     private final RdbOutput out = new RdbOutput(this::append);
-    private long length;
     private int version;
     private int selected = -1;
 
@@ -40,12 +39,7 @@ public final class RdbWriter implements AutoCloseable {
             version = RdbReader.version(
                     Bytes.wrap(Channels.newInputStream(file.position(0)).readNBytes(RdbReader.SIGNATURE_BYTES)));
         }
-        length = file.size();
-        file.position(length);
-    }
-
-    public long length() {
-        return length;
+        file.position(file.size());
     }
 
     public int version() {
@@ -71,18 +65,16 @@ public final class RdbWriter implements AutoCloseable {
         });
     }
 
-    public void sync() throws IOException {
+    public void flush() throws IOException {
         buffered.flush();
-        file.force(true);
     }
 
-    /** Ends and syncs the file. */
+    /** Ends the file, which must then be flushed. */
     public void finish() throws IOException {
         buffered.write(Opcode.EOF);
         buffered.flush();
         long checksum = checksum();
         write(() -> out.littleEndian(checksum, Long.BYTES));
-        sync();
     }
 
     private long checksum() throws IOException {
@@ -115,14 +107,8 @@ public final class RdbWriter implements AutoCloseable {
     private void append(Bytes bytes) {
         try {
             buffered.write(bytes.toArray());
-            length += bytes.length();
         } catch (IOException unwritable) {
             throw new UncheckedIOException(unwritable);
         }
-    }
-
-    @Override
-    public void close() throws IOException {
-        file.close();
     }
 }

@@ -1,17 +1,13 @@
 package io.quorate.cli.rdb;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Command;
-import io.quorate.api.Condition;
-import io.quorate.api.Lifetime;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
+import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.cli.client.RequestFailedException;
-import io.quorate.client.BulkResult;
+import io.quorate.cli.collection.ClusterCalls;
 import io.quorate.client.QuorateClient;
-import io.quorate.client.RecordsResult;
-import io.quorate.client.Refusal;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.ReservedKeys;
 import io.quorate.lua.LuaEngine;
@@ -26,7 +22,6 @@ public record StoredLibraries(QuorateClient client) {
     /** The attempts of a change that others keep overtaking. */
     private static final int MAX_ATTEMPTS = 8;
 
-    /** @throws CommandException if the user may not read them */
     public List<Bytes> sources() throws RequestFailedException, CommandException {
         return sources(read());
     }
@@ -48,34 +43,26 @@ public record StoredLibraries(QuorateClient client) {
             Optional<Record> stored = read();
             List<Bytes> all = new ArrayList<>(sources(stored));
             all.addAll(replaces ? all.size() : 0, added);
-            Condition unchanged = stored.isEmpty()
-                    ? new Condition.Absent()
-                    : new Condition.AnyOf(List.of(stored.get().revision()));
-            Command put = new Command.Put(
-                    ReservedKeys.FUNCTIONS, Value.raw(compile(all), Value.OCTET_STREAM), unchanged, Lifetime.FOREVER);
-            switch (client.bulkWrite(List.of(put)).getFirst()) {
-                case BulkResult.Applied _ -> {
-                    return;
-                }
-                case BulkResult.ConditionFailed _ -> {}
-                case BulkResult.NotApplied(Refusal why) -> throw failure(why);
-                case BulkResult.Unknown(String detail) -> throw RequestFailedException.unknownOutcome(detail);
+            Revision expected = stored.map(Record::revision).orElse(Revision.NONE);
+            if (ClusterCalls.replace(
+                    client, ReservedKeys.FUNCTIONS, expected, Value.raw(compile(all), Value.OCTET_STREAM))) {
+                return;
             }
         }
         throw new CommandException("TRYAGAIN other clients keep changing the libraries");
     }
 
-    private Optional<Record> read() throws RequestFailedException, CommandException {
-        return switch (client.getRecords(List.of(ReservedKeys.FUNCTIONS))) {
-            case RecordsResult.Records(List<Optional<Record>> records) -> records.getFirst();
-            case RecordsResult.NotServed(Refusal why) -> throw failure(why);
-        };
+    private Optional<Record> read() throws RequestFailedException {
+        return ClusterCalls.read(client, List.of(ReservedKeys.FUNCTIONS)).getFirst();
     }
 
-    private static RequestFailedException failure(Refusal why) throws CommandException {
-        if (why.is(Problem.FORBIDDEN)) {
-            throw new CommandException("NOPERM the user has no permission for the key " + ReservedKeys.FUNCTIONS);
+    /** Returns why the libraries are left out, unless the failure should end the command. */
+    public static String reason(Exception failure) throws RequestFailedException {
+        if (failure instanceof RequestFailedException request && !request.is(Problem.FORBIDDEN)) {
+            throw request;
         }
-        return RequestFailedException.of(why);
+        return failure instanceof CommandException
+                ? String.valueOf(failure.getMessage())
+                : "NOPERM the user has no permission for the key " + ReservedKeys.FUNCTIONS;
     }
 }

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Which databases of a Redis server an import reads, and which database of the cluster receives each. For an export,
+ * Which databases of a Redis server an import or migration reads, and which database of the cluster receives each. For an export,
  * the cluster is the source. Its databases have the numbers under which they are stored.
  *
  * @param targets the destination of each source database
@@ -26,27 +26,22 @@ import java.util.stream.Stream;
  * @param swapped the destination that changes places with 0
  */
 public record DatabaseMapping(Map<Integer, Integer> targets, boolean includesOthers, boolean isDefault, int swapped) {
+    /** The default of the setting {@code databases} of Redis. */
+    public static final int REDIS_DATABASES = 16;
+
     private static final Pattern PAIR = Pattern.compile("(\\d{1,9}):(\\d{1,9})");
 
     /**
-     * Returns the mapping of an import without {@code --db}.
+     * Returns the mapping without {@code --db}.
      *
+     * @param selected the database of the source's URL
      * @param isConverted whether the keys get a prefix or become JSON, which applies to one database
      */
-    public static DatabaseMapping of(RedisAddress address, boolean isConverted) {
-        return of(address.database(), isConverted);
-    }
-
-    /** @param selected the database of the source's URL */
     public static DatabaseMapping of(Optional<Integer> selected, boolean isConverted) {
         return new DatabaseMapping(Map.of(selected.orElse(0), 0), selected.isEmpty() && !isConverted, !isConverted, 0);
     }
 
-    /** Parses the values of {@code --db}. */
-    public static DatabaseMapping parse(RedisAddress address, List<String> pairs) throws CommandFailedException {
-        return parse(address.database(), pairs);
-    }
-
+    /** Parses the values of {@code --db}, if there are any. */
     public static DatabaseMapping parse(Optional<Integer> selected, List<String> pairs) throws CommandFailedException {
         Map<Integer, Integer> targets = new TreeMap<>();
         for (String pair : pairs) {
@@ -68,16 +63,14 @@ public record DatabaseMapping(Map<Integer, Integer> targets, boolean includesOth
             }
             targets.put(from, to);
         }
-        return new DatabaseMapping(targets, false, false, 0);
+        return pairs.isEmpty() ? of(selected, false) : new DatabaseMapping(targets, false, false, 0);
     }
 
-    /** Applies the workers' REDIS_DATABASE, unless an option has chosen where the keys go. */
-    public DatabaseMapping swapping(int redisDatabase) {
-        return isDefault ? new DatabaseMapping(targets, includesOthers, true, redisDatabase) : this;
-    }
-
-    /** Reads the cluster's side of {@code --db} as its clients' numbers. */
-    public DatabaseMapping byClientNumbers(int redisDatabase, boolean isExport) {
+    /** Reads the cluster's side as its clients' numbers. That applies to a default mapping, and with the profile to all. */
+    public DatabaseMapping in(int redisDatabase, boolean isExport) {
+        if (isDefault) {
+            return new DatabaseMapping(targets, includesOthers, true, redisDatabase);
+        }
         Map<Integer, Integer> stored = new TreeMap<>();
         targets.forEach((from, to) -> stored.put(
                 isExport ? RedisConfig.swapped(from, redisDatabase) : from,
@@ -118,13 +111,10 @@ public record DatabaseMapping(Map<Integer, Integer> targets, boolean includesOth
     }
 
     private Stream<String> allOmitted(List<Integer> used) {
-        return used.stream().filter(database -> target(database).isEmpty()).map(DatabaseMapping::omitted);
-    }
-
-    /** Says how to import a database that this mapping omits. */
-    public static String omitted(int database) {
-        return "Database %d also has keys. To import them, use --db %1$d:%s."
-                .formatted(database, database < Databases.COUNT ? database : "N");
+        return used.stream()
+                .filter(database -> target(database).isEmpty())
+                .map(database -> "Database %d also has keys. To import them, use --db %1$d:%s."
+                        .formatted(database, database < Databases.COUNT ? database : "N"));
     }
 
     /** Returns the advice for an import that has put keys into database 0, unless the user has chosen that. */

@@ -1,4 +1,4 @@
-/** Support for external import sources: CSV dialects, Redis URLs and Redis connections. */
+/** Support for external import sources: CSV dialects, and the databases and collections of Redis. */
 @NullMarked
 package io.quorate.cli.source;
 

@@ -1,13 +1,12 @@
 package io.quorate.cli.transfer;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.KeyedRecord;
 import io.quorate.api.Limits;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
 import io.quorate.cli.FileFailure;
-import io.quorate.cli.collection.ElementSpool;
+import io.quorate.cli.collection.WholeKey;
 import io.quorate.cli.transfer.ImportProgress.Position;
 import io.quorate.cli.transfer.RecordSource.Entry;
 import java.io.IOException;
@@ -52,8 +51,8 @@ final class BatchSource {
     private final CRC32C checksum = new CRC32C();
     private long number;
 
-    /** A record, with its location in the input, and its elements if it is a collection. */
-    record Item(String location, KeyedRecord record, Optional<ElementSpool> elements) {}
+    /** A key, with its location in the input. */
+    record Item(String location, WholeKey whole) {}
 
     /**
      * One batch of records.
@@ -98,7 +97,7 @@ final class BatchSource {
         }
         number++;
         addToChecksum(number);
-        if (result instanceof ParseResult.Parsed(KeyedRecord(Bytes key, Record record), var elements)) {
+        if (result instanceof ParseResult.Parsed(WholeKey(Bytes key, Record record, var elements))) {
             Value value = record.value();
             for (Bytes each : List.of(key, value.bytes(), Bytes.utf8(value.contentType()))) {
                 addToChecksum(each.length());
@@ -111,7 +110,7 @@ final class BatchSource {
 
     private static void discard(ParseResult result) {
         if (result instanceof ParseResult.Parsed parsed) {
-            parsed.elements().ifPresent(ElementSpool::close);
+            parsed.whole().close();
         }
     }
 
@@ -159,18 +158,16 @@ final class BatchSource {
                     notes.accept(line);
                     skipped = skipped.plus(ImportCounts.MALFORMED);
                 }
-                case ParseResult.Parsed(KeyedRecord record, var _)
-                when record.record().expiredAt(clockMillis.getAsLong()) -> skipped = skipped.plus(ImportCounts.EXPIRED);
-                case ParseResult.Parsed(KeyedRecord record, Optional<ElementSpool> elements) -> {
-                    bytes += record.key().length()
-                            + elements.map(ElementSpool::bytes).orElse(0L)
-                            + record.record().value().bytes().length();
-                    if (!items.isEmpty() && (bytes > MAX_BYTES || keys.contains(record.key()))) {
+                case ParseResult.Parsed(WholeKey whole)
+                when whole.record().expiredAt(clockMillis.getAsLong()) -> skipped = skipped.plus(ImportCounts.EXPIRED);
+                case ParseResult.Parsed(WholeKey whole) -> {
+                    bytes += whole.key().length() + whole.bytes();
+                    if (!items.isEmpty() && (bytes > MAX_BYTES || keys.contains(whole.key()))) {
                         lookahead = next;
                         return new Batch(items, skipped, position(), Optional.empty(), false);
                     }
-                    keys.add(record.key());
-                    items.add(new Item(entry.location(), record, elements));
+                    keys.add(whole.key());
+                    items.add(new Item(entry.location(), whole));
                 }
             }
             advance(entry.result());
@@ -182,7 +179,7 @@ final class BatchSource {
     }
 
     private static ParseResult rejectExpiryInSeconds(ParseResult result) {
-        return result instanceof ParseResult.Parsed(KeyedRecord(Bytes _, Record record), var _)
+        return result instanceof ParseResult.Parsed(WholeKey(Bytes _, Record record, var _))
                         && record.expiresMillis() >= MIN_EPOCH_SECONDS
                         && record.expiresMillis() < MAX_EPOCH_SECONDS
                 ? new ParseResult.Malformed(
@@ -191,15 +188,15 @@ final class BatchSource {
     }
 
     private ParseResult prefixed(ParseResult result) {
-        if (keyPrefix.isEmpty() || !(result instanceof ParseResult.Parsed(KeyedRecord record, var elements))) {
+        if (keyPrefix.isEmpty() || !(result instanceof ParseResult.Parsed(WholeKey whole))) {
             return result;
         }
-        byte[] key = new byte[keyPrefix.length() + record.key().length()];
+        byte[] key = new byte[keyPrefix.length() + whole.key().length()];
         keyPrefix.copyTo(key, 0);
-        record.key().copyTo(key, keyPrefix.length());
+        whole.key().copyTo(key, keyPrefix.length());
         return key.length > Limits.MAX_KEY_BYTES
                 ? new ParseResult.Malformed(
                         "with its prefix the key has " + key.length + " bytes, more than " + Limits.MAX_KEY_BYTES)
-                : new ParseResult.Parsed(new KeyedRecord(Bytes.wrap(key), record.record()), elements);
+                : new ParseResult.Parsed(whole.named(Bytes.wrap(key)));
     }
 }

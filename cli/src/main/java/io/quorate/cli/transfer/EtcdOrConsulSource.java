@@ -2,11 +2,10 @@ package io.quorate.cli.transfer;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
-import io.quorate.api.Value;
+import io.quorate.cli.collection.WholeKey;
 import io.quorate.server.text.MalformedJsonException;
 import java.io.IOException;
 import java.io.Reader;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Base64;
 import java.util.Deque;
@@ -150,10 +149,8 @@ final class EtcdOrConsulSource implements RecordSource {
         try {
             String key = entry.path("key").asString("");
             byte[] value = Base64.getDecoder().decode(entry.path("value").stringValue(""));
-            return ParseResult.of(
-                    etcd ? Base64.getDecoder().decode(key) : key.getBytes(StandardCharsets.UTF_8),
-                    Value.raw(Bytes.wrap(value), Value.OCTET_STREAM),
-                    Record.NEVER);
+            Bytes name = etcd ? Bytes.wrap(Base64.getDecoder().decode(key)) : Bytes.utf8(key);
+            return ParseResult.of(WholeKey.of(name, Bytes.wrap(value), Record.NEVER));
         } catch (IllegalArgumentException malformed) {
             return notBase64;
         }

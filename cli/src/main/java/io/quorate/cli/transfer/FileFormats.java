@@ -55,7 +55,11 @@ final class FileFormats {
                     RdbReader.verify(TextDecoding.decompressed(whole), rdb.laterWrites());
                 }
             }
-            return new RdbSource(all, rdb, AppendOnlyFiles.staleness(Path.of(name)));
+            var file = new RedisSource.File(
+                    all,
+                    new RdbReader(all, rdb.laterWrites()),
+                    AppendOnlyFiles.staleness(Path.of(name)).stream().toList());
+            return new RedisSource(file, rdb.databases().run(), rdb.pipeline());
         }
         if (rdb.isRequired()) {
             throw new IOException("it is not an RDB file, which --db requires");

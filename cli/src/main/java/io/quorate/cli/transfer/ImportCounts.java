@@ -1,9 +1,10 @@
 package io.quorate.cli.transfer;
 
 import io.quorate.client.BulkResult;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The number of records of an import by outcome.
@@ -64,15 +65,7 @@ public record ImportCounts(
     }
 
     public Map<String, Object> json() {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("written", written);
-        json.put("expired", expired);
-        json.put("existing", existing);
-        json.put("malformed", malformed);
-        json.put("refused", refused);
-        json.put("unknown", unknown);
-        json.put("writtenOrExisting", writtenOrExisting);
-        return json;
+        return JsonMapper.shared().convertValue(this, new TypeReference<>() {});
     }
 
     @Override

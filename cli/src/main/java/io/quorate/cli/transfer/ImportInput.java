@@ -4,15 +4,15 @@ import io.quorate.api.KeyedRecord;
 import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.collection.ElementSpool;
+import io.quorate.cli.collection.WholeKey;
 import io.quorate.cli.rdb.AppendOnlyFiles;
+import io.quorate.cli.redis.RedisSockets;
 import io.quorate.cli.source.DatabaseMapping;
-import io.quorate.cli.source.RedisSockets;
 import io.quorate.cli.source.TextOptions;
 import io.quorate.core.collection.CollectionType;
-import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Entry;
 import io.quorate.core.redis.transfer.Elements;
-import io.quorate.core.redis.transfer.StagingKeys;
+import io.quorate.server.backup.Replay;
 import io.quorate.server.store.json.RecordDirectory;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,11 +20,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.IntPredicate;
 
 /** The input of an import. */
-public sealed interface ImportInput {
+public interface ImportInput {
     RecordSource open() throws IOException, RequestFailedException;
 
     /** Returns the file or directory next to which progress is saved; empty if the import cannot be resumed. */
@@ -32,23 +30,43 @@ public sealed interface ImportInput {
         return Optional.empty();
     }
 
-    record StandardInput(InputStream in, TextOptions text, RdbOptions rdb) implements ImportInput {
-        @Override
-        public RecordSource open() throws IOException, RequestFailedException {
-            return FileFormats.open(in, "", text, rdb);
-        }
+    static ImportInput of(InputStream in, TextOptions text, RdbOptions rdb) {
+        return () -> FileFormats.open(in, "", text, rdb);
     }
 
-    /**
-     * A running Redis or Valkey server.
-     *
-     * @param asJson whether collections are imported as JSON
-     */
-    record Redis(RedisSockets server, boolean asJson, AdminClient.Call<DatabaseMapping> databases)
-            implements ImportInput {
+    /** @param asJson whether collections are imported as JSON */
+    static ImportInput of(RedisSockets server, boolean asJson, AdminClient.Call<DatabaseMapping> databases) {
+        return () -> {
+            DatabaseMapping mapping = databases.run();
+            return new RedisSource(new RedisScan(server, asJson, mapping), mapping, Optional.empty());
+        };
+    }
+
+    /** The keys of a backup. */
+    record Backup(Replay replay, Iterator<KeyedRecord> records) implements RecordSource {
         @Override
-        public RecordSource open() throws IOException, RequestFailedException {
-            return new RedisSource(server, asJson, databases.run());
+        public Optional<Entry> next() {
+            return records.hasNext() ? Optional.of(read(records.next())) : Optional.empty();
+        }
+
+        @Override
+        public boolean isMarked(int database) {
+            return replay.isMarked(database);
+        }
+
+        private Entry read(KeyedRecord each) {
+            WholeKey whole = WholeKey.of(each);
+            if (CollectionType.of(each.record().value()).isPresent()) {
+                ElementSpool elements = new ElementSpool();
+                long cursor = 0;
+                do {
+                    Elements.Slice slice = Elements.read(replay.open(each), cursor, Elements.MAX_LIMIT);
+                    slice.elements().forEach(elements::add);
+                    cursor = slice.next();
+                } while (cursor != 0);
+                whole = whole.with(elements);
+            }
+            return new RecordSource.Entry("key " + each.key(), new ParseResult.Parsed(whole));
         }
     }
 
@@ -73,59 +91,22 @@ public sealed interface ImportInput {
         }
     }
 
-    /**
-     * Stored records, for example from a backup.
-     *
-     * @param collections opens the record that was returned last; it is called again for each slice
-     * @param markers tests whether the database of a record that has been returned is marked
-     */
-    record Records(
-            Iterator<KeyedRecord> records, Function<KeyedRecord, StoredCollection> collections, IntPredicate markers)
-            implements ImportInput, RecordSource {
-        @Override
-        public RecordSource open() {
-            return this;
-        }
-
-        @Override
-        public Optional<Entry> next() {
-            return Optional.of(records)
-                    .filter(Iterator::hasNext)
-                    .map(Iterator::next)
-                    .map(each -> new Entry("key " + each.key(), parse(each)));
-        }
-
-        @Override
-        public boolean isMarked(int database) {
-            return markers.test(database);
-        }
-
-        private ParseResult parse(KeyedRecord stored) {
-            if (CollectionType.of(stored.record().value()).isEmpty()) {
-                return new ParseResult.Parsed(stored);
-            }
-            if (StagingKeys.matches(stored.key())) {
-                return new ParseResult.Blank();
-            }
-            ElementSpool elements = new ElementSpool();
-            long cursor = 0;
-            do {
-                Elements.Slice slice = Elements.read(collections.apply(stored), cursor, Elements.MAX_LIMIT);
-                slice.elements().forEach(elements::add);
-                cursor = slice.next();
-            } while (cursor != 0);
-            return ParseResult.of(stored, elements);
-        }
-
-        @Override
-        public void close() {}
-    }
-
-    /** A directory with one JSON file per key. */
+    /** A directory with one JSON file per key, in the order of their names. */
     record Directory(Path directory, TextOptions text) implements ImportInput {
         @Override
         public RecordSource open() throws IOException {
-            return new DirectorySource(new RecordDirectory(directory), text.ignores());
+            RecordDirectory files = new RecordDirectory(directory);
+            Iterator<String> names = files.names().iterator();
+            return () -> names.hasNext() ? Optional.of(read(files, names.next())) : Optional.empty();
+        }
+
+        private RecordSource.Entry read(RecordDirectory files, String name) throws IOException {
+            ParseResult result = switch (files.read(name, text.ignores())) {
+                case RecordDirectory.Content.Found(var record) -> new ParseResult.Parsed(record);
+                case RecordDirectory.Content.NoKey _ -> new ParseResult.Blank();
+                case RecordDirectory.Content.Malformed(String why) -> new ParseResult.Malformed(why);
+            };
+            return new RecordSource.Entry("file " + name, result);
         }
 
         @Override

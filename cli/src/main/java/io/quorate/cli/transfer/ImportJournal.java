@@ -1,5 +1,8 @@
 package io.quorate.cli.transfer;
 
+import static io.quorate.cli.transfer.ProgressFile.require;
+
+import io.quorate.cli.CommandFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,32 +31,24 @@ final class ImportJournal {
     }
 
     /** Returns the saved progress if {@code resume} is set and there is any, and {@code start} otherwise. */
-    ImportProgress open(ImportProgress start, boolean resume) throws IOException, InvalidTransferException {
-        if (file.isEmpty()) {
-            if (resume) {
-                throw new InvalidTransferException(
-                        "An import from standard input cannot be resumed. Specify a file or a directory.");
-            }
-            return start;
-        }
+    ImportProgress open(ImportProgress start, boolean resume) throws IOException, CommandFailedException {
         if (!resume) {
             delete();
             return start;
+        } else if (file.isEmpty()) {
+            throw CommandFailedException.usage(
+                    "An import from standard input cannot be resumed. Specify a file or a directory.");
         }
-        ImportProgress saved = file.get().load().orElse(start);
+        ImportProgress saved = file.get().load(start);
         String path = file.get().path() + " ";
         if (saved.format() == 1) {
             notes.accept(path + "has no checksum of the imported records, so the import restarts from the beginning.");
             return start;
         }
-        if (saved.format() != ImportProgress.FORMAT) {
-            throw new InvalidTransferException(
-                    path + "was written by another release. Run the command without --resume.");
-        }
-        if (!saved.keyPrefix().equals(start.keyPrefix())) {
-            throw new InvalidTransferException(path + "belongs to an import with --prefix-with '" + saved.keyPrefix()
-                    + "'. Use the same prefix, or run the command without --resume.");
-        }
+        require(saved.format() == ImportProgress.FORMAT, path + "was written by another release.");
+        require(
+                saved.keyPrefix().equals(start.keyPrefix()),
+                path + "belongs to an import with --prefix-with '" + saved.keyPrefix() + "'. Use the same prefix");
         ProgressFile.requireCluster(saved.cluster(), start.cluster());
         return saved;
     }
@@ -80,7 +75,7 @@ final class ImportJournal {
 
     void delete() throws IOException {
         if (file.isPresent() && Files.exists(file.get().path())) {
-            file.get().delete();
+            Files.delete(file.get().path());
         }
     }
 }

@@ -3,14 +3,17 @@ package io.quorate.cli.transfer;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Condition;
-import io.quorate.api.KeyedRecord;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
+import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.Printable;
 import io.quorate.cli.client.RequestFailedException;
-import io.quorate.cli.collection.ElementSpool;
+import io.quorate.cli.collection.ClusterCalls;
+import io.quorate.cli.collection.DatabaseMarkers;
+import io.quorate.cli.collection.WholeKey;
+import io.quorate.cli.rdb.PayloadPipeline;
 import io.quorate.cli.transfer.BatchSource.Batch;
 import io.quorate.cli.transfer.BatchSource.Item;
 import io.quorate.client.BulkResult;
@@ -29,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Gatherers;
@@ -58,12 +62,15 @@ public final class Importer {
     private final LongSupplier clockMillis;
     private final Consumer<String> notes;
     private final LongConsumer progress;
-    private final List<KeyedRecord> sample = new ArrayList<>();
+    private final List<WholeKey> sample = new ArrayList<>();
+    private final DatabaseMarkers markers;
     private int warnings;
     private boolean hasWarned;
 
-    /** The source, if it is an RDB file. */
-    private @Nullable RdbSource rdb;
+    /** Present for an RDB file. */
+    private Optional<PayloadPipeline> pipeline = Optional.empty();
+
+    private List<Bytes> libraries = List.of();
 
     /**
      * The result of an import.
@@ -90,25 +97,29 @@ public final class Importer {
         this.clockMillis = clockMillis;
         this.notes = notes;
         this.progress = progress;
+        this.markers = new DatabaseMarkers(client, options.dryRun());
     }
 
-    public Result run(ImportInput input) throws IOException, InvalidTransferException {
+    public Result run(ImportInput input) throws IOException, CommandFailedException {
         Optional<Path> progressPath = options.dryRun() ? Optional.empty() : input.path();
         ImportJournal journal = new ImportJournal(progressPath, clockMillis, notes);
         ImportProgress start = journal.open(ImportProgress.start(options.keyPrefix(), cluster.id()), options.resume());
         try (RecordSource source = input.open()) {
             BatchSource batches = new BatchSource(source, options, clockMillis, this::warn);
             if (!batches.skipTo(start.place())) {
-                throw new InvalidTransferException("The first " + start.place().number()
+                throw CommandFailedException.usage("The first " + start.place().number()
                         + " records differ from the records that the interrupted import read. Run the command"
                         + " without --resume to import all of them.");
             }
-            ImportMarkers markers =
-                    new ImportMarkers(client, options, source, start.place().number() > 0);
-            rdb = source instanceof RdbSource file ? file : null;
-            Result result = write(batches, markers, start, journal);
+            if (source instanceof RedisSource redis) {
+                pipeline = redis.pipeline;
+                libraries = redis.libraries;
+            }
+            Result result = write(batches, source, start, journal);
 
-            List<String> losses = Stream.concat(source.warnings().stream(), markers.warnings().stream())
+            List<String> losses = Stream.concat(
+                            source.warnings().stream(),
+                            markers.warnings(start.place().number() > 0).stream())
                     .toList();
             hasWarned = !losses.isEmpty();
             losses.forEach(notes);
@@ -122,7 +133,7 @@ public final class Importer {
         }
     }
 
-    private Result write(BatchSource batches, ImportMarkers markers, ImportProgress start, ImportJournal journal)
+    private Result write(BatchSource batches, RecordSource source, ImportProgress start, ImportJournal journal)
             throws IOException {
         ImportProgress done = start;
         boolean more = true;
@@ -135,13 +146,13 @@ public final class Importer {
             }
             List<BulkResult> outcomes;
             try {
-                outcomes = outcomes(batch, markers);
+                outcomes = outcomes(batch, source);
             } catch (RequestFailedException failure) {
                 journal.save(done);
                 String message = Printable.of("the marker of a Redis database: " + failure.getMessage());
                 return new Result(done.counts(), failure.exitCode(), Optional.of(message));
             } finally {
-                batch.items().forEach(item -> item.elements().ifPresent(ElementSpool::close));
+                batch.items().forEach(item -> item.whole().close());
             }
             ImportProgress next = done.at(batch.after(), counts(batch, outcomes));
             Optional<Result> stopped = stopped(batch, outcomes, next.counts());
@@ -169,75 +180,63 @@ public final class Importer {
 
     /** Returns the input's libraries of functions, which the caller stores. */
     public List<Bytes> libraries() {
-        return rdb == null ? List.of() : rdb.libraries();
+        return libraries;
     }
 
     /** Returns the first records of the input. */
-    public List<KeyedRecord> sample() {
+    public List<WholeKey> sample() {
         return List.copyOf(sample);
     }
 
-    private List<BulkResult> outcomes(Batch batch, ImportMarkers markers) throws RequestFailedException {
-        batch.items().stream()
-                .limit((long) SAMPLE_RECORDS - sample.size())
-                .map(Item::record)
-                .forEach(sample::add);
-        List<Optional<BulkResult>> decided = new ArrayList<>();
-        List<Item> toWrite = new ArrayList<>();
-        for (Item item : batch.items()) {
-            decided.add(markers.prepare(item.record()));
-            if (decided.getLast().isEmpty()) {
-                toWrite.add(item);
+    /** The keys of a batch are distinct. Each is written in the first of four ways that gives it a result. */
+    private List<BulkResult> outcomes(Batch batch, RecordSource source) throws RequestFailedException {
+        List<WholeKey> keys = batch.items().stream().map(Item::whole).toList();
+        keys.stream().limit((long) SAMPLE_RECORDS - sample.size()).forEach(sample::add);
+        IntPredicate isMarked = database -> !options.keyPrefix().isEmpty() || source.isMarked(database);
+        Map<Bytes, BulkResult> results = new HashMap<>();
+        List<Command> strings = new ArrayList<>();
+        List<WholeKey> collections = new ArrayList<>();
+        for (WholeKey each : keys) {
+            Optional<BulkResult> decided = markers.prepare(each, isMarked, !options.onlyAbsent());
+            if (decided.isPresent() || options.dryRun()) {
+                results.put(each.key(), decided.orElse(new BulkResult.Applied(Revision.NONE)));
+            } else if (each.elements().isEmpty()) {
+                strings.add(put(each));
+            } else {
+                collections.add(each);
             }
         }
-        Iterator<BulkResult> written = send(toWrite).iterator();
-        return decided.stream().map(outcome -> outcome.orElseGet(written::next)).toList();
-    }
-
-    private List<BulkResult> send(List<Item> items) {
-        if (items.isEmpty() || options.dryRun()) {
-            return Collections.nCopies(items.size(), new BulkResult.Applied(Revision.NONE));
-        }
-        List<Command> strings = items.stream()
-                .filter(item -> item.elements().isEmpty())
-                .<Command>map(item -> put(item.record()))
-                .toList();
-        Iterator<BulkResult> ofStrings = client.bulkWrite(strings).iterator();
+        Iterator<BulkResult> written = strings.isEmpty()
+                ? Collections.emptyIterator()
+                : client.bulkWrite(strings).iterator();
+        strings.forEach(put -> results.put(put.key(), written.next()));
+        pipeline.ifPresent(open -> results.putAll(open.restore(collections, !options.onlyAbsent())));
+        collections.removeIf(
+                each -> results.containsKey(each.key()) && !(results.get(each.key()) instanceof BulkResult.Unknown));
         AtomicReference<@Nullable Refusal> failure = new AtomicReference<>();
-        Map<Bytes, BulkResult> ofCollections =
-                new HashMap<>(rdb == null ? Map.of() : rdb.restore(items, !options.onlyAbsent()));
-        List<Item> rest = items.stream()
-                .filter(item -> {
-                    BulkResult result = ofCollections.get(item.record().key());
-                    return item.elements().isPresent() && (result == null || result instanceof BulkResult.Unknown);
-                })
-                .toList();
-        Iterator<BulkResult> uploads = rest.stream()
-                .gather(Gatherers.mapConcurrent(CONCURRENT_COLLECTIONS, item -> upload(item, failure)))
-                .toList()
+        Iterator<BulkResult> uploads = collections.stream()
+                .gather(Gatherers.mapConcurrent(CONCURRENT_COLLECTIONS, each -> upload(each, failure)))
                 .iterator();
         // After a RESTORE without a result, a key that exists may be the import's own.
-        rest.forEach(item -> ofCollections.merge(
-                item.record().key(),
+        collections.forEach(each -> results.merge(
+                each.key(),
                 uploads.next(),
                 (_, result) ->
                         result instanceof BulkResult.ConditionFailed ? new BulkResult.ConditionFailed(true) : result));
-        return items.stream()
-                .map(item -> item.elements().isEmpty()
-                        ? ofStrings.next()
-                        : Objects.requireNonNull(ofCollections.get(item.record().key())))
+        return keys.stream()
+                .map(each -> Objects.requireNonNull(results.get(each.key())))
                 .toList();
     }
 
     /** @param failure the first error that stops the import; later collections do not wait for the same error */
-    private BulkResult upload(Item item, AtomicReference<@Nullable Refusal> failure) {
+    private BulkResult upload(WholeKey whole, AtomicReference<@Nullable Refusal> failure) {
         Refusal earlier = failure.get();
         if (earlier != null) {
             return new BulkResult.NotApplied(earlier);
         }
-        Command.Put put = put(item.record());
+        Command.Put put = put(whole);
         BulkResult result =
-                client.putCollection(put.key(), item.elements().orElseThrow(), put.condition(), put.lifetime());
+                client.putCollection(put.key(), whole.elements().orElseThrow(), put.condition(), put.lifetime());
         if (result instanceof BulkResult.Unknown(String detail)) {
             failure.set(Refusal.unreached(detail));
         } else if (result instanceof BulkResult.NotApplied(Refusal why) && !ProblemBody.isInvalidRequest(why)) {
@@ -246,7 +245,7 @@ public final class Importer {
         return result;
     }
 
-    private Command.Put put(KeyedRecord each) {
+    private Command.Put put(WholeKey each) {
         return new Command.Put(
                 each.key(),
                 each.record().value(),
@@ -263,7 +262,7 @@ public final class Importer {
             return Lifetime.FOREVER;
         }
         long ttlMillis = Math.max(1, expiresMillis - clockMillis.getAsLong());
-        return rdb != null || ttlMillis > Lifetime.MAX_MILLIS
+        return pipeline.isPresent() || ttlMillis > Lifetime.MAX_MILLIS
                 ? new Lifetime.Until(expiresMillis)
                 : new Lifetime.For(ttlMillis);
     }
@@ -282,18 +281,17 @@ public final class Importer {
     /** Returns the result if a record failed for a reason other than its own content, which stops the import. */
     private static Optional<Result> stopped(Batch batch, List<BulkResult> outcomes, ImportCounts counts) {
         for (int i = 0; i < outcomes.size(); i++) {
-            RequestFailedException failure;
-            if (outcomes.get(i) instanceof BulkResult.Unknown(String detail)) {
-                failure = RequestFailedException.unknownOutcome(detail);
-            } else if (outcomes.get(i) instanceof BulkResult.NotApplied(Refusal why)
-                    && !ProblemBody.isInvalidRequest(why)) {
-                failure = RequestFailedException.of(why);
-            } else {
-                continue;
+            try {
+                ClusterCalls.revision(outcomes.get(i));
+            } catch (RequestFailedException failure) {
+                if (!failure.isInvalidRequest()) {
+                    String message = Printable.of(batch.items().get(i).location() + ": " + failure.getMessage());
+                    return Optional.of(new Result(
+                            counts,
+                            counts.unknown() > 0 ? ExitCode.UNKNOWN : failure.exitCode(),
+                            Optional.of(message)));
+                }
             }
-            String message = Printable.of(batch.items().get(i).location() + ": " + failure.getMessage());
-            return Optional.of(new Result(
-                    counts, counts.unknown() > 0 ? ExitCode.UNKNOWN : failure.exitCode(), Optional.of(message)));
         }
         return Optional.empty();
     }

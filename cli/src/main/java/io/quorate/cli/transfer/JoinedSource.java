@@ -2,6 +2,7 @@ package io.quorate.cli.transfer;
 
 import io.quorate.api.Limits;
 import io.quorate.cli.collection.ElementSpool;
+import io.quorate.cli.collection.WholeKey;
 import io.quorate.core.redis.transfer.StringElements;
 import java.io.IOException;
 import java.util.Optional;
@@ -20,11 +21,12 @@ final class JoinedSource {
         Optional<RecordSource.Entry> next = lookahead.isPresent() ? lookahead : source.next();
         lookahead = Optional.empty();
         if (next.isPresent()
-                && next.get().result() instanceof ParseResult.Parsed parsed
-                && parsed.record().record().value().bytes().length() > Limits.MAX_VALUE_BYTES) {
-            ElementSpool chunks = new ElementSpool();
-            StringElements.of(parsed.record().record().value()).forEach(chunks::add);
-            return Optional.of(new RecordSource.Entry(next.get().location(), ParseResult.of(parsed.record(), chunks)));
+                && next.get().result() instanceof ParseResult.Parsed(WholeKey whole)
+                && whole.record().value().bytes().length() > Limits.MAX_VALUE_BYTES) {
+            ElementSpool chunks =
+                    ElementSpool.of(StringElements.of(whole.record().value()));
+            return Optional.of(
+                    new RecordSource.Entry(next.get().location(), new ParseResult.Parsed(whole.with(chunks))));
         }
         return next.isPresent() && next.get().result() instanceof ParseResult.Part first
                 ? Optional.of(new RecordSource.Entry(next.get().location(), join(first)))
@@ -32,8 +34,7 @@ final class JoinedSource {
     }
 
     private ParseResult join(ParseResult.Part first) throws IOException {
-        ElementSpool elements = new ElementSpool();
-        first.elements().forEach(elements::add);
+        ElementSpool elements = ElementSpool.of(first.elements().stream());
         long missing = first.number() == 0 ? -1 : 0;
         for (ParseResult.Part last = first; last.hasMore(); ) {
             Optional<RecordSource.Entry> next = source.next();
@@ -51,7 +52,7 @@ final class JoinedSource {
             }
         }
         if (missing < 0) {
-            return ParseResult.of(first.record(), elements);
+            return new ParseResult.Parsed(WholeKey.of(first.record()).with(elements));
         }
         elements.close();
         return new ParseResult.Malformed("the collection " + first.record().key() + " is incomplete: part " + missing

@@ -1,58 +1,46 @@
 package io.quorate.cli.transfer;
 
 import io.quorate.api.Bytes;
+import io.quorate.cli.CommandFailedException;
 import io.quorate.server.store.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * A JSON file that stores the progress of an import or export, so that it can be resumed.
- *
- * @param type a record with a {@code format} component
- */
+/** A JSON file that stores the progress of an import or export, so that it can be resumed. */
 public record ProgressFile<T>(Path path, Class<T> type) {
-    private static final JsonMapper MAPPER = new JsonMapper();
-
     /** Replaces the file atomically and durably. */
     public void save(T progress) throws IOException {
-        DurableFiles.replace(path, Bytes.utf8(MAPPER.writeValueAsString(progress) + "\n"));
-        DurableFiles.syncDirectory(directoryOf(path));
+        DurableFiles.replace(path, Bytes.utf8(JsonMapper.shared().writeValueAsString(progress) + "\n"));
+        DurableFiles.syncDirectory(path.toAbsolutePath().resolveSibling(""));
     }
 
-    /** Returns the saved progress, or empty if the file does not exist. */
-    public Optional<T> load() throws IOException, InvalidTransferException {
-        if (!Files.exists(path)) {
-            return Optional.empty();
-        }
+    /** Returns the saved progress, or {@code start} if there is none. */
+    public T load(T start) throws IOException, CommandFailedException {
         try {
-            return Optional.of(MAPPER.readValue(Files.readString(path), type));
+            return Files.exists(path) ? JsonMapper.shared().readValue(Files.readString(path), type) : start;
         } catch (JacksonException malformed) {
-            throw new InvalidTransferException(
+            throw CommandFailedException.usage(
                     path + " is not a valid progress file. Delete it, or run the command without --resume.");
         }
     }
 
-    /** Prevents resuming with another cluster. An empty or absent ID is unknown, and matches any cluster. */
-    public static void requireCluster(@Nullable String saved, @Nullable String current)
-            throws InvalidTransferException {
-        if (saved != null && current != null && !saved.isEmpty() && !current.isEmpty() && !saved.equals(current)) {
-            throw new InvalidTransferException(
-                    "The interrupted transfer used cluster " + saved + ", but this is cluster " + current
-                            + ". Specify the same cluster, or run the command without --resume.");
+    /** @param problem is followed by the advice to start again */
+    public static void require(boolean canResume, String problem) throws CommandFailedException {
+        if (!canResume) {
+            throw CommandFailedException.usage(
+                    problem + (problem.endsWith(".") ? " Run" : ", or run") + " the command without --resume.");
         }
     }
 
-    public void delete() throws IOException {
-        Files.deleteIfExists(path);
-    }
-
-    public static Path directoryOf(Path file) {
-        Path parent = file.toAbsolutePath().getParent();
-        return parent == null ? file.toAbsolutePath() : parent;
+    /** Prevents resuming with another cluster. An empty or absent ID is unknown, and matches any cluster. */
+    public static void requireCluster(@Nullable String saved, @Nullable String current) throws CommandFailedException {
+        require(
+                saved == null || current == null || saved.isEmpty() || current.isEmpty() || saved.equals(current),
+                "The interrupted transfer used cluster " + saved + ", but this is cluster " + current
+                        + ". Specify the same cluster");
     }
 }

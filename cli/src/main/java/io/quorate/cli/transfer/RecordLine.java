@@ -12,6 +12,7 @@ import io.quorate.api.ValueForm;
 import io.quorate.api.json.ElementJson;
 import io.quorate.cli.BytesMember;
 import io.quorate.cli.collection.ElementSpool;
+import io.quorate.cli.collection.WholeKey;
 import io.quorate.server.text.JsonDocuments;
 import io.quorate.server.text.MalformedJsonException;
 import java.io.IOException;
@@ -57,54 +58,30 @@ public final class RecordLine {
         }
     }
 
-    /** Writes one line per record, and returns the number of bytes written. */
-    public static long write(List<KeyedRecord> page, OutputStream out) throws IOException {
-        long bytes = 0;
-        for (KeyedRecord each : page) {
-            byte[] line = of(each);
-            out.write(line);
-            bytes += line.length;
-        }
-        out.flush();
-        return bytes;
-    }
-
-    /** Returns the record as a line, including the newline. */
-    static byte[] of(KeyedRecord keyed) {
-        ObjectNode line = MAPPER.createObjectNode();
-        put(line, "key", keyed.key());
-        putValue(line, keyed.record().value());
-        putVersion(line, keyed.record());
-        return text(line);
-    }
-
-    /** Writes the lines of a collection, and returns the number of bytes written. */
-    public static long write(KeyedRecord keyed, ElementSpool elements, OutputStream out) throws IOException {
-        long bytes = 0;
-        for (int part = 0; part < elements.chunks(); part++) {
+    /** Writes the line of a string, or the lines of a collection. */
+    public static void write(WholeKey whole, OutputStream out) throws IOException {
+        int parts = whole.elements().map(ElementSpool::chunks).orElse(1);
+        for (int part = 0; part < parts; part++) {
             ObjectNode line = MAPPER.createObjectNode();
-            put(line, "key", keyed.key());
-            putVersion(line.put("type", elements.summary().type()), keyed.record());
-            if (elements.chunks() > 1) {
-                line.put("part", part).put("more", part < elements.chunks() - 1);
+            put(line, "key", whole.key());
+            whole.elements()
+                    .ifPresentOrElse(
+                            all -> line.put("type", all.summary().type()),
+                            () -> putValue(line, whole.record().value()));
+            line.put("revision", whole.record().revision().toString());
+            if (whole.record().expiresMillis() != Record.NEVER) {
+                line.put("expiresMillis", whole.record().expiresMillis());
             }
-            byte[] text = text(line.putRawValue("elements", new RawValue(ElementJson.write(elements.chunk(part)))));
-            out.write(text);
-            bytes += text.length;
+            if (parts > 1) {
+                line.put("part", part).put("more", part < parts - 1);
+            }
+            if (whole.elements().isPresent()) {
+                line.putRawValue(
+                        "elements",
+                        new RawValue(ElementJson.write(whole.elements().get().chunk(part))));
+            }
+            out.write((MAPPER.writeValueAsString(line) + "\n").getBytes(StandardCharsets.UTF_8));
         }
-        out.flush();
-        return bytes;
-    }
-
-    private static void putVersion(ObjectNode line, Record record) {
-        line.put("revision", record.revision().toString());
-        if (record.expiresMillis() != Record.NEVER) {
-            line.put("expiresMillis", record.expiresMillis());
-        }
-    }
-
-    private static byte[] text(ObjectNode line) {
-        return (MAPPER.writeValueAsString(line) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     /** Adds the bytes as a string, or as {@code <name>Base64} if they are not UTF-8. */

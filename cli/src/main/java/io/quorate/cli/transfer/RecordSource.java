@@ -32,5 +32,5 @@ public interface RecordSource extends AutoCloseable {
     }
 
     @Override
-    void close() throws IOException;
+    default void close() throws IOException {}
 }

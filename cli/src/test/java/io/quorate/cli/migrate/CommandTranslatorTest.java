@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Partitioning;
+import io.quorate.cli.redis.RespClient;
 import io.quorate.core.redis.Arguments;
 import java.util.List;
 import java.util.Optional;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.Element;
 import io.quorate.api.Record;
+import io.quorate.cli.redis.RespClient;
 import io.quorate.core.redis.rdb.Payload;
 import io.quorate.core.redis.rdb.RdbFormat;
 import java.util.List;

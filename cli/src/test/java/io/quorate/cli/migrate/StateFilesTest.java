@@ -53,7 +53,7 @@ class StateFilesTest {
                 assertThat(history.has(Fact.WRITTEN, key)).isEqualTo(isKnown);
                 assertThat(history.has(Fact.MAY_EXPIRE, key)).isFalse();
                 history.add(Fact.WRITTEN, key);
-                history.save(file);
+                history.save();
             }
         }
         assertThat(HexFormat.of().formatHex(Files.readAllBytes(path))).isEqualTo("eb58821d5da596c9");

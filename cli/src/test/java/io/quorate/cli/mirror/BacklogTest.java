@@ -3,6 +3,7 @@ package io.quorate.cli.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.cli.collection.CollectionSchedule;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;

@@ -11,8 +11,8 @@ import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.client.RequestFailedException;
-import io.quorate.cli.collection.CollectionRead;
 import io.quorate.cli.collection.ElementSpool;
+import io.quorate.cli.collection.WholeKey;
 import io.quorate.client.ListedKey;
 import io.quorate.core.redis.transfer.StringElements;
 import java.nio.file.Files;
@@ -104,11 +104,10 @@ class ReconcilerTest {
         }
 
         @Override
-        public CollectionRead readCollection(Bytes key) {
+        public Optional<WholeKey> readCollection(Bytes key) {
             ElementSpool spool = new ElementSpool();
             elements.forEach(spool::add);
-            return at(key).<CollectionRead>map(record -> new CollectionRead.Complete(record, spool))
-                    .orElse(new CollectionRead.Missing());
+            return at(key).map(record -> new WholeKey(key, record, Optional.of(spool)));
         }
 
         @Override

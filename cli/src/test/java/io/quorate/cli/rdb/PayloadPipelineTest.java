@@ -3,8 +3,9 @@ package io.quorate.cli.rdb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
-import io.quorate.cli.source.RedisAddress;
-import io.quorate.cli.source.RedisSockets;
+import io.quorate.cli.collection.WholeKey;
+import io.quorate.cli.redis.RedisAddress;
+import io.quorate.cli.redis.RedisSockets;
 import io.quorate.client.BulkResult;
 import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;
@@ -25,15 +26,14 @@ import org.junit.jupiter.api.Test;
 class PayloadPipelineTest {
     private static final Bytes A = Bytes.utf8("a");
     private static final Bytes B = Bytes.utf8("b");
-    private static final List<PayloadPipeline.Dump> DUMPS =
-            List.of(new PayloadPipeline.Dump(A, A, 1), new PayloadPipeline.Dump(B, B, 1));
+    private static final List<WholeKey> DUMPS = List.of(WholeKey.of(A, A, 1), WholeKey.of(B, B, 1));
 
     private final List<RedisSockets> workers = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
 
     @AutoClose
     private final PayloadPipeline pipeline =
-            new PayloadPipeline(() -> new PayloadPipeline.Ports("ours", workers), notes::add);
+            new PayloadPipeline(() -> PayloadPipeline.connect(List.of(workers.removeFirst()), "ours"), notes::add);
 
     /** Returns what the worker receives. */
     private Future<String> worker(String cluster, String replies) throws Exception {
@@ -49,7 +49,7 @@ class PayloadPipelineTest {
             try (server;
                     Socket socket = server.accept()) {
                 socket.getOutputStream()
-                        .write(Bytes.utf8("$" + info.length() + "\r\n" + info + "\r\n+OK\r\n+sha\r\n" + replies)
+                        .write(Bytes.utf8(("$" + info.length() + "\r\n" + info + "\r\n").repeat(2) + replies)
                                 .toArray());
                 socket.shutdownOutput();
                 socket.getInputStream().transferTo(bytes);

@@ -6,9 +6,9 @@ import com.sun.management.ThreadMXBean;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.cli.collection.ElementSpool;
+import io.quorate.cli.collection.WholeKey;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.rdb.RdbFormat;
-import io.quorate.core.redis.rdb.ValueWriter;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -49,15 +49,20 @@ class RdbReaderTest {
         RdbReader reader = new RdbReader(new ByteArrayInputStream(file));
         for (Optional<RdbRecord> next = reader.next(); next.isPresent(); next = reader.next()) {
             switch (next.get()) {
-                case RdbRecord.Aux _ -> {}
+                case RdbRecord.Selected _ -> {}
                 case RdbRecord.Library(Bytes source) -> keys.put("library", text(source));
                 case RdbRecord.Unsupported(int _, Bytes key, String reason) -> keys.put(text(key), reason);
-                case RdbRecord.Key key -> {
+                case RdbRecord.Key(int database, WholeKey key) -> {
                     try (key) {
                         keys.put(
-                                text(Databases.stored(key.database(), key.key())),
-                                key.elements().map(RdbReaderTest::describe).orElse(text(key.string()))
-                                        + (key.expiresMillis() == Record.NEVER ? "" : " until " + key.expiresMillis()));
+                                text(Databases.stored(database, key.key())),
+                                key.elements()
+                                                .map(RdbReaderTest::describe)
+                                                .orElse(text(
+                                                        key.record().value().bytes()))
+                                        + (key.record().expiresMillis() == Record.NEVER
+                                                ? ""
+                                                : " until " + key.record().expiresMillis()));
                     }
                 }
             }
@@ -196,24 +201,18 @@ class RdbReaderTest {
         Path copy = Files.createFile(directory.resolve("copy"));
         RdbReader reader = new RdbReader(new ByteArrayInputStream(file("redis-7.4")));
         for (boolean more = true; more; ) {
-            try (RdbWriter writer =
-                    new RdbWriter(FileChannel.open(copy, StandardOpenOption.READ, StandardOpenOption.WRITE))) {
+            try (FileChannel file = FileChannel.open(copy, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+                RdbWriter writer = new RdbWriter(file);
                 RdbRecord next = reader.next().orElse(null);
-                if (next instanceof RdbRecord.Key key) {
-                    writer.writeKey(
-                            key.database(),
-                            key.key(),
-                            key.expiresMillis(),
-                            key.elements()
-                                    .map(all -> ValueWriter.of(all, newest))
-                                    .orElse(ValueWriter.of(key.string())));
+                if (next instanceof RdbRecord.Key(int database, WholeKey key)) {
+                    writer.writeKey(database, key.key(), key.record().expiresMillis(), key.encode(newest));
                 } else if (next instanceof RdbRecord.Library(Bytes source)) {
                     writer.writeLibrary(source);
                 } else if (next == null) {
                     writer.finish();
                     more = false;
                 }
-                writer.sync();
+                writer.flush();
             }
         }
         assertThat(Files.readAllBytes(copy)).startsWith(Bytes.utf8(signature).toArray());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.redis.RedisAddress;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,14 +24,14 @@ class DatabaseMappingTest {
         "/2, 0:1, Remove the database"
     })
     void anAmbiguousMappingIsRejected(String path, String pairs, String message) {
-        assertThatThrownBy(() -> DatabaseMapping.parse(address(path), List.of(pairs.split(" "))))
+        assertThatThrownBy(() -> DatabaseMapping.parse(address(path).database(), List.of(pairs.split(" "))))
                 .hasMessageContaining(message);
     }
 
     @ParameterizedTest
     @CsvSource({"/, '0:2,1:1,3:3'", "/0, 0:1", "/3, 3:3", "/300, 300:1"})
     void theSuggestionKeepsTheImportedDatabasesApart(String path, String pairs) throws CommandFailedException {
-        assertThat(DatabaseMapping.of(address(path), false).suggestion(List.of(0, 1, 3, 300)))
+        assertThat(DatabaseMapping.of(address(path).database(), false).suggestion(List.of(0, 1, 3, 300)))
                 .hasValueSatisfying(text -> assertThat(text).endsWith("--db " + pairs + "."));
     }
 }

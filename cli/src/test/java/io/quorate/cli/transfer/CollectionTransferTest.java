@@ -56,18 +56,19 @@ class CollectionTransferTest {
         cluster.put(Bytes.utf8("q"), summary);
         cluster.put(StagingKeys.of(Bytes.utf8("q"), 1, 1, new Partitioning(1)), summary);
         cluster.put(Bytes.utf8("z"), "{\"value\":\"v\"}");
+        cluster.hasSnapshots = false;
         cluster.collections = (target, _) -> {
             String revision = "1-" + revisions.next();
             return Map.entry(
                     200,
                     "{\"type\":\"list\",\"length\":600,\"revision\":\"" + revision + "\",\"elements\":"
-                            + values(300, revision) + (target.contains("cursor") ? "}" : ",\"cursor\":\"300\"}"));
+                            + values(300, revision) + (target.contains("cursor=300") ? "}" : ",\"cursor\":\"300\"}"));
         };
     }
 
     private void export(ExportTarget target, boolean resume) throws Exception {
         try (target) {
-            new Exporter(_ -> {}).run(cluster.client, "", "", target, resume);
+            new Exporter(cluster.client, "", target, _ -> {}, _ -> {}).run("", resume);
         }
     }
 

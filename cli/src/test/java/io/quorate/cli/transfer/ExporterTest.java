@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.quorate.api.Bytes;
+import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.export.DirectoryTarget;
 import io.quorate.cli.export.ExportTarget;
@@ -18,8 +19,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,6 +48,7 @@ class ExporterTest {
     @AutoClose
     private final FakeCluster cluster = new FakeCluster();
 
+    private final List<String> notes = new ArrayList<>();
     private Path file;
     private Path directory;
 
@@ -59,11 +64,11 @@ class ExporterTest {
     }
 
     private long export(ExportTarget target, String prefix, boolean resume)
-            throws RequestFailedException, IOException, InvalidTransferException {
-        Exporter run = new Exporter(keys -> {});
+            throws RequestFailedException, IOException, CommandFailedException {
+        AtomicLong keys = new AtomicLong();
         try (target) {
-            run.run(cluster.client, "", prefix, target, resume);
-            return run.keys();
+            new Exporter(cluster.client, prefix, target, keys::set, notes::add).run("", resume);
+            return keys.get();
         }
     }
 
@@ -129,7 +134,7 @@ class ExporterTest {
 
         export(new StreamTarget(out), "", false);
         assertThat(out.toString(StandardCharsets.UTF_8)).isEqualTo(LINES);
-        assertThatExceptionOfType(InvalidTransferException.class)
+        assertThatExceptionOfType(CommandFailedException.class)
                 .isThrownBy(() -> export(new StreamTarget(out), "", true));
     }
 
@@ -209,6 +214,41 @@ class ExporterTest {
     }
 
     @Test
+    void afterALostSnapshotAFileStartsAgainAndAStreamContinuesWithAWarning() throws Exception {
+        cluster.failure = FakeCluster.problem("position-gone", "not_applied");
+        cluster.failureStatus = 410;
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        for (ExportTarget target : List.of(new JsonLinesTarget(file), new StreamTarget(out))) {
+            cluster.failsAt = 1;
+            cluster.failures = 1;
+            cluster.pages = 0;
+            assertThat(export(target, "", false)).isEqualTo(5);
+            assertThat(cluster.pages).isEqualTo(target instanceof StreamTarget ? 3 : 4);
+        }
+        assertThat(file).hasContent(LINES);
+        assertThat(out.toString(StandardCharsets.UTF_8)).isEqualTo(LINES);
+        assertThat(notes)
+                .satisfiesExactly(
+                        note -> assertThat(note).contains("starts again"),
+                        note -> assertThat(note).startsWith("Warning"));
+    }
+
+    @Test
+    void aResumedExportReadsItsDatabaseAgain() throws Exception {
+        cluster.records.clear();
+        List.of("a", "b", "{redis:1}a", "{redis:1}b", "{redis:1}c")
+                .forEach(key -> cluster.put(Bytes.utf8(key), "{\"value\":\"old\"}"));
+        cluster.failsAt = 2;
+        assertThatExceptionOfType(RequestFailedException.class)
+                .isThrownBy(() -> export(new JsonLinesTarget(file), "", false));
+        cluster.failsAt = -1;
+        cluster.records.values().forEach(record -> record.put("value", "new"));
+
+        assertThat(export(new JsonLinesTarget(file), "", true)).isEqualTo(5);
+        assertThat(Files.readAllLines(file)).allMatch(line -> line.contains("redis") == line.contains("new"));
+    }
+
+    @Test
     void aTransientErrorIsRetried() throws Exception {
         cluster.failsAt = 1;
         cluster.failures = 2;
@@ -260,7 +300,7 @@ class ExporterTest {
     }
 
     private static void refused(org.assertj.core.api.ThrowableAssert.ThrowingCallable request, String why) {
-        assertThatExceptionOfType(InvalidTransferException.class)
+        assertThatExceptionOfType(CommandFailedException.class)
                 .isThrownBy(request)
                 .withMessageContaining(why);
     }

@@ -15,6 +15,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -37,6 +38,7 @@ final class FakeCluster implements AutoCloseable {
     /** The size of each batch received. */
     final List<Integer> batches = new ArrayList<>();
 
+    boolean hasSnapshots = true;
     int pageKeys = 2;
     int pages;
     /** The index of the first request that fails; negative for none. */
@@ -79,6 +81,13 @@ final class FakeCluster implements AutoCloseable {
         if (exchange.getRequestURI().getPath().startsWith("/collections/")) {
             var response = collections.apply(exchange.getRequestURI().toString(), body);
             respond(exchange, response.getKey(), response.getValue());
+            return;
+        }
+        if (exchange.getRequestURI().toString().contains("cursor=snapshot")) {
+            respond(
+                    exchange,
+                    hasSnapshots ? 200 : 400,
+                    hasSnapshots ? "{\"items\":[],\"cursor\":\"id.\"}" : problem("bad-request", "not_applied"));
             return;
         }
         if (!body.isEmpty()) {
@@ -131,7 +140,8 @@ final class FakeCluster implements AutoCloseable {
     private JsonNode page(String target) {
         pages++;
         Bytes prefix = Bytes.utf8(parameter(target, "prefix"));
-        Bytes from = Bytes.wrap(Base64.getUrlDecoder().decode(parameter(target, "cursor")));
+        Bytes from = Bytes.wrap(
+                Base64.getUrlDecoder().decode(parameter(target, "cursor").replace("id%2E", "")));
         ObjectNode page = MAPPER.createObjectNode();
         ArrayNode listed = page.putArray("items");
         for (Map.Entry<Bytes, ObjectNode> each : records.tailMap(from, true).entrySet()) {
@@ -183,6 +193,12 @@ final class FakeCluster implements AutoCloseable {
         Bytes key = item.has("key")
                 ? Bytes.utf8(item.path("key").stringValue())
                 : Bytes.wrap(Base64.getDecoder().decode(item.path("keyBase64").stringValue()));
+        if (item.path("op").asString("").equals("get")) {
+            return Objects.requireNonNull(records.get(key))
+                    .deepCopy()
+                    .put("status", 200)
+                    .put("revision", "7-41");
+        }
         if (item.has("ifNoneMatch") && records.containsKey(key)) {
             return result(412, problem("condition-failed", "not_applied"));
         }

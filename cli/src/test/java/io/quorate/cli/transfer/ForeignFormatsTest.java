@@ -2,7 +2,7 @@ package io.quorate.cli.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.KeyedRecord;
+import io.quorate.cli.collection.WholeKey;
 import io.quorate.cli.source.TextOptions;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -16,14 +16,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ForeignFormatsTest {
     private static List<String> read(String text) throws Exception {
         List<String> found = new ArrayList<>();
-        var input = new ImportInput.StandardInput(
+        var input = ImportInput.of(
                 new ByteArrayInputStream(text.replace('\'', '"').getBytes(StandardCharsets.UTF_8)),
                 TextOptions.DEFAULT,
                 RdbOptions.DEFAULT);
         try (RecordSource source = input.open()) {
             for (var next = source.next(); next.isPresent(); next = source.next()) {
                 switch (next.get().result()) {
-                    case ParseResult.Parsed(KeyedRecord each, var _) ->
+                    case ParseResult.Parsed(WholeKey each) ->
                         found.add(each.key().asUtf8().orElseThrow() + "="
                                 + each.record().value().bytes().asUtf8().orElseThrow());
                     case ParseResult.Blank _ -> {}

@@ -3,6 +3,7 @@ package io.quorate.cli.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.source.TextOptions;
 import io.quorate.cli.transfer.Importer.Result;
@@ -42,14 +43,14 @@ class ImportFormatsTest {
 
     private final List<String> notes = new ArrayList<>();
 
-    private Result read(ImportOptions plan, ImportInput input) throws IOException, InvalidTransferException {
+    private Result read(ImportOptions plan, ImportInput input) throws IOException, CommandFailedException {
         return new Importer(
                         plan, cluster.client, ClusterInfo.UNKNOWN, () -> FakeCluster.NOW_MILLIS, notes::add, keys -> {})
                 .run(input);
     }
 
     private static ImportInput text(String text) {
-        return new ImportInput.StandardInput(
+        return ImportInput.of(
                 new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
                 TextOptions.DEFAULT,
                 RdbOptions.DEFAULT);

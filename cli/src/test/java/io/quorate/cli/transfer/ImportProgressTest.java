@@ -21,8 +21,7 @@ class ImportProgressTest {
                 """);
 
         assertThat(new ProgressFile<>(file, ImportProgress.class)
-                        .load()
-                        .orElseThrow()
+                        .load(ImportProgress.start("", ""))
                         .counts())
                 .isEqualTo(new ImportCounts(5, 0, 1, 0, 0, 0, 0));
     }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.api.Bytes;
+import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.export.DirectoryTarget;
 import io.quorate.cli.export.ExportTarget;
@@ -55,16 +56,16 @@ class ImporterTest {
         progress = root.resolve("in.import-progress");
     }
 
-    private Result read(ImportOptions plan, ImportInput input) throws IOException, InvalidTransferException {
+    private Result read(ImportOptions plan, ImportInput input) throws IOException, CommandFailedException {
         return new Importer(plan, cluster.client, ClusterInfo.UNKNOWN, () -> NOW_MILLIS, notes::add, keys -> {})
                 .run(input);
     }
 
-    private Result read(ImportOptions plan) throws IOException, InvalidTransferException {
+    private Result read(ImportOptions plan) throws IOException, CommandFailedException {
         return read(plan, new ImportInput.File(file, TextOptions.DEFAULT, RdbOptions.DEFAULT));
     }
 
-    private Result read(ImportOptions plan, String... lines) throws IOException, InvalidTransferException {
+    private Result read(ImportOptions plan, String... lines) throws IOException, CommandFailedException {
         Files.writeString(file, String.join("\n", lines) + "\n");
         return read(plan);
     }
@@ -96,7 +97,7 @@ class ImporterTest {
         Map<Bytes, ObjectNode> before = new TreeMap<>(cluster.records);
         Path directory = root.resolve("folder");
         for (ExportTarget target : List.of(new JsonLinesTarget(file), new DirectoryTarget(directory))) {
-            new Exporter(keys -> {}).run(cluster.client, "", "", target, false);
+            new Exporter(cluster.client, "", target, _ -> {}, _ -> {}).run("", false);
             target.close();
         }
 
@@ -259,18 +260,18 @@ class ImporterTest {
     }
 
     private void refused(ImportOptions plan, String why) {
-        assertThatExceptionOfType(InvalidTransferException.class)
+        assertThatExceptionOfType(CommandFailedException.class)
                 .isThrownBy(() -> read(plan))
                 .withMessageContaining(why);
     }
 
     @Test
     void standardInputCannotBeResumed() throws Exception {
-        ImportInput flow = new ImportInput.StandardInput(
+        ImportInput flow = ImportInput.of(
                 new ByteArrayInputStream(line("a").getBytes(StandardCharsets.UTF_8)),
                 TextOptions.DEFAULT,
                 RdbOptions.DEFAULT);
-        assertThatExceptionOfType(InvalidTransferException.class).isThrownBy(() -> read(RESUME, flow));
+        assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> read(RESUME, flow));
         assertThat(read(PLAN, flow).counts().written()).isEqualTo(1);
     }
 

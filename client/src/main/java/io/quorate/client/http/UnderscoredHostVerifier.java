@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The JDK's trust manager, except that a host name with an underscore, which the JDK rejects as illegal, is compared here
  * with the DNS names in the certificate. The chain is always validated by the JDK.
  */
-final class UnderscoredHostVerifier extends X509ExtendedTrustManager {
+public final class UnderscoredHostVerifier extends X509ExtendedTrustManager {
     /** The type of a subject alternative name that is a DNS name (RFC 5280, section 4.2.1.6). */
     private static final Integer DNS_NAME = 2;
 
@@ -48,7 +48,12 @@ final class UnderscoredHostVerifier extends X509ExtendedTrustManager {
             return;
         }
         standard.checkServerTrusted(chain, type);
-        Collection<List<?>> names = chain[0].getSubjectAlternativeNames();
+        requireName(chain[0], host);
+    }
+
+    /** Throws unless the certificate has a DNS name that matches the host. */
+    public static void requireName(X509Certificate certificate, String host) throws CertificateException {
+        Collection<List<?>> names = certificate.getSubjectAlternativeNames();
         if (names == null || names.stream().noneMatch(name -> matches(name, host))) {
             throw new CertificateException("No subject alternative DNS name matching " + host + " found.");
         }

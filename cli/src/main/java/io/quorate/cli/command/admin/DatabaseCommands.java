@@ -1,19 +1,29 @@
 package io.quorate.cli.command.admin;
 
 import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.ExitCode;
 import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.CommandGroup;
+import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
+import io.quorate.cli.command.RemoteCommand;
 import io.quorate.cli.command.Table;
+import io.quorate.cli.command.key.BulkClient;
+import io.quorate.cli.migrate.WriteBlock;
+import io.quorate.cli.redis.RespClient;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.redis.Databases;
 import io.quorate.server.config.SettingType;
 import io.quorate.server.config.Settings;
 import io.quorate.server.http.controller.AdminApi;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -22,8 +32,12 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate database}. */
 @Command(
         name = "database",
-        description = "Shows and limits the sizes of Redis databases.",
-        subcommands = {DatabaseCommands.ListDatabases.class, DatabaseCommands.Limit.class})
+        description = "Shows and limits the sizes of Redis databases, and allows writes to them.",
+        subcommands = {
+            DatabaseCommands.ListDatabases.class,
+            DatabaseCommands.Limit.class,
+            DatabaseCommands.AllowWrites.class
+        })
 public final class DatabaseCommands extends CommandGroup {
     private static final String ROUTE = "/admin/databases";
 
@@ -97,6 +111,34 @@ public final class DatabaseCommands extends CommandGroup {
             if (!isValid) {
                 throw CommandFailedException.usage(message);
             }
+        }
+    }
+
+    @Command(
+            name = "allow-writes",
+            description = "Makes databases accept writes again after the cutover of a reverse migration.")
+    static final class AllowWrites extends RemoteCommand {
+        @Parameters(paramLabel = "DATABASE", description = "Their clients' numbers, from 0 to 255. Default: all.")
+        private List<Integer> databases = new ArrayList<>();
+
+        @Override
+        protected void execute(ControllerOption cluster, Output out) throws CommandFailedException {
+            Limit.require(
+                    databases.stream().allMatch(each -> each >= 0 && each < Databases.COUNT),
+                    "DATABASE must be from 0 to 255.");
+            List<Integer> chosen = databases.isEmpty()
+                    ? IntStream.range(0, Databases.COUNT).boxed().toList()
+                    : databases;
+            try (RespClient worker = BulkClient.redis(cluster)) {
+                WriteBlock.setReadOnly(
+                        worker, chosen.stream().map(worker::swapped).toList(), false);
+            } catch (IOException e) {
+                throw new CommandFailedException(
+                        ExitCode.UNREACHABLE,
+                        "The Redis port of a worker cannot be used: " + e.getMessage()
+                                + ". Some databases may still reject writes; run the command again.");
+            }
+            out.event("writable", "Writes are allowed.");
         }
     }
 }

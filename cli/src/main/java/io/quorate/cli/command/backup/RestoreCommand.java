@@ -11,12 +11,10 @@ import io.quorate.cli.command.Output;
 import io.quorate.cli.command.RemoteCommand;
 import io.quorate.cli.command.key.BulkClient;
 import io.quorate.cli.command.key.ProgressMeter;
-import io.quorate.cli.transfer.ClusterInfo;
 import io.quorate.cli.transfer.ImportCounts;
 import io.quorate.cli.transfer.ImportInput;
 import io.quorate.cli.transfer.ImportOptions;
 import io.quorate.cli.transfer.Importer;
-import io.quorate.cli.transfer.InvalidTransferException;
 import io.quorate.client.QuorateClient;
 import io.quorate.server.backup.Catalog;
 import io.quorate.server.backup.Replay;
@@ -105,9 +103,7 @@ public final class RestoreCommand extends RemoteCommand {
             operations.restore(BackupSecretOptions.absolute(target), point.location());
             out.print("restored to " + point.time(), BackupTargetCommands.json(point));
         } else {
-            try (QuorateClient client = BulkClient.open(cluster, out)) {
-                write(catalog, point, Bytes.utf8(prefix), client, BulkClient.clusterInfo(cluster), out);
-            }
+            write(catalog, point, Bytes.utf8(prefix), cluster, out);
         }
         if (users) {
             operations.restoreUsers(BackupSecretOptions.absolute(target));
@@ -116,27 +112,18 @@ public final class RestoreCommand extends RemoteCommand {
     }
 
     private void write(
-            Catalog catalog,
-            RestorePoints.Restorable point,
-            Bytes keys,
-            QuorateClient client,
-            ClusterInfo cluster,
-            Output out)
-            throws CommandFailedException {
+            Catalog catalog, RestorePoints.Restorable point, Bytes keys, ControllerOption cluster, Output out)
+            throws RequestFailedException, CommandFailedException {
         ProgressMeter meter = new ProgressMeter(out, " It is safe to run the restore again.");
-        Importer run = new Importer(
-                new ImportOptions(keyPrefix, !overwrite, false, false, false),
-                client,
-                cluster,
-                System::currentTimeMillis,
-                out::note,
-                meter);
+        ImportOptions options = new ImportOptions(keyPrefix, !overwrite, false, false, false);
         Importer.Result result;
-        try {
+        try (QuorateClient client = BulkClient.open(cluster, out::note)) {
+            Importer run = new Importer(
+                    options, client, BulkClient.clusterInfo(cluster), System::currentTimeMillis, out::note, meter);
             result = catalog.retryingWithoutLostFiles(() -> {
                 try (Replay replay = Replay.ofAll(catalog, point.point(), keys)) {
-                    return run.run(new ImportInput.Records(replay.records(), replay::open, replay::isMarked));
-                } catch (IOException | InvalidTransferException e) {
+                    return run.run(() -> new ImportInput.Backup(replay, replay.records()));
+                } catch (IOException | CommandFailedException e) {
                     throw new IllegalStateException("importing records does not access files", e);
                 }
             });

@@ -4,13 +4,14 @@ import io.quorate.api.Problem;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Sentence;
 import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.DatabaseMarker;
 import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.collection.DatabaseMarkers;
 import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.rdb.PayloadPipeline;
+import io.quorate.cli.redis.RedisSockets;
+import io.quorate.cli.redis.RespClient;
 import io.quorate.cli.source.DatabaseMapping;
-import io.quorate.cli.source.RedisSockets;
 import io.quorate.cli.transfer.ClusterInfo;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
@@ -18,7 +19,7 @@ import io.quorate.client.Refusal;
 import io.quorate.client.RetryPolicy;
 import io.quorate.client.routing.Router;
 import io.quorate.server.peer.HostPort;
-import io.quorate.server.tls.InvalidCertificateException;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Configures the Java client for commands that process many keys: they retry across a failover, and report why they wait. */
 public final class BulkClient {
-    static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(10);
 
     /** Connection failures count against this limit for each worker, so it is far above {@link Retries#ATTEMPTS}. */
     private static final int MAX_REQUESTS = 100_000;
@@ -73,15 +74,13 @@ public final class BulkClient {
     }
 
     /** The number of attempts ends a call, not the deadline, which would cut a write short and leave it in doubt. */
-    public static QuorateClient open(ControllerOption cluster, Output out)
+    public static QuorateClient open(ControllerOption cluster, Consumer<String> notes)
             throws RequestFailedException, CommandFailedException {
-        return new WorkerOption()
-                .client(
-                        cluster,
-                        builder -> builder.deadline(QuorateClientBuilder.MAX_DEADLINE)
-                                .attemptTimeout(ATTEMPT_TIMEOUT)
-                                .maxAttempts(MAX_REQUESTS)
-                                .retryPolicy(new Retries(out::note)));
+        Consumer<QuorateClientBuilder> settings = builder -> builder.deadline(QuorateClientBuilder.MAX_DEADLINE)
+                .attemptTimeout(ATTEMPT_TIMEOUT)
+                .maxAttempts(MAX_REQUESTS)
+                .retryPolicy(new Retries(notes));
+        return new WorkerOption().client(cluster, settings);
     }
 
     /** Returns {@link ClusterInfo#UNKNOWN} on failure; the first key request then retries and reports the error. */
@@ -95,35 +94,24 @@ public final class BulkClient {
         }
     }
 
-    /** Applies the workers' REDIS_DATABASE to a default mapping. */
-    static DatabaseMapping swapped(DatabaseMapping mapping, ControllerOption cluster, Output out)
+    /** Applies the workers' REDIS_DATABASE and the profile; see {@link DatabaseMapping#in}. */
+    static DatabaseMapping resolve(DatabaseMapping mapping, boolean isExport, ControllerOption cluster, Output out)
             throws RequestFailedException {
-        return mapping.isDefault() ? mapping.swapping(redisDatabase(cluster, out, false)) : mapping;
-    }
-
-    /** Returns the mapping of {@code --db}, which has the clients' numbers in a cluster with the Redis profile. */
-    static DatabaseMapping chosen(DatabaseMapping mapping, boolean isExport, ControllerOption cluster, Output out)
-            throws RequestFailedException {
-        return mapping.byClientNumbers(redisDatabase(cluster, out, true), isExport);
-    }
-
-    /** @param needsProfile whether the result is 0 in a cluster without the Redis profile */
-    private static int redisDatabase(ControllerOption cluster, Output out, boolean needsProfile)
-            throws RequestFailedException {
-        try (QuorateClient client = open(cluster, out);
+        try (QuorateClient client = open(cluster, out::note);
                 AdminClient controllers = cluster.client()) {
             // Unlike a request to a controller, this waits for a cluster that is starting.
-            if (!needsProfile
+            if (mapping.isDefault()
                     || clusterInfo(cluster).id().isEmpty()
                     || controllers.json("/map").path("workers").isEmpty()) {
-                new DatabaseMarker(client, 1).find();
-            }
-            if (!needsProfile) {
-                return redisDatabase(controllers, " Choose the databases with --db.");
+                new DatabaseMarkers(client, false).state(1);
             }
             boolean isMapped = redisEndpoints(controllers.json("/map"))
                     .anyMatch(redis -> redis.path("database").asInt(0) > 0);
-            return isMapped && controllers.health().redisProfile().orElse(false) ? redisDatabase(controllers, "") : 0;
+            return isMapped
+                            && (mapping.isDefault()
+                                    || controllers.health().redisProfile().orElse(false))
+                    ? mapping.in(redisDatabase(controllers, " Choose the databases with --db."), isExport)
+                    : mapping;
         } catch (CommandFailedException invalid) {
             throw RequestFailedException.badRequest(String.valueOf(invalid.getMessage()));
         }
@@ -150,20 +138,18 @@ public final class BulkClient {
                 .distinct();
     }
 
-    /** Returns no ports on failure, because HTTP can do their work. */
-    static PayloadPipeline.Ports redisPorts(ControllerOption cluster) {
+    /** Connects to the advertised Redis port of a worker. */
+    public static RespClient redis(ControllerOption cluster) throws IOException, CommandFailedException {
         try (AdminClient controllers = cluster.client()) {
-            JsonNode map = controllers.json("/map");
             List<RedisSockets> workers = new ArrayList<>();
-            for (HostPort address : redisEndpoints(map)
-                    .flatMap(redis -> HostPort.parse(redis.path("standalone").asString("")).stream())
-                    .limit(MAX_REDIS_PORTS)
-                    .toList()) {
-                workers.add(cluster.redisSockets(address));
+            JsonNode map = controllers.json("/map");
+            for (JsonNode redis : redisEndpoints(map).limit(MAX_REDIS_PORTS).toList()) {
+                workers.add(cluster.redisSockets(
+                        HostPort.parse(redis.path("standalone").asString("")).orElseThrow()));
             }
-            return new PayloadPipeline.Ports(map.path("cluster").asString(""), workers);
-        } catch (RequestFailedException | CommandFailedException | InvalidCertificateException unavailable) {
-            return PayloadPipeline.Ports.NONE;
+            return PayloadPipeline.connect(workers, map.path("cluster").asString(""));
+        } catch (RequestFailedException unavailable) {
+            throw new CommandFailedException(unavailable.exitCode(), String.valueOf(unavailable.getMessage()));
         }
     }
 

@@ -49,7 +49,7 @@ public final class DeletePrefixCommand extends RemoteCommand {
             throw CommandFailedException.usage("To empty a Redis database, use FLUSHDB.");
         }
         long deleted = 0;
-        try (QuorateClient client = BulkClient.open(cluster, out)) {
+        try (QuorateClient client = BulkClient.open(cluster, out::note)) {
             Optional<String> cursor = Optional.empty();
             do {
                 switch (client.deletePrefix(database.storedKey(prefix), cursor)) {

@@ -1,6 +1,7 @@
 package io.quorate.cli.command.key;
 
 import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.ExitCode;
 import io.quorate.cli.FileFailure;
 import io.quorate.cli.Sentence;
 import io.quorate.cli.client.RequestFailedException;
@@ -13,11 +14,10 @@ import io.quorate.cli.export.Exporter;
 import io.quorate.cli.export.JsonLinesTarget;
 import io.quorate.cli.export.RdbTarget;
 import io.quorate.cli.export.StreamTarget;
-import io.quorate.cli.rdb.PayloadPipeline;
 import io.quorate.cli.source.DatabaseMapping;
-import io.quorate.cli.transfer.InvalidTransferException;
 import io.quorate.client.QuorateClient;
 import io.quorate.core.redis.rdb.RdbFormat;
+import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,8 +39,7 @@ import picocli.CommandLine.Option;
         description = {
             "Exports keys with their values, content types and expiry times to a JSON Lines file, or to"
                     + " a directory with one JSON file per key. With --format rdb, writes a file that Valkey and Redis load.",
-            "The export is not a point-in-time snapshot: a key that exists throughout is exported"
-                    + " exactly once; a key that is created or deleted meanwhile may be missing.",
+            "It is a snapshot of each partition, and so of each Redis database from 1 on, while writes continue.",
             "The output is written to FILE.part or DIR.part, and renamed when it is complete."
         })
 public final class ExportCommand extends RemoteCommand {
@@ -74,40 +74,30 @@ public final class ExportCommand extends RemoteCommand {
     protected void execute(ControllerOption cluster, Output out) throws CommandFailedException {
         location.validate();
         Optional<RdbFormat> rdb = rdbFormat(out);
-        ProgressMeter meter = new ProgressMeter(out, resumeHint());
-        Exporter run = new Exporter(meter);
-        try (QuorateClient client = BulkClient.open(cluster, out);
-                ExportTarget target = rdb.isEmpty()
-                        ? target()
-                        : new RdbTarget(
-                                location.path(),
-                                rdb.get(),
-                                databases.isEmpty()
-                                        ? BulkClient.swapped(mapping(), cluster, out)
-                                        : BulkClient.chosen(mapping(), true, cluster, out),
-                                client,
-                                new PayloadPipeline(() -> BulkClient.redisPorts(cluster), out::note),
-                                out::note)) {
-            run.run(client, BulkClient.clusterInfo(cluster).id(), prefix, target, resume);
-        } catch (RequestFailedException failure) {
+        String resumeHint = location.isStandardStream() ? "" : " Continue with --resume.";
+        ProgressMeter meter = new ProgressMeter(out, resumeHint);
+        AtomicLong keys = new AtomicLong();
+        try (QuorateClient client = BulkClient.open(cluster, out::note);
+                ExportTarget target = target(rdb, client, cluster, out)) {
+            new Exporter(client, prefix, target, meter.andThen(keys::set), out::note)
+                    .run(BulkClient.clusterInfo(cluster).id(), resume);
+        } catch (RequestFailedException | IOException e) {
+            String reason = e instanceof IOException unwritable
+                    ? location.displayName() + " cannot be written: " + FileFailure.reason(unwritable)
+                    : String.valueOf(e.getMessage());
             throw new CommandFailedException(
-                    failure.exitCode(),
-                    stopped(run.keys()) + Sentence.terminated(String.valueOf(failure.getMessage())) + resumeHint());
-        } catch (InvalidTransferException failure) {
-            throw CommandFailedException.usage(String.valueOf(failure.getMessage()));
-        } catch (IOException e) {
-            throw new CommandFailedException(stopped(run.keys()) + location.displayName() + " cannot be written: "
-                    + FileFailure.reason(e) + "." + resumeHint());
+                    e instanceof RequestFailedException failure ? failure.exitCode() : ExitCode.FAILED,
+                    keys + " keys were exported before this error: " + Sentence.terminated(reason) + resumeHint);
         } finally {
             meter.finish();
         }
         if (location.isStandardStream()) {
-            out.note(run.keys() + " keys written");
+            out.note(keys.get() + " keys written");
         } else {
             Map<String, Object> json = new LinkedHashMap<>();
             json.put(location.isDirectory() ? "folder" : "file", location.displayName());
-            json.put("keys", run.keys());
-            out.print(run.keys() + " keys written to " + location.displayName(), json);
+            json.put("keys", keys.get());
+            out.print(keys.get() + " keys written to " + location.displayName(), json);
         }
     }
 
@@ -131,24 +121,15 @@ public final class ExportCommand extends RemoteCommand {
         return rdb;
     }
 
-    private DatabaseMapping mapping() throws CommandFailedException {
-        return databases.isEmpty()
-                ? DatabaseMapping.of(Optional.empty(), false)
-                : DatabaseMapping.parse(Optional.empty(), databases);
-    }
-
-    private ExportTarget target() throws IOException, InvalidTransferException, CommandFailedException {
-        if (location.isStandardStream()) {
-            return new StreamTarget(new FileOutputStream(FileDescriptor.out));
+    private ExportTarget target(Optional<RdbFormat> rdb, QuorateClient client, ControllerOption cluster, Output out)
+            throws IOException, CommandFailedException, RequestFailedException {
+        if (rdb.isPresent()) {
+            DatabaseMapping mapping =
+                    BulkClient.resolve(DatabaseMapping.parse(Optional.empty(), databases), true, cluster, out);
+            return new RdbTarget(location.path(), rdb.get(), mapping, client, out::note);
+        } else if (location.isStandardStream()) {
+            return new StreamTarget(new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)));
         }
         return location.isDirectory() ? new DirectoryTarget(location.path()) : new JsonLinesTarget(location.path());
-    }
-
-    private static String stopped(long keys) {
-        return keys + " keys were exported before this error: ";
-    }
-
-    private String resumeHint() {
-        return location.isStandardStream() ? "" : " Continue with --resume.";
     }
 }

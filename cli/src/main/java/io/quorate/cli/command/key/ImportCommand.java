@@ -10,35 +10,31 @@ import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
+import io.quorate.cli.command.RedisTlsOptions;
 import io.quorate.cli.command.RemoteCommand;
 import io.quorate.cli.rdb.AppendOnlyFiles;
 import io.quorate.cli.rdb.AppendOnlyFiles.LaterWrites;
 import io.quorate.cli.rdb.PayloadPipeline;
 import io.quorate.cli.rdb.StoredLibraries;
+import io.quorate.cli.redis.RedisAddress;
 import io.quorate.cli.source.DatabaseMapping;
 import io.quorate.cli.source.Quotes;
-import io.quorate.cli.source.RedisAddress;
-import io.quorate.cli.source.RedisSockets;
 import io.quorate.cli.source.TextOptions;
 import io.quorate.cli.transfer.ClusterInfo;
 import io.quorate.cli.transfer.ImportInput;
 import io.quorate.cli.transfer.ImportOptions;
 import io.quorate.cli.transfer.Importer;
-import io.quorate.cli.transfer.InvalidTransferException;
 import io.quorate.cli.transfer.RdbOptions;
 import io.quorate.client.QuorateClient;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.redis.CommandException;
-import io.quorate.server.tls.InvalidCertificateException;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -122,20 +118,8 @@ public final class ImportCommand extends RemoteCommand {
                     + " rows.")
     private Quotes quotes = Quotes.AUTO;
 
-    @Option(
-            names = "--redis-ca",
-            paramLabel = "FILE",
-            description = "For rediss://, the CA certificates to trust, in PEM. Default: the system's CAs.")
-    private @Nullable Path redisCa;
-
-    @Option(names = "--redis-cert", paramLabel = "FILE", description = "For rediss://, a client certificate in PEM.")
-    private @Nullable Path redisCertificate;
-
-    @Option(
-            names = "--redis-key",
-            paramLabel = "FILE",
-            description = "The private key of --redis-cert, in PEM. Default: the same file.")
-    private @Nullable Path redisKey;
+    @Mixin
+    private RedisTlsOptions tls = new RedisTlsOptions();
 
     @Override
     protected void execute(ControllerOption cluster, Output out) throws RequestFailedException, CommandFailedException {
@@ -156,14 +140,12 @@ public final class ImportCommand extends RemoteCommand {
         Importer run;
         Importer.Result result;
         boolean hasLostLibraries;
-        try (QuorateClient client = BulkClient.open(cluster, out)) {
+        try (QuorateClient client = BulkClient.open(cluster, out::note)) {
             run = new Importer(options, client, target, System::currentTimeMillis, out::note, meter);
             result = run.run(input);
             hasLostLibraries = result.stopped().isEmpty()
                     && !run.libraries().isEmpty()
                     && !importLibraries(run.libraries(), cluster, client, out);
-        } catch (InvalidTransferException invalid) {
-            throw CommandFailedException.usage(String.valueOf(invalid.getMessage()));
         } catch (IOException e) {
             String shown = location.redis().map(RedisAddress::toString).orElseGet(location::displayName);
             throw CommandFailedException.usage(shown + " cannot be read: " + FileFailure.reason(e) + ".");
@@ -175,7 +157,11 @@ public final class ImportCommand extends RemoteCommand {
         result.stopped().ifPresent(why -> json.put("stopped", why));
         out.print((dryRun ? "Dry run, nothing was written: " : "") + result.counts(), json);
         if (result.exitCode() != ExitCode.OK) {
-            throw new CommandFailedException(result.exitCode(), failureMessage(result.stopped(), resumeHint));
+            throw new CommandFailedException(
+                    result.exitCode(),
+                    result.stopped()
+                            .map(why -> "The import stopped at " + Sentence.terminated(why) + resumeHint)
+                            .orElse("Some records could not be imported; they are listed above."));
         }
         if (!dryRun && location.redis().isEmpty()) {
             result.counts().revisionNote().ifPresent(out::note);
@@ -218,19 +204,16 @@ public final class ImportCommand extends RemoteCommand {
             }
             out.note("Function libraries: " + sources.size() + ".");
             return true;
-        } catch (CommandException rejected) {
-            out.note(Printable.of("Warning: the function libraries are not imported: " + rejected.getMessage() + "."));
+        } catch (CommandException | RequestFailedException rejected) {
+            out.note(Printable.of(
+                    "Warning: the function libraries are not imported: " + StoredLibraries.reason(rejected) + "."));
             return false;
         }
     }
 
     private ImportInput input(ControllerOption cluster, Output out) throws CommandFailedException {
         Optional<RedisAddress> redis = location.redis();
-        if (redisKey != null && redisCertificate == null) {
-            throw CommandFailedException.usage("--redis-key requires --redis-cert.");
-        }
-        if ((redisCa != null || redisCertificate != null)
-                && redis.filter(RedisAddress::tls).isEmpty()) {
+        if (tls.needsTls() && redis.filter(RedisAddress::tls).isEmpty()) {
             throw CommandFailedException.usage("--redis-ca and --redis-cert require a rediss:// address.");
         }
         boolean hasKeyFiles = location.isDirectory() && !AppendOnlyFiles.hasManifest(location.path());
@@ -240,46 +223,25 @@ public final class ImportCommand extends RemoteCommand {
                             + " --prefix-with. A prefix that starts with {redis:1} also imports into database 1.");
         }
         Optional<Integer> selected = redis.flatMap(RedisAddress::database);
-        DatabaseMapping given = databases.isEmpty()
-                ? DatabaseMapping.of(selected, asJson || !keyPrefix.isEmpty())
-                : DatabaseMapping.parse(selected, databases);
-        AdminClient.Call<DatabaseMapping> mapping = () -> dryRun
-                ? given
-                : databases.isEmpty()
-                        ? BulkClient.swapped(given, cluster, out)
-                        : BulkClient.chosen(given, false, cluster, out);
+        boolean isConverted = databases.isEmpty() && (asJson || !keyPrefix.isEmpty());
+        DatabaseMapping given =
+                isConverted ? DatabaseMapping.of(selected, true) : DatabaseMapping.parse(selected, databases);
+        AdminClient.Call<DatabaseMapping> mapping =
+                () -> dryRun || isConverted ? given : BulkClient.resolve(given, false, cluster, out);
         if (redis.isPresent()) {
-            return new ImportInput.Redis(sockets(redis.get()), asJson, mapping);
+            return ImportInput.of(tls.sockets(redis.get()), asJson, mapping);
         }
         RdbOptions rdb = new RdbOptions(
                 mapping,
                 !databases.isEmpty(),
                 baseOnly ? LaterWrites.IGNORED : LaterWrites.UNKNOWN,
-                Optional.of(new PayloadPipeline(() -> BulkClient.redisPorts(cluster), out::note)));
+                Optional.of(new PayloadPipeline(() -> BulkClient.redis(cluster), out::note)));
         TextOptions text = new TextOptions(quotes, this::ignores);
         if (location.isStandardStream()) {
-            return new ImportInput.StandardInput(System.in, text, rdb);
+            return ImportInput.of(System.in, text, rdb);
         }
         return hasKeyFiles
                 ? new ImportInput.Directory(location.path(), text)
                 : new ImportInput.File(location.path(), text, rdb);
-    }
-
-    private RedisSockets sockets(RedisAddress address) throws CommandFailedException {
-        try {
-            return new RedisSockets(
-                    address,
-                    Optional.ofNullable(redisCa),
-                    Optional.ofNullable(redisCertificate),
-                    Optional.ofNullable(redisKey));
-        } catch (InvalidCertificateException unusable) {
-            throw CommandFailedException.usage(String.valueOf(unusable.getMessage()));
-        }
-    }
-
-    private static String failureMessage(Optional<String> stopped, String resumeHint) {
-        return stopped.isPresent()
-                ? "The import stopped at " + Sentence.terminated(stopped.get()) + resumeHint
-                : "Some records could not be imported; they are listed above.";
     }
 }

@@ -6,6 +6,7 @@ import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.Pause;
 import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.collection.ClusterCalls;
 import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.RemoteCommand;
@@ -14,16 +15,11 @@ import io.quorate.cli.mirror.ClusterSite;
 import io.quorate.cli.mirror.LedgerV1;
 import io.quorate.cli.mirror.Mirror;
 import io.quorate.client.ListOptions;
-import io.quorate.client.PageResult;
-import io.quorate.client.Refusal;
-import io.quorate.client.RetryPolicy;
 import io.quorate.server.peer.HostPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -41,13 +37,6 @@ import picocli.CommandLine.Option;
             "Copies get new revisions, so the fencing tokens of locks can be lower than in the source."
         })
 public final class MirrorCommand extends RemoteCommand {
-
-    /** Enough for the largest element of a collection. */
-    private static final Duration DEADLINE = Duration.ofMinutes(1);
-
-    /** Outlasts a failover, but reports an unavailable cluster long before the deadline. */
-    private static final RetryPolicy RETRIES =
-            (failures, _) -> failures < 20 ? Optional.of(Duration.ofMillis(500)) : Optional.empty();
 
     private static final long POLL_MILLIS = 200;
     private static final int POLLS_PER_LINE = 25;
@@ -137,10 +126,7 @@ public final class MirrorCommand extends RemoteCommand {
     private ClusterSite targetSite() throws CommandFailedException {
         try {
             ClusterSite site = site(ControllerOption.of(to, toCa, toCredentials));
-            if (site.client().page(ListOptions.of(Bytes.utf8(prefix)).pageSize(1))
-                    instanceof PageResult.NotServed(Refusal why)) {
-                throw RequestFailedException.of(why);
-            }
+            ClusterCalls.list(site.client(), ListOptions.of(Bytes.utf8(prefix)).pageSize(1));
             return site;
         } catch (RequestFailedException | CommandFailedException failure) {
             throw new CommandFailedException(
@@ -153,14 +139,7 @@ public final class MirrorCommand extends RemoteCommand {
     }
 
     private static ClusterSite site(ControllerOption cluster) throws RequestFailedException, CommandFailedException {
-        return ClusterSite.of(
-                cluster.client(),
-                new WorkerOption()
-                        .client(
-                                cluster,
-                                builder -> builder.attemptTimeout(BulkClient.ATTEMPT_TIMEOUT)
-                                        .deadline(DEADLINE)
-                                        .retryPolicy(RETRIES)));
+        return ClusterSite.of(cluster.client(), BulkClient.open(cluster, _ -> {}));
     }
 
     private void reportProgress(Mirror mirror, Output out) throws RequestFailedException {

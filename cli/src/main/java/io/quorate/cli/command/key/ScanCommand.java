@@ -2,9 +2,9 @@ package io.quorate.cli.command.key;
 
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Pause;
-import io.quorate.cli.client.DatabaseMarker;
 import io.quorate.cli.client.KeyClient;
 import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.collection.DatabaseMarkers;
 import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.Terminal;
@@ -86,7 +86,7 @@ public final class ScanCommand extends KeyClientCommand {
             try {
                 boolean includesMarker = prefix.isEmpty()
                         && database.stored() > 0
-                        && new DatabaseMarker(probe, database.stored()).find().isPresent();
+                        && new DatabaseMarkers(probe, false).state(database.stored()) == DatabaseMarkers.State.MARKED;
                 long keys = counter.count(database.storedKey(prefix)) - (includesMarker ? 1 : 0);
                 out.print(Long.toString(keys), Map.of("count", keys));
             } finally {

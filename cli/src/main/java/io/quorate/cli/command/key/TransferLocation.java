@@ -2,7 +2,7 @@ package io.quorate.cli.command.key;
 
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.FileFailure;
-import io.quorate.cli.source.RedisAddress;
+import io.quorate.cli.redis.RedisAddress;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;

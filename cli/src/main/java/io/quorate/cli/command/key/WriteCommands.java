@@ -4,9 +4,9 @@ import io.quorate.api.Command;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Value;
 import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.client.DatabaseMarker;
 import io.quorate.cli.client.KeyClient;
 import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.collection.DatabaseMarkers;
 import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
 import io.quorate.client.QuorateClient;
@@ -36,10 +36,7 @@ public final class WriteCommands {
         void run(ControllerOption controller, Output out) throws RequestFailedException, CommandFailedException {
             if (database.stored() > 0) {
                 try (QuorateClient client = client(controller, _ -> {})) {
-                    DatabaseMarker marker = new DatabaseMarker(client, database.stored());
-                    if (marker.state() == DatabaseMarker.State.EMPTY) {
-                        marker.write();
-                    }
+                    new DatabaseMarkers(client, false).mark(database.stored());
                 }
             }
             super.run(controller, out);

@@ -19,9 +19,9 @@ import io.quorate.cli.migrate.DryRun;
 import io.quorate.cli.migrate.Migration;
 import io.quorate.cli.migrate.Progress;
 import io.quorate.cli.migrate.Route;
-import io.quorate.cli.migrate.UnavailableException;
-import io.quorate.server.tls.InvalidCertificateException;
+import io.quorate.cli.redis.UnavailableException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
 /** {@code quorate migrate}. */
 @Command(
         name = "migrate",
-        description = "Moves the data of a live Redis or Valkey to Quorate.",
+        description = "Moves the data of a live Redis or Valkey to Quorate, or back.",
         subcommands = {
             MigrateCommands.Check.class,
             MigrateCommands.Follow.class,
@@ -46,15 +46,17 @@ import picocli.CommandLine.Option;
             MigrateCommands.Cutover.class
         })
 public final class MigrateCommands extends CommandGroup {
+    private static final Path REVERSE_STATE = Path.of("quorate-migration-reverse");
+
     /** Turns the failures of servers and files into exit codes. */
     abstract static class Step implements Callable<Integer> {
         @Mixin
         Output out = new Output();
 
-        abstract int run() throws IOException, CommandFailedException, InvalidCertificateException;
+        abstract int run() throws IOException, CommandFailedException;
 
         @Override
-        public Integer call() throws CommandFailedException, InvalidCertificateException {
+        public Integer call() throws CommandFailedException {
             try {
                 return run();
             } catch (UnavailableException e) {
@@ -72,8 +74,17 @@ public final class MigrateCommands extends CommandGroup {
                 names = "--state",
                 paramLabel = "DIR",
                 description =
-                        "The directory of 'migrate follow', with its progress and the data that it has yet to apply. Default: ./quorate-migration.")
-        Path state = Path.of("quorate-migration");
+                        "The directory of 'migrate follow', with its progress and the data that it has yet to apply. Default: ./quorate-migration, or ./quorate-migration-reverse.")
+        Optional<Path> state = Optional.empty();
+
+        @Option(
+                names = "--reverse",
+                description = "The way back: Redis follows Quorate. All other arguments keep their meaning.")
+        boolean isReverse;
+
+        Path state() {
+            return state.orElse(isReverse ? REVERSE_STATE : Path.of("quorate-migration"));
+        }
     }
 
     @Command(name = "check", description = "Reports what would not work in Quorate. It changes nothing.")
@@ -82,11 +93,11 @@ public final class MigrateCommands extends CommandGroup {
         private RouteOptions sides = new RouteOptions();
 
         @Override
-        int run() throws IOException, CommandFailedException, InvalidCertificateException {
+        int run() throws IOException, CommandFailedException {
             ProgressMeter meter = new ProgressMeter(out, "");
             DryRun.Result result;
             try {
-                result = new DryRun(sides.route(), meter).run();
+                result = new DryRun(sides.route(false), meter).run();
             } finally {
                 meter.finish();
             }
@@ -117,15 +128,23 @@ public final class MigrateCommands extends CommandGroup {
         @Option(names = "--resync", description = "Replaces what has been copied with a new snapshot.")
         private boolean resync;
 
+        @Option(
+                names = "--overwrite",
+                description = "With --reverse, replaces or deletes the keys that the databases of Redis already have.")
+        private boolean overwrites;
+
         @Override
-        int run() throws IOException, CommandFailedException, InvalidCertificateException {
-            Route route = sides.route();
-            Progress progress = new Progress();
+        int run() throws IOException, CommandFailedException {
+            if (overwrites && !isReverse) {
+                throw CommandFailedException.usage("--overwrite requires --reverse.");
+            }
+            Route route = sides.route(isReverse);
+            Progress progress = new Progress(route, out::note);
             Thread reporter = Thread.ofPlatform().daemon().name("progress").start(() -> report(progress));
             ShutdownHook signal = ShutdownHook.beforeExit(
                     () -> out.note("Interrupted. Run the command again, without --resync, to resume."));
             try {
-                Migration.follow(route, state, resync, progress, out::note);
+                Migration.follow(route, state(), resync, overwrites, progress);
             } finally {
                 reporter.interrupt();
                 signal.cancel();
@@ -157,11 +176,11 @@ public final class MigrateCommands extends CommandGroup {
         private RouteOptions sides = new RouteOptions();
 
         @Override
-        int run() throws IOException, CommandFailedException, InvalidCertificateException {
+        int run() throws IOException, CommandFailedException {
             ProgressMeter meter = new ProgressMeter(out, "");
             Comparison.Result result;
-            try (Comparison comparison = new Comparison(sides.route(), state, this::print)) {
-                result = comparison.run(out::note, meter);
+            try (Comparison comparison = new Comparison(sides.route(isReverse), state(), this::print, out::note)) {
+                result = comparison.run(meter);
             } finally {
                 meter.finish();
             }
@@ -198,7 +217,7 @@ public final class MigrateCommands extends CommandGroup {
                 names = "--timeout",
                 paramLabel = "TIME",
                 description =
-                        "Cancels the cutover if the last changes take longer. Default: 4s. If it is given, it also limits"
+                        "Cancels the cutover if the last changes take longer. Default: 4s, or 9s for the way back. If it is given, it also limits"
                                 + " the wait until the migration is in sync.")
         private @Nullable String timeout;
 
@@ -214,19 +233,32 @@ public final class MigrateCommands extends CommandGroup {
 
         @Override
         int run() throws IOException, CommandFailedException {
-            String given = Objects.requireNonNullElse(timeout, "4s");
+            boolean isBack = ControlClient.isReverse(state());
+            if (isReverse && !isBack && Files.exists(state().resolve("state"))) {
+                throw CommandFailedException.usage(state() + " does not belong to a reverse migration.");
+            }
+            String given = Objects.requireNonNullElse(timeout, isBack ? "9s" : "4s");
             if (!(LifetimeText.parse(given).orElse(null) instanceof Lifetime.For(long timeoutMillis))) {
                 throw CommandFailedException.usage(
                         "--timeout must be a duration such as 4s, not '" + Printable.of(given) + "'.");
             }
-            Optional<Long> millis = new ControlClient(state, timeoutMillis)
+            // "Already complete" would then send the applications to a Redis that lacks the last writes.
+            if (state.isEmpty() && !isReverse && Files.exists(REVERSE_STATE)) {
+                throw CommandFailedException.usage(
+                        "There is a reverse migration in " + REVERSE_STATE + ". Add --reverse, or specify --state.");
+            }
+            Optional<Long> millis = new ControlClient(state(), timeoutMillis)
                     .cutOver(!writesStopped, timeout != null, out::note, this::accepts);
             out.event(
                     "cutover",
-                    millis.map(taken -> "Cut over in %.1f s. Quorate has every write%s."
+                    millis.map(taken -> "Cut over in %.1f s. %s has every write%s."
                                             .formatted(
                                                     taken / 1e3,
-                                                    writesStopped ? "" : ", and the source rejects new ones"))
+                                                    isBack ? "Redis" : "Quorate",
+                                                    writesStopped
+                                                            ? ""
+                                                            : ", and " + (isBack ? "Quorate" : "the source")
+                                                                    + " rejects new ones"))
                                     .orElse("The cutover is already complete.")
                             + " Switch the applications now.");
             return ExitCode.OK;

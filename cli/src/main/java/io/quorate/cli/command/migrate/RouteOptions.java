@@ -2,18 +2,19 @@ package io.quorate.cli.command.migrate;
 
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.client.CredentialsFile;
+import io.quorate.cli.command.RedisTlsOptions;
 import io.quorate.cli.migrate.Route;
-import io.quorate.cli.migrate.ServerKind;
-import io.quorate.cli.migrate.Servers;
+import io.quorate.cli.redis.RedisAddress;
+import io.quorate.cli.redis.RedisSockets;
+import io.quorate.cli.redis.ServerKind;
+import io.quorate.cli.redis.Servers;
 import io.quorate.cli.source.DatabaseMapping;
-import io.quorate.cli.source.RedisAddress;
-import io.quorate.cli.source.RedisSockets;
-import io.quorate.server.tls.InvalidCertificateException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -52,58 +53,44 @@ final class RouteOptions {
                     "Migrates only these databases. TO is 0 for the sharded keyspace, and N for {redis:N}; with the Redis profile, it is the clients' number. Default: clients find every database under its old number.")
     private List<String> databases = new ArrayList<>();
 
-    @Option(names = "--redis-ca", paramLabel = "FILE", description = "The CA certificate of the source.")
-    private Optional<Path> redisCa = Optional.empty();
-
-    @Option(names = "--redis-cert", paramLabel = "FILE", description = "The client certificate for the source.")
-    private Optional<Path> redisCertificate = Optional.empty();
-
-    @Option(names = "--redis-key", paramLabel = "FILE", description = "The private key of --redis-cert.")
-    private Optional<Path> redisKey = Optional.empty();
+    @Mixin
+    private RedisTlsOptions tls = new RedisTlsOptions();
 
     @Option(
             names = "--ca",
             paramLabel = "FILE",
             defaultValue = "${env:CA_FILE}",
-            description = "The CA certificate of the target. Default: CA_FILE.")
+            description = "The CA certificate of Quorate. Default: CA_FILE.")
     private Optional<Path> ca = Optional.empty();
 
     @Option(
             names = "--credentials",
             paramLabel = "FILE",
             defaultValue = "${env:CREDENTIALS}",
-            description = "The credentials file for the target. Default: CREDENTIALS.")
+            description = "The credentials file for Quorate. Default: CREDENTIALS.")
     private Optional<Path> credentials = Optional.empty();
 
-    Route route() throws IOException, CommandFailedException, InvalidCertificateException {
-        List<RedisAddress> sources = addresses(
-                source,
-                Optional.ofNullable(System.getenv("REDISCLI_AUTH")),
-                redisCa.isPresent() || redisCertificate.isPresent());
+    Route route(boolean isReverse) throws IOException, CommandFailedException {
+        List<RedisAddress> sources =
+                addresses(source, Optional.ofNullable(System.getenv("REDISCLI_AUTH")), tls.needsTls());
         List<RedisAddress> targets = addresses(target, Optional.empty(), ca.isPresent());
         if (master.isEmpty() && sentinelCredentials.isPresent()) {
             throw CommandFailedException.usage("--sentinel-credentials requires --sentinel.");
         }
         RedisAddress sentinel = authenticated(sources.getFirst().as("", ""), sentinelCredentials);
-        RedisAddress worker = targets.getFirst();
+        RedisAddress first = targets.getFirst();
+        RedisAddress worker =
+                authenticated(first.user().isEmpty() ? first.as("default", first.password()) : first, credentials);
+        RedisSockets workers = new RedisSockets(worker, ca, Optional.empty(), Optional.empty());
         return Route.of(
                 new Servers(
                         sources,
-                        new RedisSockets(sources.getFirst(), redisCa, redisCertificate, redisKey),
+                        tls.sockets(sources.getFirst()),
                         master.map(name -> new Servers.Sentinel(name, sentinel.user(), sentinel.password())),
                         ServerKind.REDIS),
-                new Servers(
-                        targets,
-                        new RedisSockets(
-                                authenticated(
-                                        worker.user().isEmpty() ? worker.as("default", worker.password()) : worker,
-                                        credentials),
-                                ca,
-                                Optional.empty(),
-                                Optional.empty()),
-                        Optional.empty(),
-                        ServerKind.QUORATE),
-                DatabaseMapping.parse(sources.getFirst(), databases).targets());
+                new Servers(targets, workers, Optional.empty(), ServerKind.QUORATE),
+                DatabaseMapping.parse(Optional.empty(), databases),
+                isReverse);
     }
 
     private static RedisAddress authenticated(RedisAddress address, Optional<Path> file) throws CommandFailedException {

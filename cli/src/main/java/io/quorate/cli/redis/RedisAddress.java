@@ -1,4 +1,4 @@
-package io.quorate.cli.source;
+package io.quorate.cli.redis;
 
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Printable;

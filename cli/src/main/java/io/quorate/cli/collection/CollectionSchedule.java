@@ -1,4 +1,4 @@
-package io.quorate.cli.mirror;
+package io.quorate.cli.collection;
 
 import io.quorate.api.Bytes;
 import java.util.Comparator;
@@ -12,12 +12,12 @@ import java.util.Queue;
  * Decides when each changed collection is copied. A copy transfers all elements, so it is followed by a pause in which
  * further changes accumulate. Not thread-safe.
  */
-final class CollectionSchedule {
-    static final long MIN_PAUSE_MILLIS = 1_000;
-    static final long MAX_PAUSE_MILLIS = 60_000;
+public final class CollectionSchedule {
+    public static final long MIN_PAUSE_MILLIS = 1_000;
+    public static final long MAX_PAUSE_MILLIS = 60_000;
 
     /** The pause as a multiple of the copy's duration. */
-    static final int PAUSE_FACTOR = 9;
+    public static final int PAUSE_FACTOR = 9;
 
     private record ScheduledCopy(Bytes key, long dueMillis) {}
 
@@ -29,28 +29,28 @@ final class CollectionSchedule {
 
     private final Queue<ScheduledCopy> queue = new PriorityQueue<>(Comparator.comparingLong(ScheduledCopy::dueMillis));
 
-    void add(Bytes key, long sinceMillis, long nowMillis) {
+    public void add(Bytes key, long sinceMillis, long nowMillis) {
         stale.putIfAbsent(key, sinceMillis);
         if (scheduled.putIfAbsent(key, nowMillis) == null) {
             queue.add(new ScheduledCopy(key, nowMillis));
         }
     }
 
-    boolean isStale(Bytes key) {
+    public boolean isStale(Bytes key) {
         return stale.containsKey(key);
     }
 
-    int size() {
+    public int size() {
         return stale.size();
     }
 
     /** Returns {@link Long#MAX_VALUE} if no key is stale. */
-    long oldestMillis() {
+    public long oldestMillis() {
         return stale.values().stream().reduce(Long.MAX_VALUE, Math::min);
     }
 
     /** Returns a key whose copy is due. */
-    Optional<Bytes> start(long nowMillis) {
+    public Optional<Bytes> start(long nowMillis) {
         while (!queue.isEmpty() && queue.element().dueMillis() <= nowMillis) {
             Bytes key = queue.remove().key();
             if (stale.containsKey(key)) {
@@ -67,7 +67,7 @@ final class CollectionSchedule {
      *
      * @param isDone false if the key is still stale
      */
-    long finish(Bytes key, boolean isDone, long nowMillis) {
+    public long finish(Bytes key, boolean isDone, long nowMillis) {
         long startMillis = scheduled.getOrDefault(key, nowMillis);
         long pauseMillis = Math.clamp((nowMillis - startMillis) * PAUSE_FACTOR, MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS);
         queue.add(new ScheduledCopy(key, nowMillis + pauseMillis));

@@ -1,4 +1,4 @@
-package io.quorate.cli.migrate;
+package io.quorate.cli.redis;
 
 /** The servers that a migration connects to. */
 public enum ServerKind {

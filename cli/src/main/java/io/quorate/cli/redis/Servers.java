@@ -1,15 +1,13 @@
-package io.quorate.cli.migrate;
+package io.quorate.cli.redis;
 
-import static io.quorate.cli.migrate.RespClient.list;
-import static io.quorate.cli.migrate.RespClient.number;
-import static io.quorate.cli.migrate.RespClient.text;
+import static io.quorate.cli.redis.RespClient.list;
+import static io.quorate.cli.redis.RespClient.number;
+import static io.quorate.cli.redis.RespClient.text;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Printable;
-import io.quorate.cli.source.RedisAddress;
-import io.quorate.cli.source.RedisSockets;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -32,12 +30,12 @@ public final class Servers {
      *
      * @param slots those of each primary; empty unless the servers are a Redis Cluster
      */
-    record Topology(List<RedisAddress> primaries, List<BitSet> slots) {
-        boolean isCluster() {
+    public record Topology(List<RedisAddress> primaries, List<BitSet> slots) {
+        public boolean isCluster() {
             return !slots.isEmpty();
         }
 
-        int shardOf(Bytes key) {
+        public int shardOf(Bytes key) {
             int slot = Partitioning.slot(key);
             return IntStream.range(0, slots.size())
                     .filter(shard -> slots.get(shard).get(slot))
@@ -46,7 +44,7 @@ public final class Servers {
         }
 
         /** Changes when slots move, but not in a failover. */
-        String layout() {
+        public String layout() {
             return slots.stream()
                     .map(each -> Long.toHexString(Bytes.wrap(each.toByteArray()).hash(0)))
                     .toList()
@@ -76,17 +74,17 @@ public final class Servers {
     }
 
     /** Returns the address of a server on this side, with its credentials. */
-    RedisAddress at(String host, long port) {
+    public RedisAddress at(String host, long port) {
         RedisAddress first = sockets.address();
         return new RedisAddress(first.tls(), host, (int) port, Optional.empty(), first.user(), first.password());
     }
 
-    RespClient connect(RedisAddress address) throws IOException, CommandFailedException {
+    public RespClient connect(RedisAddress address) throws IOException, CommandFailedException {
         return RespClient.open(sockets.to(address), kind);
     }
 
     /** Connects to the first server that responds, and is not a standalone replica. */
-    RespClient connect() throws IOException, CommandFailedException {
+    public RespClient connect() throws IOException, CommandFailedException {
         List<String> failures = new ArrayList<>();
         for (RedisAddress seed : seeds) {
             try {
@@ -107,7 +105,7 @@ public final class Servers {
     private static RespClient unlessReplica(RespClient client) throws IOException, CommandFailedException {
         try {
             if (client.info("quorate_version").isEmpty()
-                    && mode(client).contains("standalone")
+                    && mode(client).matches("(standalone)?")
                     && "slave".equals(client.section("replication").get("role"))) {
                 throw new UnavailableException(client.address() + " is a replica; specify its primary");
             }
@@ -124,16 +122,17 @@ public final class Servers {
     }
 
     /** Makes a server the last choice. */
-    void avoid(RedisAddress server) {
+    public void avoid(RedisAddress server) {
         seeds.sort(Comparator.comparing(server::equals));
     }
 
-    Topology topology() throws IOException, CommandFailedException {
+    public Topology topology() throws IOException, CommandFailedException {
         try (RespClient seed = connect()) {
             String mode = mode(seed);
             if (!seed.info("quorate_version").isEmpty()) {
                 throw CommandFailedException.usage(
-                        seed.address() + " is Quorate. Specify Redis or Valkey first, and Quorate second.");
+                        seed.address()
+                                + " is Quorate. Specify Redis or Valkey first, and Quorate second. For the way back, add --reverse.");
             }
             if (mode.contains("sentinel") != sentinel.isPresent()) {
                 throw CommandFailedException.usage(seed.address()
@@ -179,28 +178,32 @@ public final class Servers {
     }
 
     /** Returns the topology, unless the keys of a slot are divided between two shards. */
-    Topology settledTopology() throws IOException, CommandFailedException {
+    public Topology settledTopology() throws IOException, CommandFailedException {
         Topology topology = topology();
-        for (RedisAddress primary : topology.isCluster() ? topology.primaries() : List.<RedisAddress>of()) {
-            try (RespClient client = connect(primary)) {
-                if (text(client.call("CLUSTER", "NODES")).contains(" [")) {
-                    throw new UnavailableException("a slot of " + primary + " is being migrated");
+        if (topology.isCluster()) {
+            forEach(topology, primary -> {
+                if (text(primary.call("CLUSTER", "NODES")).contains(" [")) {
+                    throw new UnavailableException("a slot of " + primary.address() + " is being migrated");
                 }
-            }
+            });
         }
         return topology;
     }
 
-    /** Returns the databases that have keys. */
-    Set<Integer> databases() throws IOException, CommandFailedException {
-        Set<Integer> used = new TreeSet<>();
-        for (RedisAddress primary : topology().primaries()) {
+    /** Connects to one primary after another. */
+    public void forEach(Topology topology, RespClient.Sink<RespClient> visitor)
+            throws IOException, CommandFailedException {
+        for (RedisAddress primary : topology.primaries()) {
             try (RespClient client = connect(primary)) {
-                client.section("keyspace")
-                        .keySet()
-                        .forEach(name -> used.add(Integer.valueOf(name.substring("db".length()))));
+                visitor.accept(client);
             }
         }
+    }
+
+    /** Returns the databases that have keys. */
+    public Set<Integer> databases() throws IOException, CommandFailedException {
+        Set<Integer> used = new TreeSet<>();
+        forEach(topology(), primary -> used.addAll(primary.databases()));
         return used;
     }
 

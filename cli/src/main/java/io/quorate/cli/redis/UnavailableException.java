@@ -1,10 +1,10 @@
-package io.quorate.cli.migrate;
+package io.quorate.cli.redis;
 
 import java.io.IOException;
 
 /** A server cannot be used at the moment. The message is a clause without a final period. */
 public final class UnavailableException extends IOException {
-    UnavailableException(String message) {
+    public UnavailableException(String message) {
         super(message);
     }
 }

@@ -1,12 +1,10 @@
-package io.quorate.cli.migrate;
+package io.quorate.cli.redis;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.Printable;
-import io.quorate.cli.source.RedisAddress;
-import io.quorate.cli.source.RedisSockets;
 import io.quorate.core.cluster.RedisConfig;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -21,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.Protocol;
@@ -35,9 +34,9 @@ import redis.clients.jedis.util.RedisInputStream;
  * A pipelined connection to Redis, Sentinel or Quorate, which can also receive a replication stream. An error that a
  * retry may fix is an {@link UnavailableException}. Only {@link #close} is thread-safe.
  */
-final class RespClient implements AutoCloseable {
+public final class RespClient implements AutoCloseable {
     /** Few enough commands for their replies to be read after the last one has been sent. */
-    static final int PIPELINE_KEYS = 400;
+    public static final int PIPELINE_KEYS = 400;
 
     private static final int BUFFER_BYTES = 64 << 10;
     private static final int HANDSHAKE_TIMEOUT_MILLIS = 5_000;
@@ -48,7 +47,7 @@ final class RespClient implements AutoCloseable {
     private static final PushConsumerChain NO_PUSHES = PushConsumerChainImpl.of();
     private static final byte[] CRLF = {'\r', '\n'};
     private static final Pattern TRANSIENT = Pattern.compile(
-            "(ASK|BUSY|CLUSTERDOWN|LOADING|MASTERDOWN|MISCONF|MOVED|NOMASTERLINK|NOREPLICAS|OOM|TRYAGAIN|UNKNOWN) ");
+            "(ASK|BUSY|CLUSTERDOWN|LOADING|MASTERDOWN|MISCONF|MOVED|NOMASTERLINK|NOREPLICAS|OOM|READONLY|TRYAGAIN|UNKNOWN) ");
 
     private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
 
@@ -56,9 +55,9 @@ final class RespClient implements AutoCloseable {
     private static final Pattern DENIAL =
             Pattern.compile("(?i)NOPERM|unknown (sub)?command|unsupported|not (allowed|supported)|disabled");
 
-    /** Receives a page of keys. */
-    interface KeyConsumer {
-        void accept(List<Bytes> keys) throws IOException, CommandFailedException;
+    /** A consumer that may use a server. */
+    public interface Sink<T> {
+        void accept(T item) throws IOException, CommandFailedException;
     }
 
     private final RedisAddress address;
@@ -76,14 +75,15 @@ final class RespClient implements AutoCloseable {
         this.in = new RedisInputStream(socket.getInputStream(), BUFFER_BYTES);
     }
 
-    static RespClient open(RedisSockets sockets, ServerKind kind) throws IOException, CommandFailedException {
+    /** A user who may not run INFO gets a connection without {@link #info}. */
+    public static RespClient open(RedisSockets sockets, ServerKind kind) throws IOException, CommandFailedException {
         RedisAddress address = sockets.address();
         RespClient client;
         try {
             client = new RespClient(address, sockets.createSocket());
         } catch (JedisException e) {
-            throw new UnavailableException(address + ": "
-                    + text(sockets.withAdvice(e).getMessage()).replace(ServerKind.REDIS.caOption, kind.caOption));
+            throw new UnavailableException(
+                    address + ": " + sockets.withAdvice(e).replace(ServerKind.REDIS.caOption, kind.caOption));
         }
         try {
             client.timeout(HANDSHAKE_TIMEOUT_MILLIS);
@@ -94,7 +94,8 @@ final class RespClient implements AutoCloseable {
                         address.user().isEmpty() && kind != ServerKind.QUORATE ? List.of() : address.user(),
                         address.password());
             }
-            client.info = client.section("server");
+            Object reply = client.attempt("INFO", "server");
+            client.info = denial(reply).isPresent() ? Map.of() : fields(client.checked(reply));
             client.version = NUMBER.matcher(client.info("redis_version"))
                     .results()
                     .mapToInt(part -> Integer.parseInt(part.group()))
@@ -106,29 +107,33 @@ final class RespClient implements AutoCloseable {
             throw new CommandFailedException(e.exitCode(), e.getMessage() + " Check " + kind.credentialsOption + ".");
         } catch (IOException e) {
             client.close();
-            throw address.tls() || !text(e.getMessage()).matches(".*(reset|end of stream)")
-                    ? e
-                    : new UnavailableException(e.getMessage() + " (if it requires TLS, use rediss://)");
+            throw text(e.getMessage()).matches(".*(reset|end of stream|Broken pipe|alert.*)")
+                    ? new UnavailableException(sockets.withAdvice(e))
+                    : e;
         }
     }
 
-    RedisAddress address() {
+    public RedisAddress address() {
         return address;
     }
 
     /** Returns a field of {@code INFO server}, or an empty string. */
-    String info(String field) {
+    public String info(String field) {
         return info.getOrDefault(field, "");
     }
 
     /** Compares the version of Redis that the server reports. */
-    boolean isAtLeast(int major, int minor, int patch) {
+    public boolean isAtLeast(int major, int minor, int patch) {
         return Arrays.compare(version, new int[] {major, minor, patch}) >= 0;
     }
 
-    Map<String, String> section(String name) throws IOException, CommandFailedException {
+    public Map<String, String> section(String name) throws IOException, CommandFailedException {
+        return fields(call("INFO", name));
+    }
+
+    private static Map<String, String> fields(@Nullable Object reply) {
         Map<String, String> fields = new TreeMap<>();
-        text(call("INFO", name))
+        text(reply)
                 .lines()
                 .map(line -> line.split(":", 2))
                 .filter(parts -> parts.length == 2)
@@ -137,20 +142,31 @@ final class RespClient implements AutoCloseable {
     }
 
     /** Returns a parameter, unless the server withholds it. */
-    Optional<String> config(String name) throws IOException {
-        send("CONFIG", "GET", name);
-        return replyOrError() instanceof List<?> pair && pair.size() == 2
+    public Optional<String> config(String name) throws IOException {
+        return attempt("CONFIG", "GET", name) instanceof List<?> pair && pair.size() == 2
                 ? Optional.of(text(pair.getLast()))
                 : Optional.empty();
     }
 
     /** Converts between a stored database number and that of this server's clients, which REDIS_DATABASE may swap. */
-    int swapped(int database) {
+    public int swapped(int database) {
         return RedisConfig.swapped(database, Integer.parseInt(info.getOrDefault("quorate_redis_database", "0")));
     }
 
+    /** Returns the stored numbers of the databases that have keys. */
+    public List<Integer> databases() throws IOException, CommandFailedException {
+        return section("keyspace").keySet().stream()
+                .filter(name -> name.matches("db\\d{1,9}"))
+                .map(name -> swapped(Integer.parseInt(name.substring("db".length()))))
+                .toList();
+    }
+
+    public String clusterId() throws IOException, CommandFailedException {
+        return section("quorate").getOrDefault("cluster_id", "");
+    }
+
     /** Selects a database by its stored number. No reply may be outstanding. */
-    void select(int database) throws IOException, CommandFailedException {
+    public void select(int database) throws IOException, CommandFailedException {
         if (swapped(database) != selected) {
             call("SELECT", swapped(database));
             selected = swapped(database);
@@ -158,7 +174,7 @@ final class RespClient implements AutoCloseable {
     }
 
     /** Lists a database. The consumer may use this connection. */
-    void scan(int database, KeyConsumer consumer) throws IOException, CommandFailedException {
+    public void scan(int database, Sink<List<Bytes>> consumer) throws IOException, CommandFailedException {
         String cursor = "0";
         do {
             select(database);
@@ -172,13 +188,32 @@ final class RespClient implements AutoCloseable {
         } while (!cursor.equals("0"));
     }
 
-    @Nullable Object call(Object... arguments) throws IOException, CommandFailedException {
+    public @Nullable Object call(Object... arguments) throws IOException, CommandFailedException {
         send(arguments);
         return reply();
     }
 
+    /** Like {@link #call}, but returns an error as {@link #replyOrError} does. */
+    public @Nullable Object attempt(Object... arguments) throws UnavailableException {
+        send(arguments);
+        return replyOrError();
+    }
+
+    /** Sends at most {@link #PIPELINE_KEYS} commands at a time, and returns their replies or errors. */
+    public <T> List<@Nullable Object> pipeline(List<T> items, Function<T, List<?>> command)
+            throws UnavailableException {
+        List<@Nullable Object> replies = new ArrayList<>();
+        for (int sent = 1; sent <= items.size(); sent++) {
+            send(command.apply(items.get(sent - 1)));
+            while (replies.size() < sent && (sent % PIPELINE_KEYS == 0 || sent == items.size())) {
+                replies.add(replyOrError());
+            }
+        }
+        return replies;
+    }
+
     /** Buffers a {@link #command}. */
-    void send(Object... arguments) throws UnavailableException {
+    public void send(Object... arguments) throws UnavailableException {
         List<Bytes> words = command(arguments);
         try {
             out.write(("*" + words.size() + "\r\n").getBytes(StandardCharsets.US_ASCII));
@@ -192,12 +227,12 @@ final class RespClient implements AutoCloseable {
         }
     }
 
-    @Nullable Object reply() throws IOException, CommandFailedException {
+    public @Nullable Object reply() throws IOException, CommandFailedException {
         return checked(replyOrError());
     }
 
     /** Returns the next reply. An error is a {@link JedisDataException}. */
-    @Nullable Object replyOrError() throws UnavailableException {
+    public @Nullable Object replyOrError() throws UnavailableException {
         try {
             out.flush();
             return Protocol.read(in, NO_PUSHES);
@@ -209,8 +244,12 @@ final class RespClient implements AutoCloseable {
     }
 
     /** Takes the next reply, and returns it if it says that the command is forbidden or missing. */
-    Optional<String> denial() throws UnavailableException {
-        return replyOrError() instanceof JedisDataException error
+    public Optional<String> denial() throws UnavailableException {
+        return denial(replyOrError());
+    }
+
+    private static Optional<String> denial(@Nullable Object reply) {
+        return reply instanceof JedisDataException error
                 ? Optional.of(text(error.getMessage()))
                         .filter(message -> !TRANSIENT.matcher(message).lookingAt()
                                 && DENIAL.matcher(message).find())
@@ -219,7 +258,7 @@ final class RespClient implements AutoCloseable {
     }
 
     /** Throws if the reply is an error. */
-    @Nullable Object checked(@Nullable Object reply) throws UnavailableException, CommandFailedException {
+    public @Nullable Object checked(@Nullable Object reply) throws UnavailableException, CommandFailedException {
         if (!(reply instanceof JedisDataException error)) {
             return reply;
         }
@@ -233,7 +272,7 @@ final class RespClient implements AutoCloseable {
     }
 
     /** Reads a line of the replication handshake, after the newlines with which a primary keeps the connection alive. */
-    String line() throws IOException, CommandFailedException {
+    public String line() throws IOException, CommandFailedException {
         try {
             out.flush();
             while (in.peek((byte) '\n')) {
@@ -249,7 +288,7 @@ final class RespClient implements AutoCloseable {
     }
 
     /** Reads raw bytes. Returns their number, which is 0 after a timeout. */
-    int receive(byte[] buffer, int offset, int length) throws UnavailableException {
+    public int receive(byte[] buffer, int offset, int length) throws UnavailableException {
         try {
             out.flush();
             return in.read(buffer, offset, length);
@@ -261,7 +300,7 @@ final class RespClient implements AutoCloseable {
         }
     }
 
-    void timeout(int millis) throws UnavailableException {
+    public void timeout(int millis) throws UnavailableException {
         try {
             socket.setSoTimeout(millis);
         } catch (IOException e) {
@@ -276,7 +315,7 @@ final class RespClient implements AutoCloseable {
     }
 
     /** Converts bytes, text, numbers and lists of them to the words of a command. */
-    static List<Bytes> command(Object... arguments) {
+    public static List<Bytes> command(Object... arguments) {
         List<Bytes> words = new ArrayList<>();
         for (Object argument : arguments) {
             if (argument instanceof List<?> several) {
@@ -288,22 +327,22 @@ final class RespClient implements AutoCloseable {
         return words;
     }
 
-    static Bytes bytes(@Nullable Object value) {
+    public static Bytes bytes(@Nullable Object value) {
         if (value instanceof byte[] array) {
             return Bytes.wrap(array);
         }
         return value instanceof Bytes bytes ? bytes : Bytes.utf8(String.valueOf(value));
     }
 
-    static String text(@Nullable Object reply) {
+    public static String text(@Nullable Object reply) {
         return reply instanceof byte[] array ? new String(array, StandardCharsets.UTF_8) : String.valueOf(reply);
     }
 
-    static long number(@Nullable Object reply) {
+    public static long number(@Nullable Object reply) {
         return Long.parseLong(text(reply));
     }
 
-    static List<?> list(@Nullable Object reply) {
+    public static List<?> list(@Nullable Object reply) {
         return reply instanceof List<?> items ? items : List.of();
     }
 

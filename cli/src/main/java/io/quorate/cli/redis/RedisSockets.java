@@ -1,5 +1,7 @@
-package io.quorate.cli.source;
+package io.quorate.cli.redis;
 
+import io.quorate.cli.CommandFailedException;
+import io.quorate.client.http.UnderscoredHostVerifier;
 import io.quorate.server.tls.InvalidCertificateException;
 import io.quorate.server.tls.PemFiles;
 import java.io.IOException;
@@ -7,30 +9,24 @@ import java.net.Socket;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.cert.CertificateParsingException;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.DefaultJedisSocketFactory;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
-import redis.clients.jedis.JedisSocketFactory;
 import redis.clients.jedis.exceptions.JedisConnectionException;
-import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.util.IOUtils;
 
 /** Connects to a Redis server. Over TLS, the server's certificate chain and host name are always verified. */
-public final class RedisSockets implements JedisSocketFactory {
+public final class RedisSockets {
     private static final int TIMEOUT_MILLIS = 30_000;
-    private static final int DNS_NAME = 2;
 
     private final RedisAddress address;
     private final Optional<SSLContext> tls;
@@ -41,7 +37,7 @@ public final class RedisSockets implements JedisSocketFactory {
      * @param key its private key, unless that is in the same file
      */
     public RedisSockets(RedisAddress address, Optional<Path> ca, Optional<Path> certificate, Optional<Path> key)
-            throws InvalidCertificateException {
+            throws CommandFailedException {
         this(address, address.tls() ? Optional.of(context(ca, certificate, key)) : Optional.empty());
     }
 
@@ -56,7 +52,7 @@ public final class RedisSockets implements JedisSocketFactory {
     }
 
     private static SSLContext context(Optional<Path> ca, Optional<Path> certificate, Optional<Path> key)
-            throws InvalidCertificateException {
+            throws CommandFailedException {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(
@@ -66,6 +62,8 @@ public final class RedisSockets implements JedisSocketFactory {
                     ca.isEmpty() ? null : new TrustManager[] {PemFiles.trustManager(ca.get())},
                     null);
             return context;
+        } catch (InvalidCertificateException unusable) {
+            throw CommandFailedException.usage(String.valueOf(unusable.getMessage()));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this JVM does not support TLS", e);
         }
@@ -75,52 +73,40 @@ public final class RedisSockets implements JedisSocketFactory {
         return address;
     }
 
-    public JedisClientConfig config() {
-        return DefaultJedisClientConfig.builder()
-                .autoNegotiateProtocol(false)
+    Socket createSocket() {
+        JedisClientConfig config = DefaultJedisClientConfig.builder()
                 .socketTimeoutMillis(TIMEOUT_MILLIS)
-                .database(address.database().orElse(0))
-                .user(address.user().isEmpty() ? null : address.user())
-                .password(address.password().isEmpty() ? null : address.password())
                 .build();
-    }
-
-    @Override
-    public Socket createSocket() {
         Socket plaintext =
-                new DefaultJedisSocketFactory(new HostAndPort(address.host(), address.port()), config()).createSocket();
+                new DefaultJedisSocketFactory(new HostAndPort(address.host(), address.port()), config).createSocket();
         try {
             return tls.isPresent() ? startTls(plaintext, tls.get()) : plaintext;
-        } catch (IOException | CertificateParsingException failed) {
+        } catch (IOException | CertificateException failed) {
             IOUtils.closeQuietly(plaintext);
             throw new JedisConnectionException(failed);
         }
     }
 
     /** Translates the failure into a cause and a remedy, worded as the end of a sentence. */
-    public IOException withAdvice(JedisException failure) {
+    String withAdvice(Exception failure) {
         Throwable cause = failure.getCause() == null ? failure : failure.getCause();
         String reason = String.valueOf(cause.getMessage()).replaceFirst("\\.$", "");
-        if (reason.startsWith("NOAUTH")) {
-            reason = "the server requires a password; set REDISCLI_AUTH";
-        } else if (reason.startsWith("MOVED")) {
-            reason = "the server is a Redis Cluster replica, or its slots are migrating; import from each primary";
-        } else if (reason.contains("PKIX path building")) {
+        if (reason.contains("PKIX path building")) {
             reason = "its certificate is not signed by a trusted CA; specify the CA certificate with --redis-ca";
         } else if (cause instanceof UnknownHostException) {
             reason = "the host " + address.host() + " is unknown";
         } else if (reason.contains("subject alternative") || reason.contains("No name matching")) {
             reason = "its certificate is not valid for " + address.host() + ": use a host name that it lists";
-        } else if (failure instanceof JedisConnectionException && failure.getSuppressed().length == 0) {
+        } else if (failure.getSuppressed().length == 0) {
             reason += address.tls()
                     ? ". If the server requires a client certificate, specify one with --redis-cert and"
                             + " --redis-key; if it does not use TLS, use redis://"
                     : ". If the server requires TLS, use rediss://";
         }
-        return new IOException(reason, failure);
+        return reason;
     }
 
-    private Socket startTls(Socket plaintext, SSLContext context) throws IOException, CertificateParsingException {
+    private Socket startTls(Socket plaintext, SSLContext context) throws IOException, CertificateException {
         SSLSocket socket =
                 (SSLSocket) context.getSocketFactory().createSocket(plaintext, address.host(), address.port(), true);
         // The JDK's host name verification rejects every name with an underscore.
@@ -129,19 +115,10 @@ public final class RedisSockets implements JedisSocketFactory {
         parameters.setEndpointIdentificationAlgorithm(checkedByJdk ? "HTTPS" : null);
         socket.setSSLParameters(parameters);
         socket.startHandshake();
-        if (!checkedByJdk && !namesHost((X509Certificate) socket.getSession().getPeerCertificates()[0])) {
-            throw new SSLPeerUnverifiedException("No subject alternative DNS name matching " + address.host());
+        if (!checkedByJdk) {
+            UnderscoredHostVerifier.requireName(
+                    (X509Certificate) socket.getSession().getPeerCertificates()[0], address.host());
         }
         return socket;
-    }
-
-    private boolean namesHost(X509Certificate certificate) throws CertificateParsingException {
-        Collection<List<?>> names = certificate.getSubjectAlternativeNames();
-        String wildcard = address.host().replaceFirst("^[^.]+(?=\\.[^.]+\\.)", "*");
-        return names != null
-                && names.stream()
-                        .filter(name -> name.getFirst().equals(DNS_NAME))
-                        .map(name -> String.valueOf(name.get(1)))
-                        .anyMatch(name -> name.equalsIgnoreCase(address.host()) || name.equalsIgnoreCase(wildcard));
     }
 }

@@ -1,0 +1,87 @@
+package io.quorate.cli.collection;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Element;
+import io.quorate.api.KeyedRecord;
+import io.quorate.api.Record;
+import io.quorate.api.Revision;
+import io.quorate.api.Value;
+import io.quorate.cli.redis.RespClient;
+import io.quorate.core.redis.rdb.Payload;
+import io.quorate.core.redis.rdb.RdbFormat;
+import io.quorate.core.redis.rdb.ValueWriter;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * A key with all its data: what every source yields, and every target takes. Whoever has it last closes it.
+ *
+ * @param record if there are elements, its value is their summary
+ * @param elements those of a collection, or of a chunked string
+ */
+public record WholeKey(Bytes key, Record record, Optional<ElementSpool> elements) implements AutoCloseable {
+    public static WholeKey of(KeyedRecord string) {
+        return new WholeKey(string.key(), string.record(), Optional.empty());
+    }
+
+    /** @param expiresMillis a Unix time, which may have passed, or {@link Record#NEVER} */
+    public static WholeKey of(Bytes key, Bytes string, long expiresMillis) {
+        return of(new KeyedRecord(
+                key, Record.of(Value.raw(string, Value.OCTET_STREAM), Revision.NONE, 0, expiresMillis)));
+    }
+
+    /** Decodes a value of the RDB format. As in Redis, an empty collection is no key. */
+    public static Optional<WholeKey> decode(
+            Bytes key, long expiresMillis, Function<Consumer<Element>, Optional<Bytes>> reader) {
+        ElementSpool elements = new ElementSpool();
+        try {
+            Optional<WholeKey> string = reader.apply(elements::add).map(bytes -> of(key, bytes, expiresMillis));
+            return elements.isEmpty()
+                    ? string
+                    : Optional.of(of(key, Bytes.EMPTY, expiresMillis).with(elements));
+        } catch (RuntimeException failure) {
+            elements.close();
+            throw failure;
+        }
+    }
+
+    public WholeKey with(ElementSpool spool) {
+        return new WholeKey(key, record.withValue(spool.summary().toValue()), Optional.of(spool));
+    }
+
+    public WholeKey with(Value value) {
+        return new WholeKey(key, record.withValue(value), Optional.empty());
+    }
+
+    public WholeKey named(Bytes name) {
+        return new WholeKey(name, record, elements);
+    }
+
+    public long bytes() {
+        return record.value().bytes().length()
+                + elements.map(ElementSpool::bytes).orElse(0L);
+    }
+
+    /** See {@link ValueWriter#of(Iterable, RdbFormat)}. */
+    public ValueWriter encode(RdbFormat reader) {
+        return elements.map(all -> ValueWriter.of(all, reader))
+                .orElseGet(() -> ValueWriter.of(record.value().bytes()));
+    }
+
+    /** Returns the Redis command that writes the key. */
+    public List<Bytes> restore(RdbFormat reader, boolean replaces) {
+        return restore(key, Payload.encode(encode(reader)), record.expiresMillis(), replaces);
+    }
+
+    public static List<Bytes> restore(Bytes key, Bytes payload, long expiresMillis, boolean replaces) {
+        long millis = expiresMillis == Record.NEVER ? 0 : Math.max(1, expiresMillis);
+        return RespClient.command("RESTORE", key, millis, payload, replaces ? "REPLACE" : List.of(), "ABSTTL");
+    }
+
+    @Override
+    public void close() {
+        elements.ifPresent(ElementSpool::close);
+    }
+}
