@@ -32,7 +32,7 @@ class ManualTablesTest {
     private static final Path REDIS = Path.of("../docs/redis-limits.md");
     private static final Pattern CODE = Pattern.compile("`([^`\\n]+)`");
     private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--?[a-z][a-z0-9-]*");
-    private static final Pattern COMMAND = Pattern.compile("([a-z-]+)( [a-z]+)?( .*)?");
+    private static final Pattern COMMAND = Pattern.compile("([a-z-]+)( [a-z][a-z-]*)?( .*)?");
 
     private final Map<String, CommandLine> commands = commands();
 
