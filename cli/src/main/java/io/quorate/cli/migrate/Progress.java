@@ -23,6 +23,7 @@ public final class Progress {
         RECEIVING,
         CLEARING,
         LOADING,
+        PRUNING,
         COPYING,
         FOLLOWING
     }
@@ -48,6 +49,7 @@ public final class Progress {
                 case RECEIVING -> "receiving the snapshot, %,.1f MB".formatted(pendingBytes / 1e6);
                 case CLEARING -> "deleting the previous copy";
                 case LOADING -> "loading the snapshot, %,d keys, %,.1f MB left".formatted(keys, pendingBytes / 1e6);
+                case PRUNING -> "looking for deleted keys";
                 case COPYING -> "copying, %,d keys".formatted(keys);
                 case FOLLOWING ->
                     inSync

@@ -231,7 +231,6 @@ final class ReverseCopier {
 
     /** Deletes the keys that only Redis has, and copies all others. Rounds in between keep up with the changes. */
     private void copyDatabases() throws IOException, CommandFailedException {
-        progress.update(Progress.Phase.COPYING, 0);
         progress.keys.set(0);
         while (!uncopied.isEmpty()) {
             int database = uncopied.removeFirst();
@@ -243,7 +242,9 @@ final class ReverseCopier {
                 }
             };
             try {
+                progress.update(Progress.Phase.PRUNING, 0);
                 redis.scan(database, page -> copier.accept(absent(database, page)));
+                progress.update(Progress.Phase.COPYING, 0);
                 worker.scan(database, copier);
             } catch (UnavailableException e) {
                 uncopied.add(database);

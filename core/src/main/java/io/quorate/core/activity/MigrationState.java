@@ -11,7 +11,8 @@ import java.util.List;
 public record MigrationState(List<Report> running, List<Integer> readOnly) {
     public static final MigrationState NONE = new MigrationState(List.of(), List.of());
     public static final List<String> DIRECTIONS = List.of("forward", "reverse");
-    public static final List<String> PHASES = List.of("receiving", "clearing", "loading", "copying", "following");
+    public static final List<String> PHASES =
+            List.of("receiving", "clearing", "loading", "pruning", "copying", "following");
 
     public record Report(String direction, String phase, long lagMillis, long keys) {}
 }
