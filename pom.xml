@@ -40,7 +40,7 @@
          cache fits only one object header layout, and a mismatch needs no warning. -->
     <quorate.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseCompactObjectHeaders -XX:+UnlockDiagnosticVMOptions -XX:AsyncDeflationInterval=5000 -XX:ArchiveRelocationMode=0 -Xlog:aot*=off -Xlog:cds*=off</quorate.jvm.flags>
     <!-- The timestamp of all files in jars and archives, for reproducible builds. -->
-    <project.build.outputTimestamp>2026-12-25T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2026-12-31T00:00:00Z</project.build.outputTimestamp>
     <!-- Most tests finish before the C2 compiler pays off. -->
     <quorate.test.flags>-XX:TieredStopAtLevel=1</quorate.test.flags>
     <!-- For tests that compute for long. With the default inlining, the compiler takes a third of their CPU time. -->
