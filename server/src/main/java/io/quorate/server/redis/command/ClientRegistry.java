@@ -2,6 +2,7 @@ package io.quorate.server.redis.command;
 
 import io.quorate.api.Bytes;
 import io.quorate.server.redis.discovery.ServerMode;
+import io.quorate.server.redis.execution.ScanQueue;
 import io.quorate.server.redis.function.FunctionStore;
 import io.quorate.server.redis.pubsub.SentinelEvents;
 import io.quorate.server.redis.stats.CommandStats;
@@ -81,8 +82,8 @@ public final class ClientRegistry {
         clients.remove(client.id());
         ofAllLoops.remove(client.id());
         client.stopPushes();
-        listings.disconnected(client);
-        pages.disconnected(client);
+        listings.disconnected(client.id());
+        pages.disconnected(client.id());
     }
 
     Collection<ClientState> all() {

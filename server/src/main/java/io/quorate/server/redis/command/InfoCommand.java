@@ -75,7 +75,7 @@ final class InfoCommand {
     private void countKeys(ClientState client, Consumer<Optional<List<KeyCount.Count>>> onCounted, Runnable otherwise) {
         ClientRegistry registry = client.registry();
         Cluster cluster = client.cluster();
-        KeyCount.Turn turn = (scan, callback) -> registry.listings.run(client, scan, callback);
+        KeyCount.Turn turn = (scan, callback) -> registry.listings.run(client.id(), scan, callback);
         Permissions permissions = client.permissions();
         if (!permissions.canRead(Bytes.EMPTY)) {
             List<Integer> readable = IntStream.range(1, Databases.COUNT)

@@ -61,14 +61,14 @@ final class ListingCommands {
 
     private static Prepared randomKey(ClientState client) {
         DatabaseScans scans = DatabaseScans.of(client);
-        return client.registry().pages.inTurn(client, callback -> {
+        return Prepared.inTurn(client.registry().pages, client, callback -> {
             int partitions = scans.partitioning().partitions();
             randomKey(scans, ThreadLocalRandom.current().nextInt(partitions), Bytes.EMPTY, partitions, callback);
         });
     }
 
     static Prepared.Exclusive count(ClientState client, DatabaseScans scans) {
-        return client.registry().listings.inTurn(client, callback -> {
+        return Prepared.inTurn(client.registry().listings, client, callback -> {
             CountScan scan = new CountScan(scans.partitioning(), Bytes.EMPTY);
             scans.scan(
                     scan,
@@ -83,7 +83,7 @@ final class ListingCommands {
 
     static Prepared keys(ClientState client, DatabaseScans scans, Glob glob, long limit) {
         Prepared.Work scan = callback -> new KeysScan(client, scans, glob, limit, callback).page(Bytes.EMPTY);
-        return client.registry().listings.inTurn(client, scan);
+        return Prepared.inTurn(client.registry().listings, client, scan);
     }
 
     /** Collects the reply to KEYS page by page. */

@@ -5,6 +5,7 @@ import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.Reply;
+import io.quorate.server.redis.execution.ScanQueue;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -76,5 +77,10 @@ public sealed interface Prepared {
 
     static Prepared ofReply(Reply reply) {
         return new Immediate(() -> reply, Reply.size(reply));
+    }
+
+    /** Returns a command that runs the scan in its turn. */
+    static Exclusive inTurn(ScanQueue queue, ClientState client, Work scan) {
+        return new Exclusive(callback -> queue.run(client.id(), scan::start, callback));
     }
 }

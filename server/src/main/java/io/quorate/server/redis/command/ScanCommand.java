@@ -79,7 +79,7 @@ final class ScanCommand {
             return Prepared.ofReply(reply(0, List.of()));
         }
         Prepared.Work scan = callback -> new ScanCommand(client, scans, options, layout, callback).find(cursor);
-        return client.registry().pages.inTurn(client, scan);
+        return Prepared.inTurn(client.registry().pages, client, scan);
     }
 
     private static long cursor(Bytes given) throws CommandException {

@@ -1,29 +1,24 @@
-package io.quorate.server.redis.command;
+package io.quorate.server.redis.execution;
 
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 
 /** Limits the scans that run at the same time. The others wait in arrival order. Confined to the event loop. */
-final class ScanQueue {
+public final class ScanQueue {
     private final int limit;
 
-    /** A connection runs one scan at a time. */
-    private final SequencedMap<ClientState, Runnable> waiting = new LinkedHashMap<>();
+    /** By client id: a connection runs one scan at a time. */
+    private final SequencedMap<Long, Runnable> waiting = new LinkedHashMap<>();
 
     private int running;
     private boolean isStarting;
 
-    ScanQueue(int limit) {
+    public ScanQueue(int limit) {
         this.limit = limit;
     }
 
-    /** Returns a command that runs the scan in its turn. */
-    Prepared.Exclusive inTurn(ClientState client, Prepared.Work scan) {
-        return new Prepared.Exclusive(callback -> run(client, scan::start, callback));
-    }
-
-    <T> void run(ClientState client, Consumer<Consumer<T>> scan, Consumer<T> callback) {
+    public <T> void run(long client, Consumer<Consumer<T>> scan, Consumer<T> callback) {
         waiting.put(
                 client,
                 () -> scan.accept(result -> {
@@ -34,7 +29,7 @@ final class ScanQueue {
         startWaiting();
     }
 
-    void disconnected(ClientState client) {
+    public void disconnected(long client) {
         waiting.remove(client);
     }
 
