@@ -13,6 +13,8 @@ import io.quorate.api.Bytes;
 import io.quorate.client.ElementsResult;
 import io.quorate.test.TestCluster;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +38,7 @@ class WayBackIT {
     private static final ClusterUnderTest CLUSTER =
             ClusterUnderTest.inOneProcess("way-back", "--allow-flush", "yes", "--partitions", "8", "--redeliver", "1");
     private static final int QUORATE = CLUSTER.redisPort("w3");
+    private static final String LIBRARY = "#!lua name=l\nredis.register_function('seven', function() return 7 end)";
     private static final String CONTROLLER = " --controller " + CLUSTER.address("c1");
 
     private final Programs programs = new Programs();
@@ -121,8 +124,7 @@ class WayBackIT {
         eventually(() -> assertThat(metrics()).containsPattern("quorate_migrations.*reverse.*following.* 1"));
         try (RedisConnection consumer = new RedisConnection(QUORATE);
                 RedisConnection blocked = new RedisConnection(QUORATE)) {
-            consumer.call(
-                    "FUNCTION", "LOAD", "#!lua name=l\nredis.register_function('seven', function() return 7 end)");
+            consumer.call("FUNCTION", "LOAD", LIBRARY);
             consumer.call("SELECT", "1");
             consumer.call("LPOP", "jobs");
             consumer.call("LPOP", "jobs");
@@ -175,6 +177,35 @@ class WayBackIT {
             call(redis, "CONFIG SET min-replicas-to-write 0");
             follow(" --db 1:1");
             assertThat(consumer.callRaw("INCR a")).isEqualTo(":1\r\n");
+        }
+    }
+
+    @Test
+    void aUserOfOneDatabaseNeedsAccessToFunctionsOnlyIfThereAreAny() throws Exception {
+        server(Release.ORACLE);
+        Path password = Files.writeString(Files.createTempFile(programs.directory, "password", ""), "a-long-password");
+        Path credentials = Files.writeString(
+                Files.createTempFile(programs.directory, "credentials", ""), "user=app\npassword=a-long-password\n");
+        run(0, "role set app write:{redis:1}" + CONTROLLER);
+        run(0, "user set app --role app --password-file " + password + CONTROLLER);
+        run(0, "config set security optional" + CONTROLLER);
+        try (RedisConnection client = new RedisConnection(QUORATE)) {
+            eventually(() ->
+                    assertThat(call(QUORATE, "AUTH app a-long-password; GET a")).startsWith("-NOPERM"));
+            String options = " --db 1:1 --credentials " + credentials;
+            Process follow = follow(options);
+            client.call("FUNCTION", "LOAD", LIBRARY);
+            assertThat(follow.onExit()).succeedsWithin(Programs.TIMEOUT);
+            assertThat(programs.printed(follower)).contains("NOPERM");
+
+            run(0, "role set app write:{redis:1} read:.quorate-functions" + CONTROLLER);
+            call(QUORATE, "SELECT 1; SET a 1");
+            follow(options);
+            run(0, "migrate cutover --timeout 1m" + state);
+            assertThat(call(redis, "SELECT 1; EXISTS a")).isEqualTo(":1\r\n");
+            assertThat(call(redis, "FCALL seven 0")).isEqualTo(":7\r\n");
+        } finally {
+            run(0, "config set security off" + CONTROLLER);
         }
     }
 

@@ -183,6 +183,10 @@ final class Applier implements AutoCloseable {
     }
 
     static Map<Bytes, Bytes> libraries(RespClient server) throws IOException, CommandFailedException {
+        // Only reading the code needs a permission, which the user of a database may lack.
+        if (list(server.call("FUNCTION", "LIST")).isEmpty()) {
+            return Map.of();
+        }
         return list(server.call("FUNCTION", "LIST", "WITHCODE")).stream()
                 .map(RespClient::list)
                 .collect(Collectors.toMap(library -> bytes(library.get(1)), library -> bytes(library.getLast())));
