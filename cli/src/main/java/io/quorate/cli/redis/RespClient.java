@@ -107,7 +107,7 @@ public final class RespClient implements AutoCloseable {
             throw new CommandFailedException(e.exitCode(), e.getMessage() + " Check " + kind.credentialsOption + ".");
         } catch (IOException e) {
             client.close();
-            throw text(e.getMessage()).matches(".*(reset|end of stream|Broken pipe|alert.*)")
+            throw text(e.getMessage()).matches(".*(reset|end of stream|Broken pipe|alert|closed).*")
                     ? new UnavailableException(sockets.withAdvice(e))
                     : e;
         }
