@@ -274,6 +274,9 @@ public final class Migration {
                 if (stopsWrites) {
                     block.impose(topology, isDrained::isDone);
                 }
+                if (route.isReverse()) {
+                    block.settleDeliveries(isDrained::isDone);
+                }
                 progress.request(new Progress.Drain(topology, isDrained));
                 if (!isDrained.join()) {
                     throw new UnavailableException(

@@ -40,9 +40,6 @@ final class ReverseCopier {
 
     private static final long CHECKPOINT_MILLIS = 1_000;
 
-    /** A client that has just received an element confirms that with its next command. */
-    private static final long CONFIRMATION_MILLIS = 250;
-
     private final Route route;
     private final MigrationStateV1 state;
     private final Progress progress;
@@ -121,9 +118,6 @@ final class ReverseCopier {
         while (true) {
             Optional<Progress.Drain> drain = progress.drain();
             long startNanos = System.nanoTime();
-            if (drain.isPresent()) {
-                settleDeliveries();
-            }
             boolean isAtEnd = round(_ -> {});
             copyLarge(drain.isPresent() ? Long.MAX_VALUE : nowMillis());
             checkForLosses();
@@ -318,17 +312,6 @@ final class ReverseCopier {
         }
         KeyDump.request(redis.primaryOf(key.name()), key.name());
         return original.difference(KeyDump.read(redis.primaryOf(key.name())));
-    }
-
-    /** Puts back the popped elements that no client has confirmed, because Redis would not deliver them again. */
-    private void settleDeliveries() throws IOException, CommandFailedException {
-        Pause.millis(CONFIRMATION_MILLIS);
-        for (int database : route.databases().values()) {
-            worker.select(database);
-            for (boolean hasMore = database > 0; hasMore; ) {
-                hasMore = number(list(worker.call("QUORATE.SETTLE")).getFirst()) > 0;
-            }
-        }
     }
 
     private static long nowMillis() {

@@ -1,7 +1,11 @@
 package io.quorate.cli.migrate;
 
+import static io.quorate.cli.redis.RespClient.list;
+import static io.quorate.cli.redis.RespClient.number;
+
 import io.quorate.api.Bytes;
 import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.Pause;
 import io.quorate.cli.redis.RedisAddress;
 import io.quorate.cli.redis.RespClient;
 import io.quorate.cli.redis.Servers;
@@ -33,6 +37,9 @@ public final class WriteBlock {
 
     /** In the state while Quorate may reject writes. */
     private static final String READ_ONLY = "read-only";
+
+    /** A client that has just received an element confirms that with its next command. */
+    private static final long CONFIRMATION_MILLIS = 250;
 
     private final Route route;
     private final MigrationStateV1 state;
@@ -78,6 +85,19 @@ public final class WriteBlock {
                 }
                 client.call("CONFIG", "SET", MIN_REPLICAS, UNREACHABLE_REPLICAS);
                 refuse(primary, acceptedWrite(client, absentKey(topology, shard)));
+            }
+        }
+    }
+
+    /** Puts back the unconfirmed pops, which Redis would not deliver again. Writes must not resume meanwhile. */
+    synchronized void settleDeliveries(BooleanSupplier isCanceled) throws IOException, CommandFailedException {
+        Pause.millis(CONFIRMATION_MILLIS);
+        try (RespClient worker = route.quorate().connect()) {
+            for (int database : state.databases()) {
+                worker.select(database);
+                for (boolean hasMore = database > 0; hasMore && !isCanceled.getAsBoolean(); ) {
+                    hasMore = number(list(worker.call("QUORATE.SETTLE")).getFirst()) > 0;
+                }
             }
         }
     }
