@@ -14,7 +14,7 @@ import io.quorate.cli.cluster.ClusterDirectory;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** Measures re-replication after one of four workers is stopped permanently. */
+/** Measures re-replication after one of four workers is killed. */
 public final class RereplicationBenchmark {
     private static final int WORKERS = 4;
     private static final int SURVIVORS = WORKERS - 1;
@@ -32,7 +32,7 @@ public final class RereplicationBenchmark {
     private RereplicationBenchmark() {}
 
     /**
-     * Starts and fills a cluster, stops a worker, and measures the re-replication.
+     * Starts and fills a cluster, kills a worker, and measures the re-replication.
      *
      * @param events receives progress messages
      */
@@ -45,8 +45,8 @@ public final class RereplicationBenchmark {
             events.accept("Measuring baseline writes…");
             LoadGenerator clients = cluster.viaFirstWorkers(SURVIVORS);
             LoadResult baseline = clients.run(WRITES, BASELINE, MeasurementListener.NONE);
-            events.accept("Stopping " + LOST + " and waiting until it is declared down…");
-            stop(cluster);
+            events.accept("Killing " + LOST + " and waiting until it is declared down…");
+            kill(cluster);
             probe.await("without " + LOST, DOWN_TIMEOUT, RereplicationBenchmark::isDeclaredDown);
             events.accept("Re-replicating…");
             TransferResult transfer = TransferResult.measure(
@@ -59,9 +59,9 @@ public final class RereplicationBenchmark {
         }
     }
 
-    private static void stop(QuorateStore cluster) {
+    private static void kill(QuorateStore cluster) {
         try {
-            new ClusterControl(new ClusterDirectory(cluster.data())).stop(LOST);
+            new ClusterControl(new ClusterDirectory(cluster.data())).kill(LOST);
         } catch (CommandFailedException e) {
             throw new IllegalStateException(e.getMessage(), e);
         }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = {
             "Kills leaders under write load and reports the failover time.",
-            "Then stops a worker permanently and reports the re-replication speed and its effect on" + " write latency."
+            "Then kills a worker permanently and reports the re-replication speed and its effect on" + " write latency."
         })
 public final class RecoveryCommand extends ClusterCommand {
     private static final int KEYS = 100_000;
@@ -38,7 +38,7 @@ public final class RecoveryCommand extends ClusterCommand {
             names = "--fill-mib",
             paramLabel = "N",
             defaultValue = "1024",
-            description = "MiB of values to write (three replicas on four workers) before a worker is stopped; 0 skips"
+            description = "MiB of values to write (three replicas on four workers) before a worker is killed; 0 skips"
                     + " this step. Default: 1024.")
     private int fillMebi;
 
