@@ -11,6 +11,7 @@ import io.quorate.core.worker.WorkerCore;
 import io.quorate.server.threads.ForegroundThread;
 import io.quorate.server.wiring.Clock;
 import io.quorate.server.wiring.Scrubber;
+import io.quorate.server.wiring.StoreQueue;
 import io.quorate.server.wiring.StoreStats;
 import java.util.HashMap;
 import java.util.Map;
@@ -27,7 +28,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs a worker's store operations off the event loop and posts the results to the core. One thread performs writes,
- * snapshots and expiry searches in order; two serve point reads, one serves scans, and one scrubs.
+ * snapshots and expiry searches in the order of a {@link StoreQueue}; two serve point reads, one serves scans, and one
+ * scrubs.
  */
 final class StoreExecutor {
     private static final Logger LOG = LoggerFactory.getLogger(StoreExecutor.class);
@@ -65,6 +67,7 @@ final class StoreExecutor {
     private final Core core;
     private final Clock clock;
     private final ExecutorService writer;
+    private final StoreQueue writerQueue = new StoreQueue();
     private final ExecutorService readers;
     private final ExecutorService scanner;
     private final Map<Long, OpenSource> sources = new HashMap<>();
@@ -137,7 +140,7 @@ final class StoreExecutor {
                     "The replica of partition {} is corrupted and will be rebuilt from its leader: {}",
                     partition,
                     corruption.getMessage());
-            run(writer, this::maintain);
+            afterQueuedWork(this::maintain);
         }
         core.post(running -> running.corrupted(partition, clock.now()));
     }
@@ -148,7 +151,7 @@ final class StoreExecutor {
     }
 
     void sync(Effect.SyncStore sync) {
-        run(writer, () -> {
+        afterQueuedWork(() -> {
             store.sync();
             core.post(running -> running.storeSynced(sync.checkpoint(), clock.now()));
             maintain();
@@ -156,11 +159,18 @@ final class StoreExecutor {
     }
 
     void work(Effect.StoreWork work) {
-        if (!(work instanceof Effect.Flush || work instanceof Effect.FindExpired)) {
+        boolean isAwaited = !(work instanceof Effect.Flush || work instanceof Effect.FindExpired);
+        if (isAwaited) {
             // A client or a peer waits for it, possibly behind a sync.
             store.pace(false);
         }
-        run(writer, () -> execute(work));
+        writerQueue.add(work.partition(), isAwaited, () -> execute(work));
+        run(writer, () -> writerQueue.take().run());
+    }
+
+    private void afterQueuedWork(Runnable work) {
+        writerQueue.add(work);
+        run(writer, () -> writerQueue.take().run());
     }
 
     private void execute(Effect.StoreWork work) {
@@ -258,7 +268,7 @@ final class StoreExecutor {
             more = true;
         }
         if (more) {
-            run(writer, this::maintain);
+            afterQueuedWork(this::maintain);
         }
     }
 
