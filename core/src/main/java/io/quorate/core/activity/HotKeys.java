@@ -1,12 +1,14 @@
 package io.quorate.core.activity;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Partitioning;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Estimates the request rates of the busiest keys over the last 10 to 20 seconds.
@@ -38,6 +40,9 @@ public final class HotKeys {
     /** The number of commands to skip before the next sample. */
     private int skipped;
 
+    /** It never changes in a cluster, and creating it costs more than a sample. */
+    private @Nullable Partitioning partitioning;
+
     /** @param randomBelow returns a random number from 0 up to, but excluding, its argument */
     public HotKeys(IntUnaryOperator randomBelow, long nowNanos) {
         this.randomBelow = randomBelow;
@@ -59,7 +64,8 @@ public final class HotKeys {
     public void count(ClientRequest request, ClusterMap map) {
         int commands = map.partitions() == 0 ? 0 : RequestCommands.count(request);
         while (skipped < commands) {
-            sample(RequestCommands.keys(request, skipped), request.partition(map.partitioning()));
+            partitioning = partitioning == null ? map.partitioning() : partitioning;
+            sample(RequestCommands.keys(request, skipped), request.partition(partitioning));
             if (++samples % SAMPLES_PER_STRIDE == 0) {
                 stride *= 2;
             }

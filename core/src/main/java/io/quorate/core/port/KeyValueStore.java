@@ -49,8 +49,9 @@ public interface KeyValueStore extends AutoCloseable {
     default void diskSpace(long freeBytes, boolean reclaims) {}
 
     /**
-     * Reports whether writes are so light that {@link #sync} and background work may take their time. Called about once a
-     * second, and with false as soon as anything might wait for them. Runs on any thread, and must not block.
+     * Reports whether writes are so light that {@link #write}, {@link #sync} and background work may take their time.
+     * Called about once a second, and with false as soon as anything might wait for them. Runs on any thread, and must
+     * not block.
      */
     default void pace(boolean isLight) {}
 

@@ -3,48 +3,46 @@ package io.quorate.core.redis;
 import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
 import java.nio.charset.StandardCharsets;
-import java.util.AbstractList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
  * The arguments of a command, like {@code argv} in Redis; index 0 is the command name.
  *
- * @param size see {@link #bytes}
+ * <p>They are kept in an array, because lists of many classes arrive here, and each access would be an interface call.
  */
-public record Arguments(List<Bytes> argv, int size) implements AtomicCommand {
+public final class Arguments implements AtomicCommand {
     private static final int MAX_DIGITS = 19;
 
+    private final Bytes[] argv;
+    private final int size;
+
     public Arguments(List<Bytes> argv) {
-        this(argv, sizeOf(argv));
+        this(argv.toArray(new Bytes[argv.size()]));
     }
 
-    /** Returns an immutable list that is a single object, which {@link List#of} does only up to two elements. */
-    public static List<Bytes> listOf(Bytes name, Bytes key, Bytes value) {
-        return new AbstractList<>() {
-            @Override
-            public Bytes get(int index) {
-                return Objects.checkIndex(index, 3) == 0 ? name : index == 1 ? key : value;
-            }
+    /** The caller must not modify the array afterwards. */
+    public Arguments(Bytes[] argv) {
+        this.argv = argv;
+        this.size = sizeOf(argv);
+    }
 
-            @Override
-            public int size() {
-                return 3;
-            }
-        };
+    /** Returns a view, which the caller must not modify. */
+    public List<Bytes> argv() {
+        return Arrays.asList(argv);
     }
 
     public int count() {
-        return argv.size();
+        return argv.length;
     }
 
-    private static int sizeOf(List<Bytes> argv) {
+    private static int sizeOf(Bytes[] argv) {
         long sum = 0;
-        for (int index = 0; index < argv.size(); index++) {
-            sum += argv.get(index).length() + Integer.BYTES;
+        for (Bytes argument : argv) {
+            sum += argument.length() + Integer.BYTES;
         }
         return Math.clamp(sum, 0, Integer.MAX_VALUE);
     }
@@ -75,16 +73,16 @@ public record Arguments(List<Bytes> argv, int size) implements AtomicCommand {
     }
 
     public Bytes at(int index) {
-        return argv.get(index);
+        return argv[index];
     }
 
     public List<Bytes> from(int index) {
-        return argv.subList(index, argv.size());
+        return argv().subList(index, argv.length);
     }
 
     /** Returns the command name in lower case, as in Redis error messages. */
     public String name() {
-        return argv.getFirst().toString().toLowerCase(Locale.ROOT);
+        return argv[0].toString().toLowerCase(Locale.ROOT);
     }
 
     /** Returns an argument as an upper-case keyword. */
@@ -117,5 +115,20 @@ public record Arguments(List<Bytes> argv, int size) implements AtomicCommand {
         // The magnitude fits into 64 bits, so a number that is out of range has the wrong sign.
         long number = isNegative ? -magnitude : magnitude;
         return (number < 0) == isNegative ? Optional.of(number) : Optional.empty();
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Arguments that && Arrays.equals(argv, that.argv);
+    }
+
+    @Override
+    public int hashCode() {
+        return Arrays.hashCode(argv);
+    }
+
+    @Override
+    public String toString() {
+        return Arrays.toString(argv);
     }
 }

@@ -179,17 +179,11 @@ public final class RedisCodecV1 {
             throw reader.malformed("empty command");
         }
         Bytes name = reader.skip(likelyName) ? likelyName : reader.shared(MAX);
-        if (count == 2) {
-            return new Arguments(List.of(name, reader.shared(MAX)));
-        }
-        if (count == 3) {
-            return new Arguments(Arguments.listOf(name, reader.shared(MAX), reader.shared(MAX)));
-        }
         Bytes[] argv = new Bytes[count];
         for (int index = 0; index < count; index++) {
             argv[index] = index == 0 ? name : reader.shared(MAX);
         }
-        return new Arguments(Arrays.asList(argv));
+        return new Arguments(argv);
     }
 
     static void writePublication(ByteWriter writer, Publication publication) {

@@ -1,6 +1,5 @@
 package io.quorate.server.redis;
 
-import io.quorate.api.Bytes;
 import io.quorate.core.access.Denial;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.redis.Arguments;
@@ -23,7 +22,6 @@ import io.quorate.server.redis.execution.Deliveries;
 import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.redis.protocol.CommandDecoder;
 import io.quorate.server.redis.pubsub.Tracker;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -69,8 +67,7 @@ final class CommandDispatcher {
         return ended;
     }
 
-    void dispatch(List<Bytes> args, int bytes) {
-        Arguments arguments = new Arguments(args);
+    void dispatch(Arguments arguments, int bytes) {
         CommandSpec<Preparation> spec = CommandTable.find(mode, arguments.at(0)).orElse(null);
         String name = spec != null
                 ? spec.name()
@@ -117,7 +114,7 @@ final class CommandDispatcher {
                 return;
             }
             observe(spec, arguments);
-            run(spec, arguments, bytes + args.size() * CommandDecoder.ARGUMENT_BYTES);
+            run(spec, arguments, bytes + arguments.count() * CommandDecoder.ARGUMENT_BYTES);
         } catch (CommandException refused) {
             refuse(spec, refused.reply());
         }

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.quorate.api.Bytes;
 import io.quorate.core.port.ClientMemory;
 import io.quorate.core.port.WorkerService;
+import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
 import io.quorate.server.redis.command.ClientRegistry;
 import io.quorate.server.redis.command.ClientState;
@@ -277,8 +278,8 @@ final class RedisConnection implements ClientMemory.Holder, SocketWriter.Listene
         decoder.limit(client.permissions().allowsAnything() ? shared.limits().frameBytes() : MAX_UNAUTHENTICATED_BYTES);
         return switch (decoder.next()) {
             case Decoded.Complete first -> {
-                Decoded.Complete command = isJoinable(first.args()) ? decoder.joinRepeated(first, MAX_JOINED) : first;
-                dispatcher.dispatch(command.args(), command.bytes());
+                Decoded.Complete joined = isJoinable(first.command()) ? decoder.joinRepeated(first, MAX_JOINED) : first;
+                dispatcher.dispatch(joined.command(), joined.bytes());
                 updatePermits();
                 closesWhenWritten = dispatcher.isEnded();
                 yield true;
@@ -304,10 +305,10 @@ final class RedisConnection implements ClientMemory.Holder, SocketWriter.Listene
      * A SUBSCRIBE takes a round trip to every partition, and Celery sends one for each task. Consecutive ones have the same
      * replies as one with all their channels, provided that none fails.
      */
-    private boolean isJoinable(List<Bytes> args) {
+    private boolean isJoinable(Arguments command) {
         return client.subscriber().isSubscribed()
-                && args.size() == 2
-                && JOINABLE.contains(args.getFirst())
+                && command.count() == 2
+                && JOINABLE.contains(command.at(0))
                 && client.transaction().isEmpty()
                 && client.permissions().canRead(Bytes.EMPTY)
                 && client.shared().subscriptions().hasRoomFor(MAX_JOINED);

@@ -7,6 +7,7 @@ import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.ClientMemory;
+import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.lua.LuaEngine;
@@ -164,7 +165,8 @@ final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
     void send(String... lines) {
         for (String line : lines) {
             List<Bytes> words = InlineParser.split(Bytes.utf8(line)).orElseThrow();
-            dispatcher.dispatch(words, words.stream().mapToInt(Bytes::length).sum());
+            dispatcher.dispatch(
+                    new Arguments(words), words.stream().mapToInt(Bytes::length).sum());
         }
         pipeline.advance();
         if (!broken.isEmpty()) {

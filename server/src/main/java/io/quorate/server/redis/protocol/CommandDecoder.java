@@ -4,7 +4,6 @@ import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,11 +14,8 @@ import java.util.Optional;
  */
 public final class CommandDecoder {
     public sealed interface Decoded {
-        /**
-         * @param args the command name and its arguments
-         * @param bytes their total size
-         */
-        record Complete(List<Bytes> args, int bytes) implements Decoded {}
+        /** @param bytes the total size of the name and the arguments */
+        record Complete(Arguments command, int bytes) implements Decoded {}
 
         /** The end of a command that was {@linkplain #skip skipped}. */
         record Skipped() implements Decoded {}
@@ -166,17 +162,17 @@ public final class CommandDecoder {
      * they must each have one argument of fewer than 1,000 bytes.
      */
     public Decoded.Complete joinRepeated(Decoded.Complete first, int maxArguments) {
-        List<Bytes> joined = new ArrayList<>(first.args());
+        List<Bytes> joined = new ArrayList<>(first.command().argv());
         Bytes head = Bytes.utf8("*2\r\n$" + joined.getFirst().length() + "\r\n" + joined.getFirst() + "\r\n$");
         int bytes = first.bytes();
         while (first.bytes() < 1_000
                 && joined.size() < maxArguments
                 && continuesWith(head)
                 && next() instanceof Decoded.Complete more) {
-            joined.add(more.args().getLast());
+            joined.add(more.command().at(1));
             bytes += more.bytes();
         }
-        return new Decoded.Complete(joined, bytes);
+        return new Decoded.Complete(new Arguments(joined), bytes);
     }
 
     /** Whether these bytes follow, and then a length of up to three digits. */
@@ -240,7 +236,7 @@ public final class CommandDecoder {
         }
         return split.get().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Decoded.Complete(List.copyOf(split.get()), to - from));
+                : Optional.of(new Decoded.Complete(new Arguments(split.get()), to - from));
     }
 
     /** Decodes the next array element; empty if decoding should continue. */
@@ -319,12 +315,8 @@ public final class CommandDecoder {
         return complete;
     }
 
-    private List<Bytes> takeArguments() {
-        List<Bytes> taken = switch (args.size()) {
-            case 2 -> List.of(args.get(0), args.get(1));
-            case 3 -> Arguments.listOf(args.get(0), args.get(1), args.get(2));
-            default -> Arrays.asList(args.toArray(new Bytes[args.size()]));
-        };
+    private Arguments takeArguments() {
+        Arguments taken = new Arguments(args.toArray(new Bytes[args.size()]));
         if (args.size() > MAX_REUSED_ARGUMENTS) {
             args = new ArrayList<>();
         }

@@ -3,6 +3,7 @@ package io.quorate.server.redis.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.redis.Arguments;
 import io.quorate.server.redis.protocol.CommandDecoder.Decoded;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -147,7 +148,7 @@ class CommandDecoderTest {
     private static List<List<String>> words(List<Decoded> found) {
         return found.stream()
                 .map(each -> ((Decoded.Complete) each)
-                        .args().stream()
+                        .command().argv().stream()
                                 .map(word -> new String(word.toArray(), StandardCharsets.UTF_8))
                                 .toList())
                 .toList();
@@ -162,6 +163,6 @@ class CommandDecoderTest {
         CommandDecoder decoder = whole("*1\r\n$256\r\n");
         add(decoder, any);
         add(decoder, bytes("\r\n"));
-        assertThat(decoder.next()).isEqualTo(new Decoded.Complete(List.of(Bytes.wrap(any)), 256));
+        assertThat(decoder.next()).isEqualTo(new Decoded.Complete(new Arguments(List.of(Bytes.wrap(any))), 256));
     }
 }
