@@ -1,10 +1,16 @@
 package io.quorate.server.store;
 
+import java.util.AbstractList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Limits how fast the flushes and compactions of a lightly written store read and write, so that they leave the disk and
- * the cores to requests (ADR 76). There is no limit while they might fall behind, or while something waits for them.
+ * the cores to requests (ADR 76, 90). There is no limit while they might fall behind, or while something waits for them.
  * Thread-safe.
  */
 public final class StorePacer {
@@ -23,8 +29,14 @@ public final class StorePacer {
     /** The limit applies from this many reports of a light load in a row. */
     static final int LIGHT_REPORTS = 3;
 
+    /** The writer works this long between two pauses, and so takes a fifth of a core. */
+    static final long SLICE_NANOS = 500_000;
+
+    static final long PAUSE_NANOS = 4 * SLICE_NANOS;
+
     private final LongConsumer limiter;
-    private long applied = UNLIMITED;
+    private final AtomicInteger waiters = new AtomicInteger();
+    private volatile long applied = UNLIMITED;
     private long compactionBytesPerSecond = MIN_BYTES_PER_SECOND;
     private int lightReports;
     private boolean isFlushing;
@@ -40,6 +52,44 @@ public final class StorePacer {
     public synchronized void pace(boolean isLight) {
         lightReports = isLight ? Math.min(LIGHT_REPORTS, lightReports + 1) : 0;
         apply();
+    }
+
+    /** Returns a view for one thread, which pauses now and then while it reads the view, as long as there is a limit. */
+    public <T> List<T> paced(List<T> work) {
+        return paced(work, System::nanoTime, LockSupport::parkNanos);
+    }
+
+    <T> List<T> paced(List<T> work, LongSupplier clock, LongConsumer sleep) {
+        if (applied == UNLIMITED) {
+            return work;
+        }
+        return new AbstractList<>() {
+            private long resumedNanos = clock.getAsLong();
+
+            @Override
+            public T get(int index) {
+                if (applied != UNLIMITED && waiters.get() == 0 && clock.getAsLong() - resumedNanos >= SLICE_NANOS) {
+                    sleep.accept(PAUSE_NANOS);
+                    resumedNanos = clock.getAsLong();
+                }
+                return work.get(index);
+            }
+
+            @Override
+            public int size() {
+                return work.size();
+            }
+        };
+    }
+
+    /** Runs a call that may have to wait for the reader of a {@link #paced} list. */
+    public <T> T withoutPauses(Supplier<T> call) {
+        waiters.incrementAndGet();
+        try {
+            return call.get();
+        } finally {
+            waiters.decrementAndGet();
+        }
     }
 
     public synchronized void flushing() {

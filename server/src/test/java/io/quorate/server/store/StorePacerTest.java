@@ -6,7 +6,9 @@ import static io.quorate.server.store.StorePacer.MIN_BYTES_PER_SECOND;
 import static io.quorate.server.store.StorePacer.UNLIMITED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -20,6 +22,29 @@ class StorePacerTest {
             assertThat(limit).hasValue(UNLIMITED);
             pacer.pace(true);
         }
+    }
+
+    @Test
+    void theWriterPausesUntilSomethingWaitsForItOrWritesBecomeHeavy() {
+        AtomicLong nanos = new AtomicLong();
+        List<Integer> changes = IntStream.range(0, 101).boxed().toList();
+        List<Integer> paced = pacer.paced(changes, nanos::get, nanos::addAndGet);
+
+        assertThat(pausedNanos(paced, nanos)).isEqualTo(10 * StorePacer.PAUSE_NANOS);
+        assertThat(pacer.withoutPauses(() -> pausedNanos(paced, nanos))).isZero();
+        assertThat(pausedNanos(paced, nanos)).isPositive();
+
+        pacer.pace(false);
+        assertThat(pausedNanos(paced, nanos)).isZero();
+        assertThat(paced).isEqualTo(changes);
+    }
+
+    /** Works on each change for a tenth of a slice. */
+    private static long pausedNanos(List<Integer> changes, AtomicLong nanos) {
+        long workNanos = StorePacer.SLICE_NANOS / 10;
+        long startNanos = nanos.get();
+        changes.forEach(_ -> nanos.addAndGet(workNanos));
+        return nanos.get() - startNanos - changes.size() * workNanos;
     }
 
     @Test

@@ -19,6 +19,7 @@ public final class CachedReplica {
     private static final byte[] UNKNOWN = {};
 
     private final RecordCache cache;
+    private final KeyFilter filter;
 
     /** A new prefix makes all entries of its space unreachable, and they are evicted in time. */
     private final AtomicLong keysPrefix = new AtomicLong();
@@ -28,8 +29,9 @@ public final class CachedReplica {
     /** Odd during a write. */
     private final AtomicLong version = new AtomicLong();
 
-    public CachedReplica(RecordCache cache) {
+    public CachedReplica(RecordCache cache, StoredKeys keys) {
         this.cache = cache;
+        this.filter = new KeyFilter(cache.filters, keys);
         clear();
     }
 
@@ -60,6 +62,9 @@ public final class CachedReplica {
 
     /** Returns the cached record, or else that of the store, which it does not cache. */
     public byte @Nullable [] peek(Space space, Bytes key, Supplier<byte @Nullable []> store) {
+        if (space == Space.KEYS && filter.excludes(key)) {
+            return null;
+        }
         byte[] record = space.isClientData() ? new Entry(space, key).get() : UNKNOWN;
         return isUnknown(record) ? store.get() : record;
     }
@@ -69,6 +74,9 @@ public final class CachedReplica {
         long before = version.get();
         return peek(space, key, () -> {
             byte[] record = store.get();
+            if (space == Space.KEYS && record == null) {
+                filter.missed();
+            }
             if (space.isClientData() && !isUnknown(record) && before % 2 == 0) {
                 Entry entry = new Entry(space, key);
                 synchronized (entry.shard) {
@@ -96,10 +104,18 @@ public final class CachedReplica {
             succeeded = true;
             return result;
         } finally {
+            // Even a write that fails may have stored its keys.
+            changes.forEach(this::addToFilter);
             if (!succeeded) {
                 clear();
             }
             version.incrementAndGet();
+        }
+    }
+
+    private void addToFilter(StoredChange change) {
+        if (change.space() == Space.KEYS && !change.isDeletion()) {
+            filter.add(change.bytes().view(0, change.keyLength()));
         }
     }
 
@@ -138,6 +154,7 @@ public final class CachedReplica {
 
     /** The replica is gone. */
     public void discard() {
+        filter.discard();
         cache.discard(keysPrefix.get());
         cache.discard(pagesPrefix.get());
     }

@@ -1,9 +1,14 @@
 package io.quorate.server.store.cache;
 
+import io.quorate.server.threads.BackgroundThreads;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
@@ -11,8 +16,15 @@ import java.util.stream.Stream;
 public final class RecordCache {
     private static final int SHARDS = 16;
 
+    /** The key filters may take the limit divided by this, on the heap. */
+    private static final int FILTERS_DIVISOR = 32;
+
+    private static final long SCANNER_IDLE_SECONDS = 30;
+
     /** Secret, so that clients cannot choose keys that collide. */
     final long seed = new SecureRandom().nextLong();
+
+    final KeyFilter.Shared filters;
 
     private final List<CacheShard> shards;
     private final AtomicLong lastPrefix = new AtomicLong();
@@ -22,6 +34,16 @@ public final class RecordCache {
         shards = Stream.generate(() -> new CacheShard(limitBytes / SHARDS))
                 .limit(SHARDS)
                 .toList();
+        filters = new KeyFilter.Shared(
+                seed,
+                new Semaphore(Math.clamp(limitBytes / FILTERS_DIVISOR / Long.BYTES, 0, Integer.MAX_VALUE)),
+                new ThreadPoolExecutor(
+                        0,
+                        1,
+                        SCANNER_IDLE_SECONDS,
+                        TimeUnit.SECONDS,
+                        new LinkedBlockingQueue<>(),
+                        BackgroundThreads.named("key-filter")));
     }
 
     /** Callers synchronize on the result. */

@@ -47,8 +47,7 @@ import org.rocksdb.Snapshot;
  * throws {@link IllegalStateException}.
  */
 final class DatabaseStore implements KeyValueStore {
-    private static final int BYTES_PER_CHANGE = 160;
-    private static final int MAX_EXPECTED_BYTES = 8 << 20;
+
     private static final int MAX_READ_ATTEMPTS = 16;
     private static final int MAX_SINGLY_DELETED_PAGES = 1_024;
 
@@ -106,11 +105,11 @@ final class DatabaseStore implements KeyValueStore {
     }
 
     @Override
-    public void write(ReplicaMeta meta, KeyRanges cleared, List<StoredChange> changes) {
-        GenerationRule.checkBatch(meta, changes.size());
-        int expectedBytes = Math.min(MAX_EXPECTED_BYTES, BYTES_PER_CHANGE * (changes.size() + 1));
+    public void write(ReplicaMeta meta, KeyRanges cleared, List<StoredChange> unpaced) {
+        GenerationRule.checkBatch(meta, unpaced.size());
+        List<StoredChange> changes = database.pacer().paced(unpaced);
         try (var _ = database.enter();
-                RocksBatch batch = database.batch(expectedBytes)) {
+                RocksBatch batch = database.batch(RocksBatch.expectedBytes(changes))) {
             synchronized (replicas.lock(meta.partition())) {
                 ReplicaState current = replicas.state(meta.partition());
                 if (!GenerationRule.accepts(current == null ? null : current.meta(), meta)) {
@@ -288,7 +287,7 @@ final class DatabaseStore implements KeyValueStore {
     @Override
     public Optional<List<KeyCounts>> counts(int partition, KeyRanges cleared, Stream<StoredChange> changes) {
         try (var _ = database.enter()) {
-            return counts.after(partition, cleared, changes);
+            return database.pacer().withoutPauses(() -> counts.after(partition, cleared, changes));
         }
     }
 
@@ -387,7 +386,7 @@ final class DatabaseStore implements KeyValueStore {
 
     @Override
     public void pace(boolean isLight) {
-        database.pace(isLight);
+        database.pacer().pace(isLight);
     }
 
     MaintenanceThread maintenance() {

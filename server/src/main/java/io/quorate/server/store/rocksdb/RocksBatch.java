@@ -12,12 +12,19 @@ import io.quorate.server.store.ReplicaStateV3;
 import io.quorate.server.store.SpaceKey;
 import io.quorate.server.store.StoreFormat;
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
 /** An atomic write batch. Used by one thread, which must hold a database permit. */
 final class RocksBatch implements AutoCloseable {
     private static final int MAX_STAGED_BYTES = 128 << 10;
+    private static final int MAX_EXPECTED_BYTES = 32 << 20;
+    private static final int SAMPLED_CHANGES = 64;
+
+    /** What a change takes besides its bytes, with an entry in the expiry index. */
+    private static final int CHANGE_BYTES = 64;
 
     /** Two views of one direct buffer, because RocksDB takes only whole arrays. */
     private record Staging(ByteBuffer key, ByteBuffer value) {}
@@ -34,6 +41,15 @@ final class RocksBatch implements AutoCloseable {
     RocksBatch(RocksDatabase database, int expectedBytes) {
         this.database = database;
         this.content = new WriteBatch(expectedBytes);
+    }
+
+    /** Estimates the size generously. A batch that grows is copied to new memory, while unused room is never touched. */
+    static int expectedBytes(List<StoredChange> changes) {
+        int step = 1 + changes.size() / SAMPLED_CHANGES;
+        long sampledBytes = IntStream.iterate(0, index -> index < changes.size(), index -> index + step)
+                .mapToLong(index -> CHANGE_BYTES + changes.get(index).bytes().length())
+                .sum();
+        return Math.clamp(sampledBytes * step / 4 * 5, 0, MAX_EXPECTED_BYTES);
     }
 
     void putRecord(int partition, int keyGeneration, SpaceKey at, Record record) {

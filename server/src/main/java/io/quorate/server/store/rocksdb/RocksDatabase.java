@@ -137,7 +137,9 @@ final class RocksDatabase implements AutoCloseable {
 
     /** Whoever changes a key generation that a replica owns must do so through this. */
     CachedReplica cached(int partition, int keyGeneration) {
-        return cached.computeIfAbsent(new Generation(partition, keyGeneration), _ -> new CachedReplica(records));
+        return cached.computeIfAbsent(
+                new Generation(partition, keyGeneration),
+                _ -> new CachedReplica(records, new RocksRecords(this, partition, keyGeneration, null).keys()));
     }
 
     Path directory() {
@@ -162,8 +164,8 @@ final class RocksDatabase implements AutoCloseable {
     }
 
     /** Needs no permit. */
-    void pace(boolean isLight) {
-        pacer.pace(isLight);
+    StorePacer pacer() {
+        return pacer;
     }
 
     /** Flushes all column families atomically, including every write made before the call. */

@@ -6,6 +6,7 @@ import io.quorate.api.Record;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.RecordChunk;
 import io.quorate.server.store.SpaceKey;
+import io.quorate.server.store.cache.StoredKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -28,6 +29,31 @@ record RocksRecords(
 
     private static final long MAX_CHUNK_BYTES = 1 << 20;
     private static final int BUFFER_BYTES = 2_048;
+    private static final int KEYS_PER_STEP = 512;
+
+    /** The result acquires its own permits. */
+    StoredKeys keys() {
+        return new StoredKeys() {
+            @Override
+            public long bytes() {
+                try (var _ = database.enter()) {
+                    return database.sizeBytes(
+                            RocksFamily.DATA,
+                            DataKeys.begin(partition, keyGeneration),
+                            DataKeys.end(partition, keyGeneration));
+                }
+            }
+
+            @Override
+            public List<Bytes> from(Bytes first) {
+                try (var _ = database.enter()) {
+                    return RocksRecords.this.from(Space.KEYS, first, KEYS_PER_STEP).stream()
+                            .map(KeyedRecord::key)
+                            .toList();
+                }
+            }
+        };
+    }
 
     /** Implements {@link io.quorate.core.port.KeyValueStore#recordsFrom}. */
     List<KeyedRecord> from(Space space, Bytes from, int limit) {

@@ -17,7 +17,7 @@ class CachedReplicaTest {
     private static final String MISS = "miss";
 
     private final RecordCache cache = new RecordCache(16 << 20);
-    private final CachedReplica replica = new CachedReplica(cache);
+    private final CachedReplica replica = new CachedReplica(cache, new KeyFilterTest.Keys());
 
     @Test
     void writtenRecordsAndDeletionsAreCachedInTheirReplicaAndSpace() {
@@ -25,7 +25,8 @@ class CachedReplicaTest {
 
         assertThat(cached(replica, Space.KEYS)).isEqualTo("new");
         assertThat(cached(replica, Space.PAGES)).isEqualTo(MISS);
-        assertThat(cached(new CachedReplica(cache), Space.KEYS)).isEqualTo(MISS);
+        assertThat(cached(new CachedReplica(cache, new KeyFilterTest.Keys()), Space.KEYS))
+                .isEqualTo(MISS);
         write("", () -> true);
         assertThat(cached(replica, Space.KEYS)).isNull();
     }
