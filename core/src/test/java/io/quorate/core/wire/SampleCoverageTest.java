@@ -25,6 +25,7 @@ import io.quorate.core.message.FeedRequest;
 import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.Message;
 import io.quorate.core.message.Replication;
+import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
@@ -119,6 +120,8 @@ class SampleCoverageTest {
             optional.ifPresent(each -> collect(each, seen));
         } else if (value instanceof Entry entry) {
             collect(entry.changes(), seen);
+        } else if (value instanceof Arguments) {
+            seen.add(Arguments.class);
         } else if (value instanceof Record) {
             seen.add(value.getClass());
             for (RecordComponent component : value.getClass().getRecordComponents()) {
