@@ -12,11 +12,13 @@ import org.jspecify.annotations.Nullable;
  * Reuses the arrays of a worker's memtables and retained entries. They live for seconds, so the garbage collector would
  * copy new ones to the old generation. Only those whose length is a {@linkplain #sizeClass size class} are kept.
  *
- * <p>A released array is overwritten, so that a use after its release fails at once, in the simulation too.
+ * <p>With assertions enabled, a released chunk is overwritten, so that a use after its release fails at once. Otherwise only
+ * its start is, because overwriting a whole memtable would hold up the event loop for several milliseconds.
  */
 public final class ChunkPool {
     private static final long INITIAL_LIMIT_BYTES = 1 << 20;
     private static final byte RELEASED = -1;
+    private static final int OVERWRITTEN_BYTES = ChunkPool.class.desiredAssertionStatus() ? Integer.MAX_VALUE : 2 << 10;
     private static final int CLASSES_PER_DOUBLING = 4;
 
     /** By length, the least recently used first, so that the pool follows a change of the workload. */
@@ -50,7 +52,7 @@ public final class ChunkPool {
     }
 
     public void release(byte[] chunk) {
-        Arrays.fill(chunk, RELEASED);
+        Arrays.fill(chunk, 0, Math.min(chunk.length, OVERWRITTEN_BYTES), RELEASED);
         keep(chunks, chunk, chunk.length, chunk.length);
     }
 
