@@ -25,8 +25,8 @@ final class KeyFilter {
     /** A scan is considered after this many misses each. */
     static final int MISSES_PER_CHECK = 8_192;
 
-    /** A scan reads this many bytes in the time of a miss. */
-    static final int BYTES_PER_MISS = 128;
+    /** A scan reads this many bytes in the time of a miss, which is slow unless misses are very frequent. */
+    static final int BYTES_PER_MISS = 2_048;
 
     /** A new filter passes about one absent key in a thousand, and one in 30 after its keys have grown fourfold. */
     private static final int KEYS_PER_WORD = 2;
