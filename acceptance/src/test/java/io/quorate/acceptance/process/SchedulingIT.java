@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The priorities and scheduling classes of a server's threads (ADR 73). */
+/** The priorities, scheduling classes and time slices of a server's threads (ADR 73, 91). */
 class SchedulingIT {
 
     // The numbers of the fields in proc_pid_stat(5), and the values of the second.
@@ -35,8 +35,14 @@ class SchedulingIT {
 
                 assertThat(stat(cluster, "vert.x-eventloo", CLASS)).contains(NORMAL);
                 assertThat(stat(cluster, "quorate-log-wri", CLASS)).contains(NORMAL);
-                assertThat(stat(cluster, "rocksdb:low", CLASS)).containsOnly(BATCH);
+                assertThat(stat(cluster, "VM Thread", CLASS)).containsOnly(NORMAL);
+                for (String background : List.of("rocksdb:low", "rocksdb:high", "w1-store", "C1 CompilerThre")) {
+                    assertThat(stat(cluster, background, CLASS)).as(background).containsOnly(BATCH);
+                    assertSlice(cluster, background, 8_000_000);
+                }
+                assertSlice(cluster, "quorate-log-wri", 300_000);
                 int usual = stat(cluster, "quorate-log-wri", NICENESS).getFirst();
+                assertThat(stat(cluster, "rocksdb:high", NICENESS)).containsOnly(usual);
                 for (String background : List.of("rocksdb:low", "w1-scrub")) {
                     assertThat(stat(cluster, background, NICENESS)).containsOnly(Math.min(MAX_NICENESS, usual + 5));
                 }
@@ -44,17 +50,34 @@ class SchedulingIT {
         }
     }
 
-    /** Returns a field of each thread with this name, which Linux shortens to 15 characters. */
+    /** Linux accepts a slice from version 6.12 on, and shows it only if it was built with scheduler debugging. */
+    private static void assertSlice(ClusterUnderTest cluster, String name, long nanos) throws IOException {
+        String[] version = System.getProperty("os.version").split("\\D", -1);
+        if (100 * Integer.parseInt(version[0]) + Integer.parseInt(version[1]) >= 612
+                && Files.exists(Path.of("/proc/self/sched"))) {
+            assertThat(files(cluster, name, "sched"))
+                    .as(name)
+                    .anySatisfy(text -> assertThat(text).containsPattern("se\\.slice +: +" + nanos + "\n"));
+        }
+    }
+
     private static List<Integer> stat(ClusterUnderTest cluster, String name, int field) throws IOException {
-        List<Integer> values = new ArrayList<>();
+        return files(cluster, name, "stat").stream()
+                .map(text ->
+                        Integer.valueOf(text.substring(text.lastIndexOf(')')).split(" ", -1)[field - 2]))
+                .toList();
+    }
+
+    /** Returns a file of each thread with this name, which Linux shortens to 15 characters. */
+    private static List<String> files(ClusterUnderTest cluster, String name, String file) throws IOException {
+        List<String> texts = new ArrayList<>();
         try (Stream<Path> threads = Files.list(Path.of("/proc/" + cluster.pid() + "/task"))) {
             for (Path thread : threads.toList()) {
-                String[] parts = Files.readString(thread.resolve("stat")).split("\\(" + name + "\\) ", 2);
-                if (parts.length == 2) {
-                    values.add(Integer.valueOf(parts[1].split(" ", -1)[field - 3]));
+                if (Files.readString(thread.resolve("comm")).strip().equals(name)) {
+                    texts.add(Files.readString(thread.resolve(file)));
                 }
             }
         }
-        return values;
+        return texts;
     }
 }

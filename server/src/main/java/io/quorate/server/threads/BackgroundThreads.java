@@ -3,7 +3,7 @@ package io.quorate.server.threads;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 
-/** Threads for work that takes a core for seconds. They have a lower priority than those that serve requests. */
+/** Threads for work that takes a core for seconds. Those that serve requests interrupt them (ADR 73, 91). */
 public final class BackgroundThreads {
 
     /** A third of the usual share of a busy core. With less, a garbage collection could wait long for such a thread. */
@@ -11,17 +11,27 @@ public final class BackgroundThreads {
 
     private BackgroundThreads() {}
 
-    /** Returns a factory of daemon threads. */
+    /** Returns a factory of daemon threads with a lower priority. */
     public static ThreadFactory named(String name) {
+        return factory(name, NICENESS);
+    }
+
+    /** The same with the usual share of a busy core, for work that must keep up with the requests. */
+    public static ThreadFactory withFullShare(String name) {
+        return factory(name, 0);
+    }
+
+    private static ThreadFactory factory(String name, int niceness) {
         return work -> Thread.ofPlatform().daemon().name(name).unstarted(() -> {
-            LinuxScheduler.nice(NICENESS);
+            LinuxScheduler.nice(niceness);
+            LinuxScheduler.set(LinuxScheduler.THIS_THREAD, LinuxScheduler.Role.YIELDS);
             work.run();
         });
     }
 
-    /** Runs an action that starts native threads, so that they have the lower priority, and waits for it. */
-    public static void startNative(String name, Runnable action) {
-        CompletableFuture.runAsync(action, work -> named(name).newThread(work).start())
+    /** Runs an action that starts native threads, so that they are scheduled like the factory's, and waits for it. */
+    public static void startNative(ThreadFactory factory, Runnable action) {
+        CompletableFuture.runAsync(action, work -> factory.newThread(work).start())
                 .join();
     }
 }

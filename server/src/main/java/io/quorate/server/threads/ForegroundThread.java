@@ -59,7 +59,8 @@ public final class ForegroundThread {
         }
         if (isSaturated(nowNanos) != isBatch) {
             isBatch = !isBatch;
-            LinuxScheduler.setBatch(isBatch);
+            LinuxScheduler.set(
+                    LinuxScheduler.THIS_THREAD, isBatch ? LinuxScheduler.Role.WAITS : LinuxScheduler.Role.PREEMPTS);
         }
     }
 

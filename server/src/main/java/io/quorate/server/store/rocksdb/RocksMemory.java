@@ -37,10 +37,13 @@ public final class RocksMemory implements AutoCloseable {
     /** Loads the native library, and fails if it cannot. The memory itself is allocated on demand. */
     public static RocksMemory allocate(RocksSettings settings) throws StoreOpenException {
         RocksLibrary.load();
-        Env.getDefault().setBackgroundThreads(STORES_PER_PROCESS, Priority.HIGH);
+        BackgroundThreads.startNative(
+                BackgroundThreads.withFullShare("flush"),
+                () -> Env.getDefault().setBackgroundThreads(STORES_PER_PROCESS, Priority.HIGH));
         int compactions = STORES_PER_PROCESS * (settings.backgroundJobs() - 1);
         BackgroundThreads.startNative(
-                "compaction", () -> Env.getDefault().setBackgroundThreads(compactions, Priority.LOW));
+                BackgroundThreads.named("compaction"),
+                () -> Env.getDefault().setBackgroundThreads(compactions, Priority.LOW));
         return new RocksMemory(settings);
     }
 

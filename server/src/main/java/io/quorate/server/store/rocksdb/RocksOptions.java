@@ -47,6 +47,9 @@ final class RocksOptions implements AutoCloseable {
     /** The files in level 0 that start a compaction. Checkpoints are small, so this is twice RocksDB's default. */
     private static final int COMPACTION_FILES = 8;
 
+    /** The data has this many more, because each of its compactions rewrites the whole level below (ADR 91). */
+    private static final int EXTRA_DATA_FILES = 6;
+
     /** RocksDB's defaults for the numbers of such files that slow writes down and stop them. */
     private static final int SLOWDOWN_FILES = 20;
 
@@ -58,12 +61,15 @@ final class RocksOptions implements AutoCloseable {
     private static final long BASE_LEVEL_BYTES = 256L << 20;
 
     /** With this many files in level 0, compactions are not paced. */
-    static final int BEHIND_FILES = COMPACTION_FILES + 4;
+    static final int BEHIND_FILES = COMPACTION_FILES + EXTRA_DATA_FILES + 4;
 
-    /** Paced work pauses after each read or write of this size, which takes a few milliseconds. */
-    private static final long IO_BYTES = 256L << 10;
+    /** A paced flush pauses after each write of this size, which takes less than a millisecond. */
+    private static final long WRITE_BYTES = 64L << 10;
 
-    private static final long PACING_MICROS = 10_000;
+    private static final long READ_AHEAD_BYTES = 256L << 10;
+
+    /** A paced compaction works for about a sixth of each such period. */
+    private static final long PACING_MICROS = 4_000;
 
     /** A file system that discards the blocks of a large file at once holds up the log's writes meanwhile. */
     private static final long DELETION_CHUNK_BYTES = 512L << 10;
@@ -118,8 +124,8 @@ final class RocksOptions implements AutoCloseable {
                 .setWriteBufferManager(memory.writeBuffers())
                 .setMaxBackgroundJobs(memory.settings().backgroundJobs())
                 .setRateLimiter(limiter)
-                .setCompactionReadaheadSize(IO_BYTES)
-                .setWritableFileMaxBufferSize(IO_BYTES)
+                .setCompactionReadaheadSize(READ_AHEAD_BYTES)
+                .setWritableFileMaxBufferSize(WRITE_BYTES)
                 .setSstFileManager(files)
                 .setBytesPerSync(BYTES_PER_SYNC)
                 .setStrictBytesPerSync(true)
@@ -134,10 +140,14 @@ final class RocksOptions implements AutoCloseable {
     }
 
     private ColumnFamilyOptions options(RocksMemory memory, RocksFamily family) {
+        int extraFiles = family == RocksFamily.DATA ? EXTRA_DATA_FILES : 0;
         return switch (family) {
             case UNUSED -> options(memory, DEFAULT_BUFFER_BYTES);
             case DATA, IDEMPOTENCY, EXPIRY ->
                 options(memory, RECORDS_BUFFER_BYTES)
+                        .setLevel0FileNumCompactionTrigger(COMPACTION_FILES + extraFiles)
+                        .setLevel0SlowdownWritesTrigger(SLOWDOWN_FILES + extraFiles)
+                        .setLevel0StopWritesTrigger(STOP_FILES + extraFiles)
                         .setMinBlobSize(MIN_BLOB_BYTES)
                         .setBlobFileSize(FILE_BYTES)
                         .setBlobCompressionType(CompressionType.LZ4_COMPRESSION)
@@ -181,8 +191,9 @@ final class RocksOptions implements AutoCloseable {
         return corruptionListener;
     }
 
-    /** Returns the options that allow this many more files in level 0 than usual. */
-    static MutableColumnFamilyOptions level0(int extraFiles) {
+    /** Returns the options that allow this many more files of data in level 0 than usual. */
+    static MutableColumnFamilyOptions level0(int deferredFiles) {
+        int extraFiles = EXTRA_DATA_FILES + deferredFiles;
         return MutableColumnFamilyOptions.builder()
                 .setLevel0FileNumCompactionTrigger(COMPACTION_FILES + extraFiles)
                 .setLevel0SlowdownWritesTrigger(SLOWDOWN_FILES + extraFiles)

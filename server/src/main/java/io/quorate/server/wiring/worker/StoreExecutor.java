@@ -8,6 +8,7 @@ import io.quorate.core.port.SnapshotSink;
 import io.quorate.core.port.SnapshotSource;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.worker.WorkerCore;
+import io.quorate.server.threads.BackgroundThreads;
 import io.quorate.server.threads.ForegroundThread;
 import io.quorate.server.wiring.Clock;
 import io.quorate.server.wiring.Scrubber;
@@ -81,8 +82,7 @@ final class StoreExecutor {
         this.core = core;
         this.snapshots = new SnapshotReader(core);
         this.clock = clock;
-        this.writer = Executors.newSingleThreadExecutor(
-                Thread.ofPlatform().daemon().name(name + "-store").factory());
+        this.writer = Executors.newSingleThreadExecutor(BackgroundThreads.withFullShare(name + "-store"));
         this.scanner = Executors.newSingleThreadExecutor(
                 Thread.ofPlatform().daemon().name(name + "-scan").factory());
         this.scrubber = new Scrubber(name, store, this::corrupted, clock);

@@ -16,6 +16,7 @@ import io.quorate.core.wire.LogRecordCodecV1;
 import io.quorate.core.worker.Withdrawals;
 import io.quorate.core.worker.WorkerCore;
 import io.quorate.server.threads.ForegroundThread;
+import io.quorate.server.threads.JvmThreads;
 import io.quorate.server.wiring.Clock;
 import io.quorate.server.wiring.RequestIds;
 import io.vertx.core.Context;
@@ -119,6 +120,7 @@ final class WorkerLoop implements StoreExecutor.Core {
         this.batcher = batcher;
         this.store = store;
         this.reportNow = reportNow;
+        JvmThreads.schedule();
         input(_ -> {});
     }
 

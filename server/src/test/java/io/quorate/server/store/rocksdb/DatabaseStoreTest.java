@@ -164,7 +164,7 @@ class DatabaseStoreTest {
     void compactionWaitsWhileSnapshotsArrive() {
         byte[] text = new byte[50_000];
         new Random(1).nextBytes(text);
-        for (int partition = 1; partition <= 8; partition++) {
+        for (int partition = 1; partition <= 14; partition++) {
             store.write(
                     meta(0, 0, partition),
                     List.of(put("k", record(partition, HexFormat.of().formatHex(text)))));
@@ -172,7 +172,7 @@ class DatabaseStoreTest {
         }
         store.sync();
         Rocks.awaitQuiet(store);
-        assertThat(store.property("rocksdb.live-sst-files-size")).isGreaterThan(600_000);
+        assertThat(store.property("rocksdb.live-sst-files-size")).isGreaterThan(1_200_000);
 
         store.sync();
         Rocks.awaitQuiet(store);
