@@ -8,11 +8,10 @@ import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 import io.quorate.api.Bytes;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.nio.ByteOrder;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,8 +51,6 @@ final class CacheShard {
     private static final int IS_REFERENCED = 11;
     private static final int KEY = 12;
 
-    private static final ValueLayout.OfLong PREFIX = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
-
     private static final class Chunk {
         private final int number;
         private final MemorySegment memory = Arena.ofAuto().allocate(CHUNK_BYTES, ALIGNMENT);
@@ -75,6 +72,10 @@ final class CacheShard {
         int field(int position, int offset) {
             return memory.get(JAVA_SHORT, position + offset);
         }
+
+        ByteBuffer key(int position) {
+            return memory.asByteBuffer().slice(position + KEY, field(position, KEY_LENGTH));
+        }
     }
 
     private final long limitBytes;
@@ -85,7 +86,7 @@ final class CacheShard {
     private int purgeHand;
     private long emptyBytes;
     private long discards;
-    private @Nullable LongPredicate isReachable;
+    private @Nullable Predicate<ByteBuffer> isReachable;
 
     CacheShard(long limitBytes) {
         this.limitBytes = limitBytes;
@@ -134,9 +135,9 @@ final class CacheShard {
         }
     }
 
-    /** Frees in time the entries whose keys do not start with a number that passes this test. */
-    void retain(LongPredicate prefixes) {
-        isReachable = prefixes;
+    /** Frees in time the entries whose keys fail this test. */
+    void retain(Predicate<ByteBuffer> keys) {
+        isReachable = keys;
         discards++;
     }
 
@@ -226,7 +227,7 @@ final class CacheShard {
         for (int position = 0; position < chunk.end; position += chunk.field(position, ROOM)) {
             if (chunk.memory.get(JAVA_BOOLEAN, position + IS_LIVE)
                     && ((dropsEmpty && chunk.field(position, VALUE_LENGTH) == 0)
-                            || (isReachable != null && !isReachable.test(chunk.memory.get(PREFIX, position + KEY))))) {
+                            || (isReachable != null && !isReachable.test(chunk.key(position))))) {
                 remove(chunk, position);
             }
         }

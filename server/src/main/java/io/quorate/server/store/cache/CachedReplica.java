@@ -1,6 +1,7 @@
 package io.quorate.server.store.cache;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.StoredChange;
 import java.nio.ByteBuffer;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 public final class CachedReplica {
     private static final byte[] UNKNOWN = {};
 
+    /** With more dropped ranges than this, all pages are cleared instead. */
+    private static final int MAX_DROPPED_RANGES = 1_024;
+
     private final RecordCache cache;
     private final KeyFilter filter;
 
@@ -25,6 +29,9 @@ public final class CachedReplica {
     private final AtomicLong keysPrefix = new AtomicLong();
 
     private final AtomicLong pagesPrefix = new AtomicLong();
+
+    /** The pages whose entries are obsolete. They are read from the store. */
+    private volatile KeyRanges dropped = KeyRanges.NONE;
 
     /** Odd during a write. */
     private final AtomicLong version = new AtomicLong();
@@ -65,6 +72,9 @@ public final class CachedReplica {
         if (space == Space.KEYS && filter.excludes(key)) {
             return null;
         }
+        if (space == Space.PAGES && dropped.contains(key)) {
+            return store.get();
+        }
         byte[] record = space.isClientData() ? new Entry(space, key).get() : UNKNOWN;
         return isUnknown(record) ? store.get() : record;
     }
@@ -93,7 +103,7 @@ public final class CachedReplica {
      * Runs a write to the store, and caches its changes. If it fails, the replica's cache is cleared.
      *
      * @param changes without the pages of a collection that they drop
-     * @param write must {@link #remove} or {@link #clear} whatever else it deletes
+     * @param write must {@link #remove}, {@link #dropPages} or {@link #clear} whatever else it deletes
      */
     public <T> T write(List<StoredChange> changes, Supplier<T> write) {
         version.incrementAndGet();
@@ -139,8 +149,20 @@ public final class CachedReplica {
         }
     }
 
-    public void clear(Space space) {
-        cache.discard(prefix(space).getAndSet(cache.newPrefix()));
+    /** Removes pages without visiting them, and keeps those of other collections. */
+    public void dropPages(KeyRanges pages) {
+        dropped = dropped.union(pages);
+        if (dropped.bounds().size() > 2 * MAX_DROPPED_RANGES) {
+            clearPages();
+        } else {
+            cache.discard(pagesPrefix.get(), dropped);
+        }
+    }
+
+    private void clearPages() {
+        cache.discard(pagesPrefix.getAndSet(cache.newPrefix()));
+        // Only now, so that no reader finds an obsolete entry under the old prefix.
+        dropped = KeyRanges.NONE;
     }
 
     private AtomicLong prefix(Space space) {
@@ -148,8 +170,8 @@ public final class CachedReplica {
     }
 
     public void clear() {
-        clear(Space.KEYS);
-        clear(Space.PAGES);
+        cache.discard(keysPrefix.getAndSet(cache.newPrefix()));
+        clearPages();
     }
 
     /** The replica is gone. */

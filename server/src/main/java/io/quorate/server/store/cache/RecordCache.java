@@ -1,9 +1,12 @@
 package io.quorate.server.store.cache;
 
+import io.quorate.api.Bytes;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.server.threads.BackgroundThreads;
+import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
@@ -28,7 +31,9 @@ public final class RecordCache {
 
     private final List<CacheShard> shards;
     private final AtomicLong lastPrefix = new AtomicLong();
-    private final Set<Long> prefixes = ConcurrentHashMap.newKeySet();
+
+    /** The prefixes in use, each with the keys under it that are no longer looked up. */
+    private final Map<Long, KeyRanges> prefixes = new ConcurrentHashMap<>();
 
     public RecordCache(long limitBytes) {
         shards = Stream.generate(() -> new CacheShard(limitBytes / SHARDS))
@@ -54,18 +59,38 @@ public final class RecordCache {
     /** Returns a prefix that no cached key has. */
     long newPrefix() {
         long prefix = lastPrefix.incrementAndGet();
-        prefixes.add(prefix);
+        prefixes.put(prefix, KeyRanges.NONE);
         return prefix;
     }
 
     /** Lets other entries take the memory of those with this prefix. */
     void discard(long prefix) {
-        if (prefixes.remove(prefix)) {
-            for (CacheShard shard : shards) {
-                synchronized (shard) {
-                    shard.retain(prefixes::contains);
-                }
+        if (prefixes.remove(prefix) != null) {
+            schedulePurge();
+        }
+    }
+
+    /** Like {@link #discard(long)}, for some keys under the prefix. They include those of earlier calls. */
+    void discard(long prefix, KeyRanges keys) {
+        prefixes.replace(prefix, keys);
+        schedulePurge();
+    }
+
+    private void schedulePurge() {
+        for (CacheShard shard : shards) {
+            synchronized (shard) {
+                shard.retain(this::isReachable);
             }
         }
+    }
+
+    private boolean isReachable(ByteBuffer prefixedKey) {
+        KeyRanges discarded = prefixes.get(prefixedKey.getLong());
+        if (discarded == null || discarded.isEmpty()) {
+            return discarded != null;
+        }
+        byte[] key = new byte[prefixedKey.remaining()];
+        prefixedKey.get(key);
+        return !discarded.contains(Bytes.wrap(key));
     }
 }

@@ -147,14 +147,15 @@ final class DatabaseStore implements KeyValueStore {
                 earliestExpiry = Math.min(earliestExpiry, batch.putRecord(partition, state.keyGeneration(), change));
             }
         }
-        batch.deleteKeys(dropped);
+        KeyRanges droppedKeys = dataKeys(state, Space.PAGES, dropped);
+        batch.deleteKeys(droppedKeys);
         if (!cleared.isEmpty()) {
             cached(state).clear();
         } else if (!dropped.isEmpty()) {
-            cached(state).clear(Space.PAGES);
+            cached(state).dropPages(dropped);
         }
         replicas.change(batch, current, state);
-        return new Written(deleted, dropped, earliestExpiry);
+        return new Written(deleted, droppedKeys, earliestExpiry);
     }
 
     private CachedReplica cached(ReplicaState state) {
@@ -166,12 +167,13 @@ final class DatabaseStore implements KeyValueStore {
      * its range.
      */
     private KeyRanges drop(RocksBatch batch, ReplicaState state, Bytes id, KeyRanges deleted) {
-        KeyRanges range = dataKeys(state, Space.PAGES, new KeyRanges(List.of(id, PageKeys.end(id))));
+        KeyRanges range = new KeyRanges(List.of(id, PageKeys.end(id)));
+        List<Bytes> bounds = dataKeys(state, Space.PAGES, range).bounds();
         List<byte[]> pages = new ArrayList<>();
         try (RocksCursor cursor = database.cursor(
                 RocksFamily.DATA,
-                range.bounds().getFirst().toArray(),
-                range.bounds().getLast().toArray(),
+                bounds.getFirst().toArray(),
+                bounds.getLast().toArray(),
                 null,
                 RocksRecords.MAX_TOMBSTONES)) {
             for (; cursor.valid(); cursor.next()) {

@@ -76,7 +76,7 @@ class CacheShardTest {
     void theMemoryOfUnreachableEntriesIsReused() {
         shard = new CacheShard(64 * MIB);
         IntStream.range(0, 4_000).forEach(key -> put(key, 1_000));
-        shard.retain(key -> key >= 3_000);
+        shard.retain(key -> key.getLong() >= 3_000);
         IntStream.range(4_000, 7_000).forEach(key -> put(key, 1_000));
 
         assertThat(shard.bytes()).isLessThan(5 * MIB);

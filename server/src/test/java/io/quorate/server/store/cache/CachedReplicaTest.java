@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.StoredChange;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -71,6 +73,36 @@ class CachedReplicaTest {
                 }));
 
         assertThat(cached(replica, Space.KEYS)).isEqualTo(MISS);
+    }
+
+    @Test
+    void aDroppedPageStaysUncachedHoweverManyDropsFollow() {
+        replica.read(Space.PAGES, KEY, () -> bytes("stored"));
+        dropPages("k");
+
+        for (int other = 0; other < 1_100; other++) {
+            assertThat(cached(replica, Space.PAGES)).isEqualTo(MISS);
+            dropPages(other + ":");
+        }
+    }
+
+    @Test
+    void newPagesTakeTheMemoryOfDroppedOnes() {
+        for (int collection = 0; collection < 20; collection++) {
+            for (int page = 0; page < 2_000; page++) {
+                replica.read(Space.PAGES, Bytes.utf8(collection + ":" + page), () -> new byte[1_000]);
+            }
+            if (collection > 0) {
+                dropPages(collection + ":");
+            }
+        }
+
+        assertThat(IntStream.range(0, 2_000))
+                .allMatch(page -> replica.peek(Space.PAGES, Bytes.utf8("0:" + page), () -> null) != null);
+    }
+
+    private void dropPages(String prefix) {
+        replica.dropPages(new KeyRanges(List.of(Bytes.utf8(prefix), Bytes.utf8(prefix + "~"))));
     }
 
     private void write(String record, Supplier<Boolean> store) {

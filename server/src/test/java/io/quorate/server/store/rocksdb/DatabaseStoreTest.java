@@ -16,6 +16,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.log.KeyRanges;
+import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.SnapshotSink;
@@ -124,6 +125,22 @@ class DatabaseStoreTest {
 
         assertThat(store.readCached(5, Space.KEYS, key("a"))).contains(new Stored(Optional.of(record(2, "new"))));
         assertThat(store.readCached(5, Space.KEYS, key("b"))).contains(new Stored(Optional.empty()));
+    }
+
+    @Test
+    void droppingALargeCollectionLeavesOtherPagesCached() {
+        Bytes large = StoreSamples.pagesId("", 1);
+        Bytes other = StoreSamples.pagesId("", 2);
+        store.write(meta(5, 0, 1), StoreSamples.pages(large, 1_100));
+        store.write(meta(5, 0, 2), StoreSamples.pages(other, 1_100));
+        store.sync();
+
+        store.write(meta(5, 0, 3), List.of(StoreSamples.deletePage(large)));
+
+        assertThat(StoreSamples.pages(other, 1_100))
+                .allMatch(page ->
+                        store.readCached(5, Space.PAGES, page.key()).equals(Optional.of(new Stored(page.record()))));
+        assertThat(store.read(5, Space.PAGES, PageKeys.page(large, 7))).isEmpty();
     }
 
     /** A slow machine cannot fail this, because the limit is a lower bound on the time. */
