@@ -6,6 +6,7 @@ import java.util.Locale;
  * The measurements of one minute. Resources are the totals of all servers.
  *
  * @param number counted from 1
+ * @param stolenCores the steal time of a virtual machine, which delays servers and clients alike
  * @param firstError empty if there were no errors
  */
 public record Minute(
@@ -15,6 +16,7 @@ public record Minute(
         double p99Millis,
         double maxMillis,
         double cores,
+        double stolenCores,
         double writtenMegabytesPerSecond,
         long memoryMebibytes,
         long diskMebibytes,
@@ -23,13 +25,15 @@ public record Minute(
     public String text() {
         return String.format(
                         Locale.ROOT,
-                        "%-7s %3d   p50 %5.1f   p99 %7.1f   max %7.1f ms   %.2f cores   %5.1f MB/s   %,d MiB, %,d on disk",
+                        "%-7s %3d   p50 %5.1f   p99 %7.1f   max %7.1f ms   %.2f cores, %.2f stolen   %5.1f MB/s"
+                                + "   %,d MiB, %,d on disk",
                         store,
                         number,
                         p50Millis,
                         p99Millis,
                         maxMillis,
                         cores,
+                        stolenCores,
                         writtenMegabytesPerSecond,
                         memoryMebibytes,
                         diskMebibytes)

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
@@ -35,8 +36,9 @@ public final class MixBenchmark {
     private final Plan plan;
     private final Store store;
     private final int servers;
-    private final Counter cpuMicros = new Counter(ProcessStats::cpuMicros);
-    private final Counter writtenBytes = new Counter(pid -> ProcessStats.io(pid, "write_bytes"));
+    private final Counter cpuMicros = new Counter(() -> ofServers(ProcessStats::cpuMicros));
+    private final Counter stolenMicros = new Counter(ProcessStats::stolenMicros);
+    private final Counter writtenBytes = new Counter(() -> ofServers(pid -> ProcessStats.io(pid, "write_bytes")));
 
     /** @param workspace used by no other store */
     public MixBenchmark(Workspace workspace, Plan plan, Store store) {
@@ -73,6 +75,7 @@ public final class MixBenchmark {
         try (PacedClients clients =
                 new PacedClients(store, servers, random -> plan.mix().next(random, plan.scale()))) {
             cpuMicros.take();
+            stolenMicros.take();
             writtenBytes.take();
             for (int minute = 1; minute <= plan.minutes(); minute++) {
                 int number = minute;
@@ -113,6 +116,7 @@ public final class MixBenchmark {
                 nanos.getValueAtPercentile(99) / NANOS_PER_MILLI,
                 nanos.getMaxValue() / NANOS_PER_MILLI,
                 cpuMicros.take() / 1e6 / MINUTE.toSeconds(),
+                stolenMicros.take() / 1e6 / MINUTE.toSeconds(),
                 writtenBytes.take() / 1e6 / MINUTE.toSeconds(),
                 new ResourceUsage(store.processes()).memoryBytes() >> 20,
                 DiskUsage.bytes(workspace.directory()) >> 20,
@@ -120,21 +124,26 @@ public final class MixBenchmark {
                 errors.isEmpty() ? "" : errors.getFirst());
     }
 
-    /** A counter of each process, which Linux adds to that of its parent when it has ended. */
-    private final class Counter {
-        private final LongUnaryOperator ofProcess;
+    /** Sums a counter of each process, which Linux adds to that of its parent when it has ended. */
+    private long ofServers(LongUnaryOperator ofProcess) {
+        return store.processes().stream()
+                .mapToLong(ProcessHandle::pid)
+                .map(ofProcess)
+                .sum();
+    }
+
+    private static final class Counter {
+        private final LongSupplier source;
         private long total;
 
-        Counter(LongUnaryOperator ofProcess) {
-            this.ofProcess = ofProcess;
+        Counter(LongSupplier source) {
+            this.source = source;
         }
 
         /** Returns the growth since the previous call. */
         long take() {
             long before = total;
-            total = store.processes().stream()
-                    .mapToLong(process -> ofProcess.applyAsLong(process.pid()))
-                    .sum();
+            total = source.getAsLong();
             return total - before;
         }
     }

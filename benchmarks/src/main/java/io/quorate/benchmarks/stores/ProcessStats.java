@@ -13,6 +13,7 @@ public final class ProcessStats {
 
     private static final int USER_TIME = 11;
     private static final int TIMES_END = 15;
+    private static final int STEAL_TIME = 8;
     private static final long KIBI = 1_024;
 
     private ProcessStats() {}
@@ -30,6 +31,16 @@ public final class ProcessStats {
             ticks += Long.parseLong(fields[i]);
         }
         return ticks * MICROS_PER_TICK;
+    }
+
+    /** Returns the CPU microseconds that the hypervisor has withheld from all processes, or 0 if that is unknown. */
+    public static long stolenMicros() {
+        return stolenMicros(text(Path.of("/proc/stat")));
+    }
+
+    static long stolenMicros(String stat) {
+        String[] fields = stat.split("\\s+", -1);
+        return fields.length > STEAL_TIME ? Long.parseLong(fields[STEAL_TIME]) * MICROS_PER_TICK : 0;
     }
 
     /** Returns the proportional set size (PSS) of the process, or 0 if it has exited. */
@@ -68,8 +79,12 @@ public final class ProcessStats {
     }
 
     private static String text(long pid, String file) {
+        return text(Path.of("/proc", Long.toString(pid), file));
+    }
+
+    private static String text(Path file) {
         try {
-            return Files.readString(Path.of("/proc", Long.toString(pid), file), StandardCharsets.UTF_8);
+            return Files.readString(file, StandardCharsets.UTF_8);
         } catch (IOException gone) {
             return "";
         }

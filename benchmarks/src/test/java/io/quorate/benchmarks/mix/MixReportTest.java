@@ -10,7 +10,8 @@ class MixReportTest {
             List.of(minute(1, 50_000, 2), minute(2, 1_000, 0), minute(3, 100, 0), minute(4, 1, 0), minute(5, 10, 1)));
 
     private static Minute minute(int number, double p99Millis, int errors) {
-        return new Minute("Quorate", number, 0.5, p99Millis, 2 * p99Millis, number, 10, 100L * number, 7, errors, "");
+        return new Minute(
+                "Quorate", number, 0.5, p99Millis, 2 * p99Millis, number, 0, 10, 100L * number, 7, errors, "");
     }
 
     @Test

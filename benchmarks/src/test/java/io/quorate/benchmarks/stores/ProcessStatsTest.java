@@ -14,6 +14,12 @@ class ProcessStatsTest {
     }
 
     @Test
+    void stealTimeIsThatOfAllCores() {
+        assertThat(ProcessStats.stolenMicros("cpu  1 2 3 4 5 6 7 80 9 10\ncpu0 1 2 3 4 5 6 7 30 9 10\n"))
+                .isEqualTo(80 * 10_000);
+    }
+
+    @Test
     void memoryIsTheProportionalShare() {
         assertThat(ProcessStats.memoryBytes("Rss:   1696 kB\nPss:    317 kB\nPss_Dirty:  116 kB\n"))
                 .isEqualTo(317 * 1_024);
