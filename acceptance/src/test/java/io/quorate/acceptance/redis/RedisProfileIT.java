@@ -122,6 +122,13 @@ class RedisProfileIT {
     }
 
     private static void evictionsAreAnnouncedAndCounted(ClusterUnderTest cluster, Jedis redis) throws IOException {
+        // The leader learns the limit with a heartbeat. Until then, it would accept keys that are evicted first.
+        for (String worker : cluster.workers()) {
+            try (Jedis each = connect(cluster, worker)) {
+                each.select(5);
+                await().atMost(TIMEOUT).until(() -> each.info("memory").contains("maxmemory:1048576"));
+            }
+        }
         redis.select(5);
         redis.configSet("notify-keyspace-events", "Ee");
         try (RedisConnection subscriber =
