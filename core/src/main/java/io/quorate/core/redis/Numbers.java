@@ -24,6 +24,8 @@ public final class Numbers {
 
     private static final String NOT_FINITE = "ERR increment would produce NaN or Infinity";
 
+    private static final List<String> INFINITIES = List.of("INF", "+INF", "-INF", "INFINITY", "+INFINITY", "-INFINITY");
+
     private Numbers() {}
 
     public static long add(long number, long amount) throws CommandException {
@@ -62,8 +64,7 @@ public final class Numbers {
     }
 
     public static boolean isInfinite(Bytes given) {
-        return given.length() <= "-INFINITY".length()
-                && Arguments.keyword(given).matches("[+-]?INF(INITY)?");
+        return given.length() <= "-INFINITY".length() && INFINITIES.contains(Arguments.keyword(given));
     }
 
     /** Parses a decimal; empty if Redis rejects it too. */

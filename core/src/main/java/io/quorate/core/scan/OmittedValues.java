@@ -4,9 +4,12 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** A scan of keys replaces each string value with its size, in decimal digits. Before 0.3.0 it sent no bytes. */
 public final class OmittedValues {
+    private static final Pattern SIZE = Pattern.compile("\\d{1,9}");
+
     private OmittedValues() {}
 
     /** Returns the record as a scan of keys reports it. */
@@ -20,6 +23,6 @@ public final class OmittedValues {
 
     /** Returns the size in bytes of the value that was omitted; empty for a collection, or if it is unknown. */
     public static Optional<Integer> size(Value omitted) {
-        return omitted.bytes().asUtf8().filter(text -> text.matches("\\d{1,9}")).map(Integer::valueOf);
+        return omitted.bytes().asUtf8().filter(SIZE.asMatchPredicate()).map(Integer::valueOf);
     }
 }

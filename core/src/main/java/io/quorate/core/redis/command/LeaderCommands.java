@@ -132,6 +132,9 @@ public final class LeaderCommands {
 
     /** Returns the stored keys that an atomic command only watches, or uses in {@linkplain #isBlind blind} commands. */
     public static Set<Bytes> blindKeys(AtomicCommand atomicCommand, int database) {
+        if (atomicCommand instanceof Arguments alone && !isBlind(alone)) {
+            return new LinkedHashSet<>();
+        }
         Set<Bytes> blind = new LinkedHashSet<>(atomicCommand.watched().keySet());
         Set<Bytes> others = new LinkedHashSet<>();
         for (Arguments command : atomicCommand.commands()) {

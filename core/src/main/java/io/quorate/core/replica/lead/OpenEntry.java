@@ -54,10 +54,10 @@ final class OpenEntry {
     private int bytes;
 
     /** The positions in the open entry of the changes to keys, pages and rows that later ones may replace. */
-    private final Map<Bytes, Integer> replaceableKeys = new HashMap<>();
+    private Map<Bytes, Integer> replaceableKeys = new HashMap<>();
 
-    private final Map<Bytes, Integer> replaceablePages = new HashMap<>();
-    private final Map<Bytes, Integer> replaceableRows = new HashMap<>();
+    private Map<Bytes, Integer> replaceablePages = new HashMap<>();
+    private Map<Bytes, Integer> replaceableRows = new HashMap<>();
     private final Set<Bytes> markers = new HashSet<>();
 
     private Consumer<Change> listener = _ -> {};
@@ -366,9 +366,14 @@ final class OpenEntry {
         closedMillis = logTimeMillis;
         closedOffset = offset;
         changes.clear();
-        replaceableKeys.clear();
-        replaceablePages.clear();
-        replaceableRows.clear();
+        replaceableKeys = emptied(replaceableKeys);
+        replaceablePages = emptied(replaceablePages);
+        replaceableRows = emptied(replaceableRows);
         bytes = 0;
+    }
+
+    /** Clearing a map would take as long as for the largest entry so far. */
+    private static Map<Bytes, Integer> emptied(Map<Bytes, Integer> positions) {
+        return positions.isEmpty() ? positions : new HashMap<>();
     }
 }
