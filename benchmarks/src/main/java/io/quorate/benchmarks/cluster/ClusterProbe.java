@@ -40,9 +40,14 @@ final class ClusterProbe implements AutoCloseable {
         if (!reply.isSuccess()) {
             throw new IllegalStateException("POST " + target + " failed: " + reply);
         }
+        poll(target, timeout, done);
+    }
+
+    /** Tests a condition once a second until it holds. */
+    static void poll(String operation, Duration timeout, BooleanSupplier done) {
         for (long polls = 0; !done.getAsBoolean(); polls++) {
             if (polls == timeout.toSeconds() || !Pause.millis(1_000)) {
-                throw new IllegalStateException("%s has not finished after %d s.".formatted(target, polls));
+                throw new IllegalStateException("%s has not finished after %d s.".formatted(operation, polls));
             }
         }
     }

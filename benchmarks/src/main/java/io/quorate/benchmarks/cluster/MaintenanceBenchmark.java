@@ -106,7 +106,10 @@ public final class MaintenanceBenchmark {
             for (int worker = 1; worker <= cluster.workers(); worker++) {
                 control.stop("w" + worker);
                 control.start("w" + worker);
-                probe.await("healthy", TIMEOUT, now -> now.isHealthy(cluster.workers()));
+                ClusterProbe.poll(
+                        "The restart of w" + worker,
+                        TIMEOUT,
+                        () -> probe.status().isHealthy(cluster.workers()));
                 Pause.millis(WARM_UP_MILLIS);
             }
         } catch (CommandFailedException e) {

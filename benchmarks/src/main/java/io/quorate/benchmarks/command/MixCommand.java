@@ -46,7 +46,11 @@ public final class MixCommand extends ClusterCommand {
             description = "The load: ${COMPLETION-CANDIDATES}. Default: sessions.")
     private Mix mix = Mix.SESSIONS;
 
-    @Option(names = "--minutes", paramLabel = "N", defaultValue = "30", description = "For each store. Default: 30.")
+    @Option(
+            names = "--minutes",
+            paramLabel = "N",
+            defaultValue = "30",
+            description = "For each store, or until its event ends. Default: 30.")
     private int minutes;
 
     @Option(names = "--scale", paramLabel = "N", defaultValue = "1", description = "A factor for the size of the data.")

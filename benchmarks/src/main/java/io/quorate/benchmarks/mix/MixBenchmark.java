@@ -77,11 +77,14 @@ public final class MixBenchmark {
             cpuMicros.take();
             stolenMicros.take();
             writtenBytes.take();
-            for (int minute = 1; minute <= plan.minutes(); minute++) {
+            // An event that outlasts the plan is measured to its end. Each has a timeout.
+            for (int minute = 1; minute <= plan.minutes() || !events.isDone(); minute++) {
                 int number = minute;
-                events = events.thenRunAsync(
-                        () -> plan.event().run(store, number),
-                        Thread.ofPlatform().daemon()::start);
+                if (minute <= plan.minutes()) {
+                    events = events.thenRunAsync(
+                            () -> plan.event().run(store, number),
+                            Thread.ofPlatform().daemon()::start);
+                }
                 for (int poll = 1; poll <= POLLS_PER_MINUTE; poll++) {
                     pollInfo();
                     clients.awaitElapsed(
