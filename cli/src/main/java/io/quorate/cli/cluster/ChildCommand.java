@@ -60,17 +60,17 @@ public final class ChildCommand {
         List<String> command = new ArrayList<>(IGNORE_TERMINAL_SIGNALS);
         command.add(java());
         command.addAll(JVM_FLAGS);
+        List<String> extraOptions = userOptions();
         if (node.isWorker()) {
             command.addAll(HugePages.options());
             command.addAll(LIMITED_INLINING);
+            long heapBytes = workerHeapBytes(flags, workers);
+            long directBytes = MemoryBudget.directOfProcess(workers, heapBytes);
+            command.addAll(memory(heapBytes, WORKER_YOUNG_BYTES, directBytes, extraOptions));
         } else {
             command.add(C1_ONLY);
+            command.addAll(memory(CONTROLLER_HEAP_BYTES, CONTROLLER_YOUNG_BYTES, CONTROLLER_HEAP_BYTES, extraOptions));
         }
-        List<String> extraOptions = userOptions();
-        command.addAll(
-                node.isWorker()
-                        ? heap(workerHeapBytes(flags, workers), WORKER_YOUNG_BYTES, extraOptions)
-                        : heap(CONTROLLER_HEAP_BYTES, CONTROLLER_YOUNG_BYTES, extraOptions));
         if (extraOptions.stream().noneMatch(ChildCommand::sizesGenerations)) {
             aotCache().ifPresent(cache -> command.add("-XX:AOTCache=" + cache));
         }
@@ -84,15 +84,19 @@ public final class ChildCommand {
     }
 
     /**
-     * Returns the heap options. If the user also sizes the heap, the generations are left to the JVM, which would
-     * reject conflicting sizes.
+     * Returns the memory options. If the user also sizes the heap, direct memory follows it, and the generations are left
+     * to the JVM, which would reject conflicting sizes.
      */
-    static List<String> heap(long bytes, long youngBytes, List<String> extraOptions) {
+    static List<String> memory(long bytes, long youngBytes, long directBytes, List<String> extraOptions) {
         if (extraOptions.stream().anyMatch(option -> option.startsWith("-Xm") || option.contains("HeapSize"))) {
             return List.of("-Xmx" + bytes);
         }
         long young = Math.min(youngBytes, bytes / 3);
-        return List.of("-Xmx" + bytes, "-Xmn" + young, "-Xms" + Math.min(bytes, young + INITIAL_OLD_GENERATION_BYTES));
+        return List.of(
+                "-Xmx" + bytes,
+                "-Xmn" + young,
+                "-Xms" + Math.min(bytes, young + INITIAL_OLD_GENERATION_BYTES),
+                "-XX:MaxDirectMemorySize=" + directBytes);
     }
 
     private static long workerHeapBytes(Map<Setting, String> flags, int workers) {

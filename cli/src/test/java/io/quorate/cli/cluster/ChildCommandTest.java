@@ -12,14 +12,19 @@ class ChildCommandTest {
 
     @Test
     void theInitialHeapIsSmall() {
-        assertThat(ChildCommand.heap(BYTES, 64L << 20, List.of("-XX:+UseSerialGC")))
-                .containsExactly("-Xmx" + BYTES, "-Xmn" + (64L << 20), "-Xms" + (96L << 20));
+        assertThat(ChildCommand.memory(BYTES, 64L << 20, 2 * BYTES, List.of("-XX:+UseSerialGC")))
+                .containsExactly(
+                        "-Xmx" + BYTES,
+                        "-Xmn" + (64L << 20),
+                        "-Xms" + (96L << 20),
+                        "-XX:MaxDirectMemorySize=" + 2 * BYTES);
     }
 
     /** The JVM does not start if its initial heap exceeds the maximum. */
     @ParameterizedTest
     @ValueSource(strings = {"-Xmx80m", "-Xms200m", "-Xmn32m", "-XX:MaxHeapSize=80m"})
     void aUserHeapOptionDisablesGenerationSizing(String option) {
-        assertThat(ChildCommand.heap(BYTES, 64L << 20, List.of(option))).containsExactly("-Xmx" + BYTES);
+        assertThat(ChildCommand.memory(BYTES, 64L << 20, 2 * BYTES, List.of(option)))
+                .containsExactly("-Xmx" + BYTES);
     }
 }

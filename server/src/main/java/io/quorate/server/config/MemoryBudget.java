@@ -1,5 +1,6 @@
 package io.quorate.server.config;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.OperatingSystemMXBean;
 import io.quorate.core.replica.rules.WorkerSettings;
 import java.lang.management.ManagementFactory;
@@ -33,11 +34,14 @@ public record MemoryBudget(long tableBytes, long workBytes, long storeBytes, lon
     public static final long MIN_DEFAULT_BYTES = 128L << 20;
     private static final long MAX_DEFAULT_BYTES = 1L << 30;
 
-    /** RocksDB gets a quarter of the memory outside the heap, and at most a quarter of the heap size. */
+    /** RocksDB gets a quarter of the memory outside the heap, and at most a quarter of the limit on direct memory. */
     private static final int STORE_DIVISOR = 4;
 
     /** The default heap of a worker in its own process. */
     private static final long DEFAULT_HEAP_BYTES = 512L << 20;
+
+    /** The launcher's maximum heap, as a part of the machine. */
+    private static final double HEAP_FRACTION = 0.4;
 
     private static final double MAX_TABLE_FRACTION = 0.625;
 
@@ -51,10 +55,10 @@ public record MemoryBudget(long tableBytes, long workBytes, long storeBytes, lon
     public static MemoryBudget inThisProcess(int workers, Settings settings) throws InvalidSettingsException {
         long heapBytes = Runtime.getRuntime().maxMemory();
         if (settings.isGiven(Setting.MEMORY)) {
-            return of(heapBytes, machineBytes(), workers, settings.bytes(Setting.MEMORY));
+            return ofHeap(heapBytes, workers, settings.bytes(Setting.MEMORY));
         }
         long defaultBytes = defaultBytes(machineBytes(), share(heapBytes, workers));
-        return of(heapBytes, machineBytes(), workers, defaultBytes).sharedBy(workers, defaultBytes);
+        return ofHeap(heapBytes, workers, defaultBytes).sharedBy(workers, defaultBytes);
     }
 
     /** The default grows only into the part of a worker's share of the heap that its requests cannot use. */
@@ -77,9 +81,8 @@ public record MemoryBudget(long tableBytes, long workBytes, long storeBytes, lon
     /** Returns the budget of each loop of a worker that has the process to itself. They divide an explicit MEMORY. */
     public static MemoryBudget ofLoop(int loops, Settings settings) throws InvalidSettingsException {
         return settings.isGiven(Setting.MEMORY)
-                ? of(
+                ? ofHeap(
                         Runtime.getRuntime().maxMemory(),
-                        machineBytes(),
                         loops,
                         Math.max(MIN_WORKER_BYTES, settings.bytes(Setting.MEMORY) / loops))
                 : inThisProcess(loops, settings);
@@ -98,7 +101,7 @@ public record MemoryBudget(long tableBytes, long workBytes, long storeBytes, lon
 
     /** Returns the budget of each worker when every worker has its own process on this machine. */
     public static MemoryBudget ofProcess(int workers, long requestedBytes) throws InvalidSettingsException {
-        return of(heapOfProcess(workers, requestedBytes), machineBytes(), 1, requestedBytes);
+        return ofHeap(heapOfProcess(workers, requestedBytes), 1, requestedBytes);
     }
 
     /** Returns the memory of the machine, or the container's limit if that is lower. */
@@ -106,7 +109,21 @@ public record MemoryBudget(long tableBytes, long workBytes, long storeBytes, lon
         return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
     }
 
-    static MemoryBudget of(long heapBytes, long machineBytes, int workers, long requestedBytes)
+    /** The record cache counts against the JVM's limit on direct memory, which defaults to that on the heap. */
+    private static MemoryBudget ofHeap(long heapBytes, int workers, long requestedBytes)
+            throws InvalidSettingsException {
+        long directBytes = Long.parseLong(ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+                .getVMOption("MaxDirectMemorySize")
+                .getValue());
+        return of(heapBytes, directBytes > 0 ? directBytes : heapBytes, machineBytes(), workers, requestedBytes);
+    }
+
+    /** Returns the limit on direct memory that gives a worker process the store caches of a worker in a shared process. */
+    public static long directOfProcess(int workers, long heapBytes) {
+        return Math.max(heapBytes, (long) (machineBytes() * HEAP_FRACTION) / workers);
+    }
+
+    static MemoryBudget of(long heapBytes, long directBytes, long machineBytes, int workers, long requestedBytes)
             throws InvalidSettingsException {
         long share = share(heapBytes, workers);
         if (share < MIN_WORKER_BYTES) {
@@ -116,7 +133,7 @@ public record MemoryBudget(long tableBytes, long workBytes, long storeBytes, lon
                     + heapOption(heapFor(workers, MIN_WORKER_BYTES)) + ".");
         }
         long tables = Math.min(requestedBytes, (long) (share * MAX_TABLE_FRACTION));
-        long offHeap = Math.clamp(machineBytes - heapBytes, 0, heapBytes);
+        long offHeap = Math.clamp(machineBytes - heapBytes, 0, directBytes);
         return new MemoryBudget(
                 tables,
                 Math.min(MAX_WORK_BYTES, share - tables),

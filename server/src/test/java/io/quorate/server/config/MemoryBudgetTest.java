@@ -15,7 +15,7 @@ class MemoryBudgetTest {
     @CsvSource({"128, 512, 4", "256, 1024, 4", "512, 2048, 4", "307, 512, 1", "614, 1024, 1", "6144, 24576, 99"})
     void allBudgetsFitIntoHalfTheHeapAndTheRemainingMemory(int heap, int machine, int workers)
             throws InvalidSettingsException {
-        MemoryBudget share = MemoryBudget.of(heap * MEBI, machine * MEBI, workers, MEMORY);
+        MemoryBudget share = budget(heap * MEBI, machine * MEBI, workers, MEMORY);
 
         assertThat(workers * (share.tableBytes() + share.workBytes())).isLessThan(heap * MEBI / 2);
         assertThat(workers * share.storeBytes()).isLessThanOrEqualTo((machine - heap) * MEBI / 2);
@@ -23,7 +23,7 @@ class MemoryBudgetTest {
 
     @Test
     void aTypicalMachineProvidesTheRequestedMemory() throws InvalidSettingsException {
-        MemoryBudget share = MemoryBudget.of(2_048 * MEBI, 8_192 * MEBI, 4, MEMORY);
+        MemoryBudget share = budget(2_048 * MEBI, 8_192 * MEBI, 4, MEMORY);
 
         assertThat(share.tableBytes()).isEqualTo(MEMORY);
         assertThat(share.storeBytes()).isEqualTo(128 * MEBI);
@@ -38,13 +38,13 @@ class MemoryBudgetTest {
 
     @Test
     void anExcessiveRequestIsReducedWithAWarning() throws InvalidSettingsException {
-        MemoryBudget share = MemoryBudget.of(512 * MEBI, 24_576 * MEBI, 1, 1_024 * MEBI);
+        MemoryBudget share = budget(512 * MEBI, 24_576 * MEBI, 1, 1_024 * MEBI);
 
         assertThat(share.tableBytes()).isEqualTo(145 * MEBI);
         assertThat(share.heapWarning(1, 1_024 * MEBI))
                 .contains("MEMORY is 1024 MiB, but the JVM heap limits it to 145 MiB. To use the full amount, set"
                         + " QUORATE_JAVA_OPTS=-Xmx3325m.");
-        assertThat(MemoryBudget.of(3_325 * MEBI, 24_576 * MEBI, 1, 1_024 * MEBI).heapWarning(1, 1_024 * MEBI))
+        assertThat(budget(3_325 * MEBI, 24_576 * MEBI, 1, 1_024 * MEBI).heapWarning(1, 1_024 * MEBI))
                 .isEmpty();
     }
 
@@ -53,24 +53,37 @@ class MemoryBudgetTest {
         assertThat(MemoryBudget.heapOfProcess(24_576 * MEBI, 4, MEMORY)).isEqualTo(512 * MEBI);
         assertThat(MemoryBudget.heapOfProcess(2_048 * MEBI, 4, MEMORY)).isEqualTo(256 * MEBI);
         long heap = MemoryBudget.heapOfProcess(32_768 * MEBI, 4, 1_024 * MEBI);
-        assertThat(MemoryBudget.of(heap, 32_768 * MEBI, 1, 1_024 * MEBI).tableBytes())
-                .isEqualTo(1_024 * MEBI);
+        assertThat(budget(heap, 32_768 * MEBI, 1, 1_024 * MEBI).tableBytes()).isEqualTo(1_024 * MEBI);
     }
 
     @Test
     void tooManyWorkersForTheHeapAreRejected() {
-        assertThatThrownBy(() -> MemoryBudget.of(256 * MEBI, 1_024 * MEBI, 20, MEMORY))
+        assertThatThrownBy(() -> budget(256 * MEBI, 1_024 * MEBI, 20, MEMORY))
                 .hasMessage("A heap of 256 MiB is too small for 20 workers. Give the JVM at least 368 MiB:"
                         + " QUORATE_JAVA_OPTS=-Xmx368m.");
     }
 
     @Test
     void theWorkersOfOneProcessDivideTheCachesButKeepTheirLimitsOnRequests() throws InvalidSettingsException {
-        MemoryBudget own = MemoryBudget.of(8_192 * MEBI, 24_576 * MEBI, 4, MEMORY);
+        MemoryBudget own = budget(8_192 * MEBI, 24_576 * MEBI, 4, MEMORY);
 
         assertThat(own.sharedBy(1, MEMORY)).isEqualTo(own);
         assertThat(own.sharedBy(4, MEMORY))
                 .isEqualTo(new MemoryBudget(64 * MEBI, own.workBytes(), own.storeBytes(), 32 * MEBI, MEBI / 4))
                 .isEqualTo(own.sharedBy(20, MEMORY));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"64, 16", "4096, 1024", "65536, 1792"})
+    void theStoreFollowsTheLimitOnDirectMemoryWithinTheMachine(long direct, long store)
+            throws InvalidSettingsException {
+        assertThat(MemoryBudget.of(1_024 * MEBI, direct * MEBI, 8_192 * MEBI, 1, MEMORY)
+                        .storeBytes())
+                .isEqualTo(store * MEBI);
+    }
+
+    private static MemoryBudget budget(long heap, long machine, int workers, long requested)
+            throws InvalidSettingsException {
+        return MemoryBudget.of(heap, heap, machine, workers, requested);
     }
 }

@@ -33,6 +33,8 @@ final class CacheShard {
     /** Bounds the search for the emptiest chunk, and a shard to 512 MiB. */
     private static final int MAX_CHUNKS = 8_192;
 
+    static final long MAX_BYTES = (long) MAX_CHUNKS * CHUNK_BYTES;
+
     /** How many chunks the hand passes for one entry. */
     private static final int MAX_SWEEPS = 4;
 

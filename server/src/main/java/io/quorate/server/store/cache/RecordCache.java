@@ -24,6 +24,11 @@ public final class RecordCache {
 
     private static final long SCANNER_IDLE_SECONDS = 30;
 
+    /** About what an entry takes for its header, prefix, padding and index slot. */
+    static final long ENTRY_OVERHEAD_BYTES = 40;
+
+    final long capacityBytes;
+
     /** Secret, so that clients cannot choose keys that collide. */
     final long seed = new SecureRandom().nextLong();
 
@@ -36,6 +41,7 @@ public final class RecordCache {
     private final Map<Long, KeyRanges> prefixes = new ConcurrentHashMap<>();
 
     public RecordCache(long limitBytes) {
+        capacityBytes = Math.min(limitBytes, SHARDS * CacheShard.MAX_BYTES);
         shards = Stream.generate(() -> new CacheShard(limitBytes / SHARDS))
                 .limit(SHARDS)
                 .toList();

@@ -26,6 +26,7 @@ import io.quorate.server.store.SpaceKey;
 import io.quorate.server.store.StoreFormat;
 import io.quorate.server.store.StoreOpenException;
 import io.quorate.server.store.cache.CachedReplica;
+import io.quorate.server.store.cache.Prewarmer;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -268,6 +269,17 @@ final class DatabaseStore implements KeyValueStore {
         RecordChunk chunk = readCurrent(
                 partition, keyGeneration -> records(partition, keyGeneration).scan(Space.KEYS, prefix, from, limit));
         return chunk == null ? RecordChunk.END : chunk;
+    }
+
+    Prewarmer.Step prewarm(int partition, Space space, Bytes from) {
+        try (var _ = database.enter()) {
+            synchronized (replicas.lock(partition)) {
+                ReplicaState now = replicas.state(partition);
+                return now == null || !now.meta().present()
+                        ? new Prewarmer.Step(0, 0, Optional.empty())
+                        : records(partition, now.keyGeneration()).prewarm(space, from);
+            }
+        }
     }
 
     private RocksRecords records(int partition, int keyGeneration) {

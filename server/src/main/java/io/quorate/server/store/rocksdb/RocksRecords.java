@@ -6,6 +6,8 @@ import io.quorate.api.Record;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.RecordChunk;
 import io.quorate.server.store.SpaceKey;
+import io.quorate.server.store.cache.CachedReplica;
+import io.quorate.server.store.cache.Prewarmer;
 import io.quorate.server.store.cache.StoredKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -53,6 +55,28 @@ record RocksRecords(
                 }
             }
         };
+    }
+
+    /** Caches some records from this key on. Requires the partition lock, so that no write replaces them meanwhile. */
+    Prewarmer.Step prewarm(Space space, Bytes from) {
+        CachedReplica cached = database.cached(partition, keyGeneration);
+        int generation = DataKeys.generation(space, keyGeneration);
+        byte[] first = DataKeys.of(partition, generation, from);
+        byte[] end = DataKeys.end(partition, generation);
+        int records = 0;
+        long bytes = 0;
+        try (RocksCursor cursor = database.cursor(RocksFamily.DATA, first, end, null, MAX_TOMBSTONES)) {
+            for (; cursor.valid(); cursor.next()) {
+                Bytes key = DataKeys.recordKey(cursor.key());
+                byte[] record = cursor.value();
+                cached.read(space, key, () -> record);
+                bytes += key.length() + record.length;
+                if (++records == KEYS_PER_STEP || bytes >= MAX_CHUNK_BYTES) {
+                    return new Prewarmer.Step(records, bytes, Optional.of(key.successor()));
+                }
+            }
+            return new Prewarmer.Step(records, bytes, cursor.stoppedAt().map(DataKeys::recordKey));
+        }
     }
 
     /** Implements {@link io.quorate.core.port.KeyValueStore#recordsFrom}. */

@@ -20,10 +20,13 @@ import io.quorate.server.files.Directories;
 import io.quorate.server.store.CorruptStoreException;
 import io.quorate.server.store.DurableFiles;
 import io.quorate.server.store.StoreOpenException;
+import io.quorate.server.store.cache.Prewarmer;
+import io.quorate.server.threads.BackgroundThreads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +77,7 @@ public final class RocksStore implements KeyValueStore {
     private final Set<Integer> unreadable = new HashSet<>();
     private volatile DatabaseStore first;
     private volatile @Nullable DatabaseStore second;
+    private volatile @Nullable Thread prewarmer;
 
     private RocksStore(Path directory, RocksMemory memory) throws IOException, StoreOpenException {
         this.directory = directory;
@@ -112,6 +116,17 @@ public final class RocksStore implements KeyValueStore {
             throw StoreOpenException.unusable(directory, e);
         } catch (UncheckedIOException e) {
             throw new StoreOpenException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** Starts to fill the record cache in the background after a delay. Call it at most once. */
+    public void prewarm(Duration delay) {
+        Set<Integer> partitions = replicas().keySet();
+        if (second == null && !partitions.isEmpty()) {
+            Thread thread = BackgroundThreads.named("prewarm")
+                    .newThread(new Prewarmer(memory.records(), first::prewarm, partitions, delay));
+            prewarmer = thread;
+            thread.start();
         }
     }
 
@@ -338,6 +353,7 @@ public final class RocksStore implements KeyValueStore {
     /** Records any detected corruption for the next startup, by creating the second database's directory. */
     @Override
     public void close() {
+        Optional.ofNullable(prewarmer).ifPresent(Thread::interrupt);
         swapLock.writeLock().lock();
         try {
             if (first.isCorrupted()) {

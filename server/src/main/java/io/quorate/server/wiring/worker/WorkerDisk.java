@@ -26,6 +26,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -40,6 +41,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class WorkerDisk {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerDisk.class);
+
+    /** The replay of the log and the catching up come first. */
+    private static final Duration PREWARM_DELAY = Duration.ofSeconds(5);
+
     private static final int MAX_ATTEMPTS = 2;
 
     private static final Set<String> NOT_QUARANTINED =
@@ -185,11 +190,12 @@ public final class WorkerDisk {
 
     private static KeyValueStore openStore(DataDirectory directory, WorkerOptions options) throws StoreOpenException {
         return switch (options.storage()) {
-            case ROCKSDB ->
-                RocksStore.open(
-                        directory.internal("rocksdb"),
-                        RocksMemory.allocate(
-                                RocksSettings.within(options.memory().storeBytes())));
+            case ROCKSDB -> {
+                RocksSettings settings = RocksSettings.within(options.memory().storeBytes());
+                RocksStore store = RocksStore.open(directory.internal("rocksdb"), RocksMemory.allocate(settings));
+                store.prewarm(PREWARM_DELAY);
+                yield store;
+            }
             case JSON -> JsonStore.open(directory.root());
         };
     }
