@@ -1,4 +1,4 @@
-/** A worker's disk use, as cells of the table of workers. */
+/** A worker's disk and cache use, as cells of the table of workers. */
 
 import { html } from "./vendor/htm-preact-standalone.js";
 import { DISK_WARNING_SHARE, diskShare } from "./advice.js";
@@ -9,13 +9,17 @@ import { span } from "./parts.js";
 export function DiskCells({ id, overview }) {
   const last = overview?.workers[id];
   if (!overview || !last) {
-    return html`<td class="muted">–</td><td class="muted">–</td>`;
+    return html`<td class="muted">–</td><td class="muted">–</td><td class="muted">–</td>`;
   }
   const { sample, ageMillis } = last;
+  const { bytes, limitBytes } = sample.cache ?? { bytes: 0, limitBytes: 0 };
   const share = diskShare(sample);
   const isFull = share >= DISK_WARNING_SHARE || overview.diskLow.includes(id);
   return html`
     <td class="nowrap numbers" title="And ${byteSize(sample.logBytes)} of write-ahead log">${byteSize(sample.storedBytes)}</td>
+    <td class="nowrap numbers" title=${limitBytes ? `${byteSize(bytes)} of ${byteSize(limitBytes)}` : null}>
+      ${limitBytes ? `${Math.round((100 * bytes) / limitBytes)} % full` : "–"}
+    </td>
     <td class="numbers ${isFull ? "warn-text" : ""}">
       <span class="share" aria-hidden="true"><i class=${isFull ? "full" : "holds"} style=${{ width: `${100 * share}%` }}></i></span>
       <span class="nowrap">${sample.freeBytes < 0 ? "unknown" : `${byteSize(sample.freeBytes)} free`}</span>

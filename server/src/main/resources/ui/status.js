@@ -42,7 +42,7 @@ export function Workers({ cluster, overview }) {
   return html`<${Card} title="Workers" name="workers">
     ${cluster.workers.length === 0
       ? html`<p class="empty">No worker has registered. Start one with <code>quorate worker</code>.</p>`
-      : html`<${Table} label="Workers" columns=${["Worker", "Status", "Heartbeat", "Leaders / replicas", "Data", "Disk", "Address"]}>
+      : html`<${Table} label="Workers" columns=${["Worker", "Status", "Heartbeat", "Leaders / replicas", "Data", "Cache", "Disk", "Address"]}>
           ${cluster.workers.map((worker) => html`<${WorkerRow} key=${worker.id} worker=${worker} most=${most} overview=${overview} />`)}
         <//>`}
   <//>`;

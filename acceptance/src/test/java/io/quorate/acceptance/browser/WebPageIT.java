@@ -122,6 +122,8 @@ class WebPageIT {
                                 new Locator.GetByRoleOptions().setName(worker).setExact(true)))
                         .isVisible();
             }
+            assertThat(workers.getByText(Pattern.compile("\\d+ % full")))
+                    .hasCount(cluster.workers().size());
             assertThat(PageBrowser.card(page, "Partitions").locator("[data-partition]"))
                     .hasCount(64);
             assertThat(PageBrowser.card(page, "Replication").getByRole(AriaRole.PROGRESSBAR))

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param freeBytes the free space of its file system, or -1 if unknown
  * @param totalBytes the size of its file system, or 0 if unknown
  * @param certificateEndMillis when its TLS certificate expires, if that is soon
+ * @param cache releases before 0.5.0 omit it
  */
 public record WorkerSample(
         long incarnation,
@@ -23,7 +24,8 @@ public record WorkerSample(
         long totalBytes,
         Optional<Long> certificateEndMillis,
         Redis redis,
-        TransactionCounts.Totals transactions) {
+        TransactionCounts.Totals transactions,
+        Optional<CacheUsage> cache) {
     /**
      * The statistics of the worker's Redis server.
      *

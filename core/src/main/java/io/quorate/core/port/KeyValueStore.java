@@ -3,6 +3,7 @@ package io.quorate.core.port;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
+import io.quorate.core.activity.CacheUsage;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.message.KeyCounts;
@@ -64,6 +65,11 @@ public interface KeyValueStore extends AutoCloseable {
     /** Like {@link #read}, but returns empty if that would need the disk. */
     default Optional<Stored> readCached(int partition, Space space, Bytes key) {
         return Optional.of(new Stored(read(partition, space, key)));
+    }
+
+    /** Runs on any thread, and must not block. */
+    default CacheUsage cacheUsage() {
+        return CacheUsage.NONE;
     }
 
     /** Returns up to {@code limit} records of {@link Space#PAGES} from {@code from} on; see {@link #recordsFrom}. */

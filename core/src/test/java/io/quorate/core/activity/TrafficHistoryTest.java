@@ -57,7 +57,8 @@ final class TrafficHistoryTest {
                                     0,
                                     Optional.empty(),
                                     redis,
-                                    TransactionCounts.Totals.NONE),
+                                    TransactionCounts.Totals.NONE,
+                                    Optional.empty()),
                             now));
         }
         history.add(traffic.keySet(), samples, now);

@@ -245,7 +245,17 @@ final class FakeWorkerService implements WorkerService {
         var redis = new WorkerSample.Redis(
                 0, 0, 0, 0, 0, Optional.of(0L), Optional.of(0L), Optional.of(0L), Optional.of(0L), Optional.empty());
         return new WorkerSample(
-                1, Traffic.Totals.NONE, 0, 0, 0, 0, 0, Optional.empty(), redis, TransactionCounts.Totals.NONE);
+                1,
+                Traffic.Totals.NONE,
+                0,
+                0,
+                0,
+                0,
+                0,
+                Optional.empty(),
+                redis,
+                TransactionCounts.Totals.NONE,
+                Optional.empty());
     }
 
     @Override

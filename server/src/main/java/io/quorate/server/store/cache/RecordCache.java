@@ -1,6 +1,7 @@
 package io.quorate.server.store.cache;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.activity.CacheUsage;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.server.threads.BackgroundThreads;
 import java.nio.ByteBuffer;
@@ -36,6 +37,7 @@ public final class RecordCache {
 
     private final List<CacheShard> shards;
     private final AtomicLong lastPrefix = new AtomicLong();
+    private final AtomicLong misses = new AtomicLong();
 
     /** The prefixes in use, each with the keys under it that are no longer looked up. */
     private final Map<Long, KeyRanges> prefixes = new ConcurrentHashMap<>();
@@ -55,6 +57,21 @@ public final class RecordCache {
                         TimeUnit.SECONDS,
                         new LinkedBlockingQueue<>(),
                         BackgroundThreads.named("key-filter")));
+    }
+
+    /** Counts a read that the store had to answer. */
+    public void missed() {
+        misses.incrementAndGet();
+    }
+
+    public CacheUsage usage() {
+        long bytes = 0;
+        for (CacheShard shard : shards) {
+            synchronized (shard) {
+                bytes += shard.bytes();
+            }
+        }
+        return new CacheUsage(bytes, capacityBytes, misses.get());
     }
 
     /** Callers synchronize on the result. */

@@ -235,13 +235,15 @@ final class DatabaseStore implements KeyValueStore {
             int partition, Space space, Bytes key, BiFunction<RocksFamily, byte[], byte @Nullable []> reading) {
         return readCurrent(
                 partition,
-                keyGeneration -> database.cached(partition, keyGeneration)
-                        .read(
-                                space,
-                                key,
-                                () -> reading.apply(
-                                        RocksFamily.of(space),
-                                        DataKeys.of(partition, DataKeys.generation(space, keyGeneration), key))));
+                keyGeneration -> database.cached(partition, keyGeneration).read(space, key, () -> {
+                    byte[] dataKey = DataKeys.of(partition, DataKeys.generation(space, keyGeneration), key);
+                    byte[] stored = reading.apply(RocksFamily.of(space), dataKey);
+                    // A read that needs the disk is repeated, and counts then.
+                    if (space.isClientData() && !CachedReplica.isUnknown(stored)) {
+                        database.records().missed();
+                    }
+                    return stored;
+                }));
     }
 
     private Optional<Record> decoded(int partition, Space space, Bytes key, byte @Nullable [] encoded) {

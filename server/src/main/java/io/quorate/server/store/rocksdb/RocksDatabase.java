@@ -142,6 +142,10 @@ final class RocksDatabase implements AutoCloseable {
                 _ -> new CachedReplica(records, new RocksRecords(this, partition, keyGeneration, null).keys()));
     }
 
+    RecordCache records() {
+        return records;
+    }
+
     Path directory() {
         return directory;
     }

@@ -3,6 +3,7 @@ package io.quorate.server.store.rocksdb;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
+import io.quorate.core.activity.CacheUsage;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.message.KeyCounts;
@@ -290,6 +291,11 @@ public final class RocksStore implements KeyValueStore {
     @Override
     public Optional<Stored> readCached(int partition, Space space, Bytes key) {
         return readFrom(partition, store -> store.readCached(partition, space, key));
+    }
+
+    @Override
+    public CacheUsage cacheUsage() {
+        return memory.records().usage();
     }
 
     @Override

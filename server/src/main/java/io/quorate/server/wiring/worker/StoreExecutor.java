@@ -304,7 +304,7 @@ final class StoreExecutor {
 
     /** Thread-safe. */
     StoreStats stats() {
-        return new StoreStats(corrupted.size(), scrubber.bytes(), scrubber.completedMillis());
+        return new StoreStats(corrupted.size(), scrubber.bytes(), scrubber.completedMillis(), store.cacheUsage());
     }
 
     /** Waits with a timeout for queued work to finish. */

@@ -97,6 +97,7 @@ final class WorkerActivity {
                         Optional.of(redis.redelivered()),
                         Optional.of((long) redis.trackingClients()),
                         Optional.of(redis.migrations())),
-                now.transactions());
+                now.transactions(),
+                Optional.of(now.store().cache()));
     }
 }

@@ -61,6 +61,7 @@ public final class WorkerMeters {
                 "Sum of the steps of the wall clock since the worker started; positive is forward.",
                 current -> current.clockSteppedMillis() / 1e3);
         meters.gauge("quorate.watches", "Number of open watches on this worker.", WorkerStats::watches);
+        meters.bindCache();
         meters.bindLog();
         meters.bindClients();
         meters.bindRedis();
@@ -69,6 +70,21 @@ public final class WorkerMeters {
         meters.bindMigrations();
         meters.bindTransactions();
         meters.counter("quorate.watch.changes", "Changes sent to watches.", WorkerStats::changesWatched);
+    }
+
+    private void bindCache() {
+        gauge(
+                "quorate.store.cache.bytes",
+                "Memory of the record cache. It grows with the data, and while a restarted worker prewarms it.",
+                current -> current.store().cache().bytes());
+        gauge(
+                "quorate.store.cache.limit.bytes",
+                "Size at which the record cache evicts.",
+                current -> current.store().cache().limitBytes());
+        counter(
+                "quorate.store.cache.misses",
+                "Reads of single keys and pages that the record cache could not answer.",
+                current -> current.store().cache().misses());
     }
 
     private void bindLog() {

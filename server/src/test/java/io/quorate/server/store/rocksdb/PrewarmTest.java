@@ -70,6 +70,23 @@ class PrewarmTest {
     }
 
     @Test
+    void theUsageShowsTheMissesOfAColdCacheAndTheGrowthOfAPrewarmedOne() {
+        assertThat(cached(5, KEYS)).isZero();
+        Bytes key = KEYS.getFirst().key();
+        store.read(5, Space.KEYS, key);
+        store.read(5, Space.KEYS, key);
+        assertThat(store.cacheUsage().misses()).isEqualTo(1);
+        assertThat(store.cacheUsage().bytes()).isLessThan(1_000_000);
+
+        prewarm(memory.records());
+
+        assertThat(cached(5, KEYS)).isEqualTo(KEYS.size());
+        assertThat(store.cacheUsage().misses()).isEqualTo(1);
+        assertThat(store.cacheUsage().bytes()).isBetween(2_000_000L, 5_000_000L);
+        assertThat(store.cacheUsage().limitBytes()).isEqualTo(RocksSettings.DEFAULT.recordCacheBytes());
+    }
+
+    @Test
     void itReadsPagesFirstAndNoMoreThanTheCacheHolds() {
         prewarm(new RecordCache(1 << 20));
 
