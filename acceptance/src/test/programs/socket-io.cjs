@@ -41,8 +41,10 @@ async function check(urls, adapter) {
   news.forEach((each) => one.server.emit("news", each));
   const names = await one.server.timeout(TIMEOUT_MILLIS).emitWithAck("name");
   assert.deepEqual(names.sort(), ["one", "other"]);
-  assert.deepEqual(one.received, news);
   assert.deepEqual(other.received, news);
+  // The sharded adapter sends the question to its own users at once, but news only after SPUBLISH has replied.
+  while (one.received.length < BROADCASTS) await once(one.user, "news");
+  assert.deepEqual(one.received, news);
 
   const arrival = once(one.user, "news");
   other.server.to("one").emit("news", "for one room");
