@@ -10,6 +10,8 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +43,7 @@ final class CacheShard {
     /** Empty values stand for absent keys, of which there is no end. They may take the limit divided by this. */
     private static final int EMPTY_DIVISOR = 64;
 
-    /** How many chunks are searched for such entries and unreachable ones, before one is added. */
+    /** How many chunks are searched for such entries, and how many for unreachable ones, before one is added. */
     private static final int MAX_PURGES = 16;
 
     // The offsets of an entry's fields. Its value follows its key.
@@ -75,6 +77,13 @@ final class CacheShard {
             return memory.get(JAVA_SHORT, position + offset);
         }
 
+        /** Returns whether the entry has been read since the previous call. */
+        boolean takeReference(int position) {
+            boolean isReferenced = memory.get(JAVA_BOOLEAN, position + IS_REFERENCED);
+            memory.set(JAVA_BOOLEAN, position + IS_REFERENCED, false);
+            return isReferenced;
+        }
+
         ByteBuffer key(int position) {
             return memory.asByteBuffer().slice(position + KEY, field(position, KEY_LENGTH));
         }
@@ -86,6 +95,7 @@ final class CacheShard {
     private @Nullable Chunk current;
     private int hand;
     private int purgeHand;
+    private int emptyHand;
     private long emptyBytes;
     private long discards;
     private @Nullable Predicate<ByteBuffer> isReachable;
@@ -194,7 +204,8 @@ final class CacheShard {
         if (current != null && current.end + room <= CHUNK_BYTES) {
             return current;
         }
-        purge();
+        purgeUnreachable();
+        purgeEmpty();
         Chunk emptiest = null;
         for (Chunk chunk : chunks) {
             emptiest = emptiest == null || chunk.liveBytes < emptiest.liveBytes ? chunk : emptiest;
@@ -210,25 +221,36 @@ final class CacheShard {
         return evict(room);
     }
 
-    private void purge() {
+    private void purgeUnreachable() {
         for (int step = 0, purged = 0; step < chunks.size() && purged < MAX_PURGES; step++) {
-            Chunk chunk = chunks.get((purgeHand + 1) % chunks.size());
-            boolean dropsEmpty = chunk.emptyBytes > 0 && emptyBytes > limitBytes / EMPTY_DIVISOR;
-            purgeHand = chunk.number;
-            if (dropsEmpty || chunk.discards != discards) {
-                purge(chunk, dropsEmpty);
+            purgeHand = (purgeHand + 1) % chunks.size();
+            if (chunks.get(purgeHand).discards != discards) {
+                purge(chunks.get(purgeHand), false);
                 purged++;
             }
         }
-        // The next search starts elsewhere, so that every chunk has its turn.
-        purgeHand++;
+    }
+
+    /**
+     * Stale empty values collect in chunks of their own, whereas those of keys in use lie among other values. So only the
+     * first chunk is taken in turn, and the others are those with the most.
+     */
+    private void purgeEmpty() {
+        for (int purged = 0; purged < MAX_PURGES && emptyBytes > limitBytes / EMPTY_DIVISOR; purged++) {
+            if (purged == 0) {
+                emptyHand = (emptyHand + 1) % chunks.size();
+                purge(chunks.get(emptyHand), true);
+            } else {
+                purge(Collections.max(chunks, Comparator.comparingInt(chunk -> chunk.emptyBytes)), true);
+            }
+        }
     }
 
     private void purge(Chunk chunk, boolean dropsEmpty) {
         chunk.discards = discards;
         for (int position = 0; position < chunk.end; position += chunk.field(position, ROOM)) {
             if (chunk.memory.get(JAVA_BOOLEAN, position + IS_LIVE)
-                    && ((dropsEmpty && chunk.field(position, VALUE_LENGTH) == 0)
+                    && ((dropsEmpty && chunk.field(position, VALUE_LENGTH) == 0 && !chunk.takeReference(position))
                             || (isReachable != null && !isReachable.test(chunk.key(position))))) {
                 remove(chunk, position);
             }
@@ -257,12 +279,9 @@ final class CacheShard {
             if (!memory.get(JAVA_BOOLEAN, position + IS_LIVE)) {
                 continue;
             }
-            if (evicts && !memory.get(JAVA_BOOLEAN, position + IS_REFERENCED)) {
+            if (evicts && !chunk.takeReference(position)) {
                 remove(chunk, position);
                 continue;
-            }
-            if (evicts) {
-                memory.set(JAVA_BOOLEAN, position + IS_REFERENCED, false);
             }
             if (end != position) {
                 index.move(memory.get(JAVA_INT, position + HASH), chunk.address(position), chunk.address(end));

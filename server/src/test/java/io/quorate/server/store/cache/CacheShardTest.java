@@ -73,6 +73,33 @@ class CacheShardTest {
     }
 
     @Test
+    void thatShareAlsoLimitsAbsentKeysThatWereRead() {
+        shard = new CacheShard(64 * MIB);
+        for (int key = 0; key < 400_000; key++) {
+            put(key, 0);
+            assertThat(get(key)).isEmpty();
+        }
+
+        assertThat(shard.bytes()).isLessThan(3 * MIB);
+    }
+
+    @Test
+    void theKeysOfFinishedJobsDoNotDisplaceExpiredKeysThatAreStillRead() {
+        shard = new CacheShard(24 * MIB);
+        int pages = 1_000;
+        int jobs = 60_000;
+        IntStream.range(0, pages).forEach(page -> put(page, 0));
+        int misses = 0;
+        for (int job = pages; job < pages + jobs; job++) {
+            put(job, 0);
+            put(random.nextInt(pages), random.nextInt(3) == 0 ? 4_000 : 0);
+            misses += get(random.nextInt(pages)) == null ? 1 : 0;
+        }
+
+        assertThat(misses).isLessThan(jobs / 50);
+    }
+
+    @Test
     void theMemoryOfUnreachableEntriesIsReused() {
         shard = new CacheShard(64 * MIB);
         IntStream.range(0, 4_000).forEach(key -> put(key, 1_000));
