@@ -31,6 +31,17 @@ class SizeLimitsTest extends RedisScenario {
         return call(1, "SET " + key + " " + VALUE + options);
     }
 
+    private String putOverHttp(String key) {
+        var put = new Command.Put(
+                Databases.stored(1, Bytes.utf8(key)),
+                Value.raw(Bytes.utf8(VALUE), ""),
+                Condition.ALWAYS,
+                Lifetime.FOREVER);
+        cluster.write(key, "w3", WriteRequest.of(put), TIMEOUT_NANOS);
+        run("settle");
+        return cluster.result(key);
+    }
+
     private void fill(String prefix, int count, String options) {
         for (int number = 0; number < count; number++) {
             assertThat(set(prefix + number, options)).isEqualTo("OK");
@@ -118,14 +129,7 @@ class SizeLimitsTest extends RedisScenario {
     void httpWritesAreRefusedTooUntilTheLimitIsRemoved() {
         limit(Policy.NOEVICTION);
         fillUntilRefused("SET k%d");
-        var put = new Command.Put(
-                Databases.stored(1, Bytes.utf8("http")),
-                Value.raw(Bytes.utf8("1"), ""),
-                Condition.ALWAYS,
-                Lifetime.FOREVER);
-        cluster.write("put", "w3", WriteRequest.of(put), TIMEOUT_NANOS);
-        run("settle");
-        assertThat(cluster.result("put")).contains("disk-full");
+        assertThat(putOverHttp("http")).contains("disk-full");
         limits = List.of();
         assertThat(set("more", "")).isEqualTo("OK");
     }
@@ -150,6 +154,21 @@ class SizeLimitsTest extends RedisScenario {
         assertThat(existing("list", 100)).isBetween(27, 37);
         call(1, "QUORATE.SWEEP 7 1 0");
         assertThat(call(1, "LPOP jobs")).isEqualTo("job");
+    }
+
+    @Test
+    void whatPrecedesTheMarkerCountsFromThenOn() {
+        limit(Policy.ALLKEYS_LRU);
+        for (int number = 0; number < 250; number++) {
+            putOverHttp("k" + number);
+            run("wait 10ms", "settle");
+        }
+        assertThat(existing("k", 250)).isEqualTo(250);
+        set("first", "");
+        for (int round = 0; round < 20; round++) {
+            run("wait 10ms", "settle");
+        }
+        assertThat(existing("k", 250)).isBetween(90, 110);
     }
 
     @Test

@@ -39,6 +39,11 @@ public final class LimitedDatabase implements Evictor.Round {
     private long countedBytes;
     private long averageKeyBytes;
 
+    /** The last count of the prefix, which belongs to database 0 while it has no marker. */
+    private long prefixBytes;
+
+    private boolean isMarkedSinceFlush;
+
     // Since the state that was counted.
     private long addedBytes;
     private long freedBytes;
@@ -107,6 +112,12 @@ public final class LimitedDatabase implements Evictor.Round {
         return waiting.size();
     }
 
+    /** The database takes over what its prefix holds, such as the pages of a large first value. */
+    void marked() {
+        isMarkedSinceFlush = true;
+        countedBytes = prefixBytes;
+    }
+
     void changed(long bytes) {
         addedBytes += bytes;
         changes++;
@@ -133,6 +144,7 @@ public final class LimitedDatabase implements Evictor.Round {
             isBusy = true;
             flushedBytes = addedBytes;
             flushedChanges = changes;
+            isMarkedSinceFlush = false;
             flushNanos = context.nanos();
             flush = replica.flush();
         }
@@ -151,11 +163,12 @@ public final class LimitedDatabase implements Evictor.Round {
 
     private void counted(Optional<List<KeyCounts>> counts) {
         Optional<KeyCounts> own = counts.orElse(List.of()).stream()
-                .filter(each -> each.owner() == limit.database())
+                .filter(each -> each.database() == limit.database())
                 .findFirst();
         isCounted = counts.isPresent();
         isUncountable = counts.isEmpty();
-        countedBytes = own.map(KeyCounts::bytes).orElse(0L);
+        prefixBytes = own.map(KeyCounts::bytes).orElse(0L);
+        countedBytes = isMarkedSinceFlush || own.filter(KeyCounts::isMarked).isPresent() ? prefixBytes : 0;
         averageKeyBytes = countedBytes / Math.max(1, own.map(KeyCounts::keys).orElse(0L));
         addedBytes -= flushedBytes;
         changes -= flushedChanges;

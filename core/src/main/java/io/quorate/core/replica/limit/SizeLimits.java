@@ -88,6 +88,9 @@ public final class SizeLimits implements LeaderComponent {
             switch (change) {
                 case Change.Put put ->
                     of(put.key()).ifPresent(database -> {
+                        if (Databases.isMarker(put.key(), put.record().value())) {
+                            database.marked();
+                        }
                         database.evictor.written(put.key(), put.record());
                         database.changed(bytes(put.key(), put.record()));
                     });
