@@ -1,12 +1,20 @@
 package io.quorate.acceptance.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.quorate.acceptance.cluster.DynamicCluster;
 import io.quorate.test.TestCluster;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Recovery from failures that the cluster cannot repair automatically. */
 @Tag("recovery")
@@ -53,6 +61,7 @@ class SalvageIT {
         machines.run(0, "drain", "w1");
         load.awaitMore(50);
         load.stop();
+        awaitBalancedLeaders(machines);
         machines.kill("c2", "c3");
 
         assertThat(machines.run(0, "controller", "recover", directory)).contains("c2, c3", "Nothing was changed");
@@ -61,6 +70,25 @@ class SalvageIT {
         machines.awaitAnswer("c1", "/admin/salvage", "\"problem\":null");
         assertThat(machines.run(0, "salvage", "--yes")).contains("All workers are reachable");
         machines.awaitHealthy("c1");
+    }
+
+    /** Leaders are rebalanced after the drain, and a salvage cannot vouch for a partition in an election. */
+    private static void awaitBalancedLeaders(DynamicCluster machines) {
+        URI partitions = URI.create(machines.address("c2") + "/partitions");
+        await().atMost(Duration.ofSeconds(60))
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .untilAsserted(() -> {
+                    Map<JsonNode, Integer> leaders = new HashMap<>();
+                    try (InputStream body = partitions.toURL().openStream()) {
+                        for (JsonNode partition :
+                                JsonMapper.shared().readTree(body).path("partitions")) {
+                            assertThat(partition.path("leader")).isEqualTo(partition.at("/replicas/0/worker"));
+                            leaders.merge(partition.path("leader"), 1, Integer::sum);
+                        }
+                    }
+                    assertThat(leaders.values()).containsExactlyInAnyOrder(2, 3, 3);
+                });
+        machines.awaitHealthy("c2");
     }
 
     private static void loseReplicas(DynamicCluster machines) throws IOException {
