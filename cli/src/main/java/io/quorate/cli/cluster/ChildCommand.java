@@ -37,6 +37,10 @@ public final class ChildCommand {
     private static final List<String> LIMITED_INLINING =
             List.of("-XX:MaxInlineLevel=9", "-XX:InlineSmallCode=600", "-XX:FreqInlineSize=50");
 
+    /** Compiles what the AOT cache has profiles of, before requests need it (ADR 94). */
+    private static final List<String> EAGER_COMPILATION =
+            List.of("-XX:+UnlockExperimentalVMOptions", "-XX:+AOTCompileEagerly");
+
     /** A controller does too little work to benefit from the C2 compiler. */
     private static final String C1_ONLY = "-XX:TieredStopAtLevel=1";
 
@@ -64,6 +68,9 @@ public final class ChildCommand {
         if (node.isWorker()) {
             command.addAll(HugePages.options());
             command.addAll(LIMITED_INLINING);
+            if (!extraOptions.contains(C1_ONLY)) {
+                command.addAll(EAGER_COMPILATION);
+            }
             long heapBytes = workerHeapBytes(flags, workers);
             long directBytes = MemoryBudget.directOfProcess(workers, heapBytes);
             command.addAll(memory(heapBytes, WORKER_YOUNG_BYTES, directBytes, extraOptions));

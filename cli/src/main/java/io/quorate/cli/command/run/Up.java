@@ -11,6 +11,7 @@ import io.quorate.cli.cluster.TrainingLoad;
 import io.quorate.cli.command.DataDirectoryOption;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.ShutdownHook;
+import io.quorate.cli.node.RequestClasses;
 import io.quorate.server.config.InvalidSettingsException;
 import io.quorate.server.config.MemoryBudget;
 import io.quorate.server.config.Role;
@@ -105,6 +106,10 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
         ShutdownHook hook = ShutdownHook.graceful(() -> shutDown(cluster));
         try {
             warnIfLowMemory(cluster.plan().workers(), settings);
+            if (trainingSeconds != null) {
+                // Puts them into the AOT cache.
+                RequestClasses.initialize();
+            }
             cluster.start();
             printAddresses(data.directory(), cluster.plan());
             awaitReady(cluster, startNanos);

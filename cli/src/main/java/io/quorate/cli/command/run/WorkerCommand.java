@@ -4,6 +4,7 @@ import io.quorate.cli.command.Output;
 import io.quorate.cli.node.EventLoops;
 import io.quorate.cli.node.NodeOptions;
 import io.quorate.cli.node.OldGeneration;
+import io.quorate.cli.node.RequestClasses;
 import io.quorate.cli.node.WorkerProcess;
 import io.quorate.server.config.InvalidSettingsException;
 import io.quorate.server.config.Role;
@@ -38,6 +39,7 @@ public final class WorkerCommand implements Callable<Integer> {
             output.note("Each of the " + loops.size() + " loops has "
                     + (loops.getFirst().memory().tableBytes() >> 20) + " MiB of MEMORY.");
         }
+        RequestClasses.initialize();
         Vertx vertx = EventLoops.open(loops.size());
         OldGeneration.collectEarly();
         NodeRunner run = new NodeRunner(vertx, output);
