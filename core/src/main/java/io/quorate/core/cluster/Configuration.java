@@ -1,5 +1,7 @@
 package io.quorate.core.cluster;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,6 +32,13 @@ public record Configuration(List<Member> members, int writeQuorum) {
     /** Whether the worker is a member with exactly this disk. */
     public boolean contains(Member member) {
         return members.contains(member);
+    }
+
+    /** Returns the configuration in which this member and the preferred leader have changed places. */
+    public Configuration preferring(Member member) {
+        List<Member> reordered = new ArrayList<>(members);
+        Collections.swap(reordered, 0, members.indexOf(member));
+        return new Configuration(reordered, writeQuorum);
     }
 
     /** Returns the members except this one. */

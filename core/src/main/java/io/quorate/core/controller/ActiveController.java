@@ -22,6 +22,7 @@ import io.quorate.core.controller.liveness.Watermarks;
 import io.quorate.core.controller.liveness.WorkerTracker;
 import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.placement.Balancer;
+import io.quorate.core.controller.placement.BusyPartitions;
 import io.quorate.core.controller.placement.InitialPlacement;
 import io.quorate.core.controller.state.ClusterSettings;
 import io.quorate.core.controller.state.ClusterState;
@@ -121,7 +122,8 @@ final class ActiveController {
         this.newCluster = newCluster;
         this.epoch = epoch;
         this.workers = new Workers(settings, state, links, now);
-        this.partitions = new PartitionReconciler(state, workers, rules, now);
+        BusyPartitions busy = new BusyPartitions();
+        this.partitions = new PartitionReconciler(state, workers, busy, rules, now);
         this.upgrades = new Upgrades(state, workers, controllers, rules);
         this.watermarks = new Watermarks(state);
         this.staleDisks = new StaleDisks(state, workers, watermarks, rules);
@@ -144,7 +146,7 @@ final class ActiveController {
         this.initialPlacement =
                 new InitialPlacement(state, workers, partitions.replacement(), settings.expectedWorkers(), now);
         this.balancer = new Balancer(
-                state, workers, partitions.index(), partitions.replacement(), partitions::tracker, settings, now);
+                state, workers, partitions.index(), partitions.replacement(), busy, partitions::tracker, settings, now);
         this.mapSender = new MapSender(state, workers, maps);
         this.events = new RecentEvents(settings.id(), state, now);
         this.lastCheckNanos = now.monotonicNanos();

@@ -6,6 +6,7 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Zones;
 import io.quorate.core.controller.leadership.PartitionTracker;
 import io.quorate.core.controller.liveness.Workers;
+import io.quorate.core.controller.placement.BusyPartitions;
 import io.quorate.core.controller.placement.PartitionIndex;
 import io.quorate.core.controller.placement.Replacement;
 import io.quorate.core.controller.state.ClusterState;
@@ -43,7 +44,8 @@ final class ChangePlanner {
                         hypothetical,
                         worker -> change instanceof Change.LoseZone(String lost) && Zones.isIn(worker.zone(), lost),
                         now);
-        this.replacement = new Replacement(hypothetical, workers, index, ControllerRules.STANDARD);
+        this.replacement =
+                new Replacement(hypothetical, workers, index, new BusyPartitions(), ControllerRules.STANDARD);
     }
 
     ChangePlan plan() {

@@ -6,6 +6,7 @@ import io.quorate.core.controller.leadership.Election;
 import io.quorate.core.controller.leadership.LeaderMonitor;
 import io.quorate.core.controller.leadership.PartitionTracker;
 import io.quorate.core.controller.liveness.Workers;
+import io.quorate.core.controller.placement.BusyPartitions;
 import io.quorate.core.controller.placement.PartitionIndex;
 import io.quorate.core.controller.placement.Replacement;
 import io.quorate.core.controller.state.ClusterState;
@@ -55,13 +56,13 @@ final class PartitionReconciler {
 
     private int unsettledCount;
 
-    PartitionReconciler(ClusterState state, Workers workers, ControllerRules rules, Now now) {
+    PartitionReconciler(ClusterState state, Workers workers, BusyPartitions busy, ControllerRules rules, Now now) {
         this.state = state;
         this.workers = workers;
         this.index = new PartitionIndex(state);
         this.election = new Election(state, workers, rules);
         this.leaderMonitor = new LeaderMonitor(state, workers, election);
-        this.replacement = new Replacement(state, workers, index, rules);
+        this.replacement = new Replacement(state, workers, index, busy, rules);
         this.planner = new DirectivePlanner(workers);
         int unestablished = index.unestablished().cardinality();
         state.partitions().values().forEach(partition -> track(partition, unestablished, now));

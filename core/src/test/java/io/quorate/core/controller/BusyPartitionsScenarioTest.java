@@ -57,6 +57,23 @@ class BusyPartitionsScenarioTest {
         assertThat(cluster.members(0)).startsWith(second).contains(first);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aBusyLeaderDoesNotMoveAgainToTheReplicaThatReplacesItsPredecessor(boolean isDrained) {
+        load(0, 2_000);
+        String first = cluster.run(15_000).leader(0).orElseThrow();
+        List<String> followers = cluster.members(0).subList(1, 3);
+        if (isDrained) {
+            cluster.drain(true, first);
+        } else {
+            cluster.kill(first);
+        }
+
+        cluster.until(120_000, _ -> !cluster.members(0).contains(first) && cluster.allWritable());
+
+        assertThat(cluster.run(60_000).leader(0).orElseThrow()).isIn(followers);
+    }
+
     private void load(int partition, long commands) {
         cluster.loads.add(new HealthReport.PartitionLoad(partition, commands, List.of()));
     }

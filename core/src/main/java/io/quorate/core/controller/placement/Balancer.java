@@ -1,6 +1,5 @@
 package io.quorate.core.controller.placement;
 
-import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Incarnation;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
@@ -12,8 +11,6 @@ import io.quorate.core.controller.state.ControllerSettings;
 import io.quorate.core.controller.state.MetadataBatch;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.controller.state.RegisteredWorker;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.IntSummaryStatistics;
 import java.util.LinkedHashMap;
@@ -55,7 +52,7 @@ public final class Balancer {
     private final IntFunction<PartitionTracker> trackers;
     private final int maxConcurrentMoves;
     private final ReplicaBalancer replicas;
-    private final BusyPartitions busy = new BusyPartitions();
+    private final BusyPartitions busy;
     private final long intervalMillis;
     private long lastRunNanos;
     private boolean runsSoon = true;
@@ -65,6 +62,7 @@ public final class Balancer {
             Workers workers,
             PartitionIndex index,
             Replacement replacement,
+            BusyPartitions busy,
             IntFunction<PartitionTracker> trackers,
             ControllerSettings settings,
             Now now) {
@@ -72,6 +70,7 @@ public final class Balancer {
         this.workers = workers;
         this.index = index;
         this.replacement = replacement;
+        this.busy = busy;
         this.trackers = trackers;
         this.maxConcurrentMoves = settings.maxConcurrentMoves();
         this.intervalMillis = settings.checkIntervalMillis();
@@ -317,11 +316,7 @@ public final class Balancer {
     }
 
     private void makePreferred(PartitionState partition, Member first, String reason, MetadataBatch batch) {
-        List<Member> members = new ArrayList<>(partition.configuration().members());
-        Collections.swap(members, 0, members.indexOf(first));
-        Configuration next =
-                new Configuration(members, partition.configuration().writeQuorum());
         long termOnDisk = trackers.apply(partition.partition()).termOnDisk;
-        batch.startTerm(partition, termOnDisk, next, reason);
+        batch.startTerm(partition, termOnDisk, partition.configuration().preferring(first), reason);
     }
 }

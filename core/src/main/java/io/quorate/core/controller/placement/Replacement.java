@@ -53,16 +53,19 @@ public final class Replacement {
     private final ClusterState state;
     private final Workers workers;
     private final PartitionIndex index;
+    private final BusyPartitions busy;
     private final ControllerRules rules;
     private Placement placement = new Placement(List.of(), "");
 
     /** The partitions that need repair and wait for a worker or a repair slot. */
     private final BitSet pendingRepairs = new BitSet();
 
-    public Replacement(ClusterState state, Workers workers, PartitionIndex index, ControllerRules rules) {
+    public Replacement(
+            ClusterState state, Workers workers, PartitionIndex index, BusyPartitions busy, ControllerRules rules) {
         this.state = state;
         this.workers = workers;
         this.index = index;
+        this.busy = busy;
         this.rules = rules;
     }
 
@@ -144,9 +147,18 @@ public final class Replacement {
             batch.startMove(
                     partition,
                     learners,
-                    move,
+                    new Move(move.kind(), keepingBusyLeader(partition, move.target())),
                     learners.isEmpty() ? "new replication settings are being applied" : reason);
         }
+    }
+
+    /** A move ends with an election, which a new replica in the first place would win with an empty cache (ADR 82). */
+    private Configuration keepingBusyLeader(PartitionState partition, Configuration target) {
+        return partition
+                .leader()
+                .filter(leader -> busy.contains(partition) && target.contains(leader) && workers.fit(leader))
+                .map(target::preferring)
+                .orElse(target);
     }
 
     /**
