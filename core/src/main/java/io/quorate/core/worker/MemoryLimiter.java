@@ -61,6 +61,7 @@ final class MemoryLimiter {
                 logBytes,
                 uncommittedBytes,
                 idempotencyRecords,
+                memory.abortedSnapshots,
                 awaitsClearing,
                 awaitsDrop);
     }

@@ -11,6 +11,7 @@ package io.quorate.core.worker;
  * @param logBytes entries in memory
  * @param uncommittedBytes uncommitted entries of this worker's leaders
  * @param idempotencyRecords idempotency keys and sessions
+ * @param abortedSnapshots snapshots since startup that the writes to their partition have outrun
  * @param awaitsClearing whether a cleared partition has not been flushed; a checkpoint frees its space
  * @param awaitsDrop the same for the pages of a removed collection
  */
@@ -24,7 +25,8 @@ public record ReplicaTotals(
         long logBytes,
         long uncommittedBytes,
         long idempotencyRecords,
+        long abortedSnapshots,
         boolean awaitsClearing,
         boolean awaitsDrop) {
-    public static final ReplicaTotals NONE = new ReplicaTotals(0, 0, 0, 0, 0, 0, 0, 0, 0, false, false);
+    public static final ReplicaTotals NONE = new ReplicaTotals(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false, false);
 }

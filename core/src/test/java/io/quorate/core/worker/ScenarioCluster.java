@@ -48,6 +48,10 @@ final class ScenarioCluster {
     private final List<Sent> delivered = new ArrayList<>();
     private final Set<Set<String>> cuts = new HashSet<>();
     private final Map<Bytes, Map<ScenarioKey, Record>> chunks = new HashMap<>();
+
+    /** Added to the size of each chunk of a snapshot. */
+    int chunkPadding;
+
     private final Map<Long, String> names = new HashMap<>();
     private final Map<String, String> results = new HashMap<>();
     private final Map<String, Outcome> outcomes = new HashMap<>();
@@ -310,7 +314,7 @@ final class ScenarioCluster {
     }
 
     Bytes nameChunk(Map<ScenarioKey, Record> content) {
-        Bytes name = Bytes.utf8("piece " + chunks.size());
+        Bytes name = Bytes.utf8("piece " + chunks.size() + " ".repeat(chunkPadding));
         chunks.put(name, content);
         return name;
     }

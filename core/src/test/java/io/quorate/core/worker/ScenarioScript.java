@@ -137,6 +137,7 @@ public final class ScenarioScript {
                 COMMIT_NOTICE_NANOS,
                 words.number("retain").orElse(standard.retainedBytes()),
                 words.number("transfer").orElse(standard.transferBytes()),
+                words.number("borrow").orElse(standard.spareBytes()),
                 words.number("append").orElse(standard.appendBytes()),
                 words.number("flight").orElse(standard.inFlightBytes()),
                 words.number("requests").orElse(standard.requestBytes()),

@@ -402,7 +402,7 @@ final class ScenarioWorker {
         if (!chunks.isEmpty()) {
             Bytes name = cluster.nameChunk(chunks.removeFirst());
             boolean last = chunks.isEmpty();
-            act(running -> running.chunkRead(partition, transfer, name, last, 100, now()));
+            act(running -> running.chunkRead(partition, transfer, name, last, 100 + 3L * cluster.chunkPadding, now()));
         }
     }
 }

@@ -18,8 +18,10 @@ import java.util.Optional;
  * @param storeBytes for RocksDB, outside the heap
  * @param cacheBytes the size of memtables and read caches above which the caches are evicted
  * @param retainedBytes for the applied entries of each replica, as part of {@code workBytes}
+ * @param spareBytes the rest of the budget, for entries that the peers of a large replica lack
  */
-public record MemoryBudget(long tableBytes, long workBytes, long storeBytes, long cacheBytes, long retainedBytes) {
+public record MemoryBudget(
+        long tableBytes, long workBytes, long storeBytes, long cacheBytes, long retainedBytes, long spareBytes) {
     private static final long PROCESS_OVERHEAD_BYTES = 24L << 20;
 
     /** With a smaller budget, a single value of the maximum size would not fit. */
@@ -91,12 +93,14 @@ public record MemoryBudget(long tableBytes, long workBytes, long storeBytes, lon
     /** Limits the caches to a part of those that a worker would have in a process of its own. */
     MemoryBudget sharedBy(int workers, long defaultBytes) {
         int parts = Math.min(workers, MAX_SHARING_WORKERS);
+        long tables = Math.min(tableBytes, defaultBytes / Math.min(parts, MAX_WRITE_BUFFER_PARTS));
         return new MemoryBudget(
-                Math.min(tableBytes, defaultBytes / Math.min(parts, MAX_WRITE_BUFFER_PARTS)),
+                tables,
                 workBytes,
                 storeBytes,
                 Math.min(cacheBytes, defaultBytes / parts),
-                retainedBytes / parts);
+                retainedBytes / parts,
+                spareBytes + tableBytes - tables);
     }
 
     /** Returns the budget of each worker when every worker has its own process on this machine. */
@@ -133,13 +137,15 @@ public record MemoryBudget(long tableBytes, long workBytes, long storeBytes, lon
                     + heapOption(heapFor(workers, MIN_WORKER_BYTES)) + ".");
         }
         long tables = Math.min(requestedBytes, (long) (share * MAX_TABLE_FRACTION));
+        long work = Math.min(MAX_WORK_BYTES, share - tables);
         long offHeap = Math.clamp(machineBytes - heapBytes, 0, directBytes);
         return new MemoryBudget(
                 tables,
-                Math.min(MAX_WORK_BYTES, share - tables),
+                work,
                 Math.max(MIN_STORE_BYTES, offHeap / STORE_DIVISOR / workers),
                 tables,
-                WorkerSettings.STANDARD.retainedBytes());
+                WorkerSettings.STANDARD.retainedBytes(),
+                share - tables - work);
     }
 
     /** Returns a warning if MEMORY does not fit into the heap. */

@@ -17,7 +17,8 @@ class MemoryBudgetTest {
             throws InvalidSettingsException {
         MemoryBudget share = budget(heap * MEBI, machine * MEBI, workers, MEMORY);
 
-        assertThat(workers * (share.tableBytes() + share.workBytes())).isLessThan(heap * MEBI / 2);
+        assertThat(workers * (share.tableBytes() + share.workBytes() + share.spareBytes()))
+                .isLessThan(heap * MEBI / 2);
         assertThat(workers * share.storeBytes()).isLessThanOrEqualTo((machine - heap) * MEBI / 2);
     }
 
@@ -63,13 +64,27 @@ class MemoryBudgetTest {
                         + " QUORATE_JAVA_OPTS=-Xmx368m.");
     }
 
+    @ParameterizedTest
+    @CsvSource({"2048, 1", "4096, 411", "8192, 1102"})
+    void theRestOfTheBudgetIsSpare(long machine, long spare) throws InvalidSettingsException {
+        MemoryBudget budget = budget(machine * MEBI * 2 / 5, machine * MEBI, 1, Math.max(MEMORY, machine * MEBI / 32));
+
+        assertThat(budget.spareBytes() / MEBI).isEqualTo(spare);
+    }
+
     @Test
     void theWorkersOfOneProcessDivideTheCachesButKeepTheirLimitsOnRequests() throws InvalidSettingsException {
         MemoryBudget own = budget(8_192 * MEBI, 24_576 * MEBI, 4, MEMORY);
 
         assertThat(own.sharedBy(1, MEMORY)).isEqualTo(own);
         assertThat(own.sharedBy(4, MEMORY))
-                .isEqualTo(new MemoryBudget(64 * MEBI, own.workBytes(), own.storeBytes(), 32 * MEBI, MEBI / 4))
+                .isEqualTo(new MemoryBudget(
+                        64 * MEBI,
+                        own.workBytes(),
+                        own.storeBytes(),
+                        32 * MEBI,
+                        MEBI / 4,
+                        own.spareBytes() + 64 * MEBI))
                 .isEqualTo(own.sharedBy(20, MEMORY));
     }
 

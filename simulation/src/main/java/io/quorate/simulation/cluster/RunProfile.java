@@ -67,6 +67,7 @@ public record RunProfile(
                 standard.commitUpdateDelayNanos(),
                 RETAINED_BYTES,
                 TRANSFER_BYTES,
+                standard.spareBytes(),
                 appendBytes,
                 IN_FLIGHT_BYTES,
                 standard.requestBytes(),

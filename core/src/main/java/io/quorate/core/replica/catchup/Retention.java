@@ -10,15 +10,15 @@ import io.quorate.core.replica.state.WorkerMemory;
  * otherwise need one.
  *
  * <p>Everything after the snapshot's position, or after the peer's match index, is pinned until the peer has caught up.
- * All pins of a worker share one budget. If a pin overflows, its snapshot is useless and is aborted, and the next
- * attempt requests twice as much.
+ * All pins of a worker share one budget. A full pin borrows spare memory, up to the size of the replica (ADR 95). If it
+ * still overflows, its snapshot is useless and is aborted, and the next attempt requests twice as much.
  *
  * <p>A large replica also retains what a silent member lacks, while that is much less than a snapshot, so that a restart
  * needs none (ADR 77). Those entries are not pinned, and memory pressure discards them.
  */
 public final class Retention {
-    /** Retains the entries after an index, up to a limit in bytes. */
-    public record Pin(long after, long bytes) {}
+    /** Retains the entries after an index, up to the sum of the two sizes. */
+    public record Pin(long after, long bytes, long borrowedBytes) {}
 
     /** Entries for silent members may take this fraction of the replica's size in the store. */
     private static final int STORED_DIVISOR = 4;
@@ -27,6 +27,10 @@ public final class Retention {
     private final WorkerContext context;
     private final WorkerMemory memory;
     private final LeaderTerm term;
+    private long storedBytes;
+
+    /** The largest snapshot of this term. Compression and blob files can make it far larger than the store's estimate. */
+    private long snapshotBytes;
 
     Retention(Replica replica, WorkerContext context, WorkerMemory memory, LeaderTerm term) {
         this.replica = replica;
@@ -43,7 +47,7 @@ public final class Retention {
     private boolean pin(Progress progress, long after) {
         long granted = memory.startTransfer(progress.nextPinBytes);
         if (granted > 0) {
-            progress.pin = new Pin(after, granted);
+            progress.pin = new Pin(after, granted, 0);
         }
         return granted > 0;
     }
@@ -66,7 +70,7 @@ public final class Retention {
 
     void unpin(Progress progress) {
         if (progress.pin != null) {
-            memory.endTransfer(progress.pin.bytes());
+            memory.endTransfer(progress.pin.bytes(), progress.pin.borrowedBytes());
             progress.pin = null;
         }
     }
@@ -86,6 +90,7 @@ public final class Retention {
      * @param storedBytes the replica's size in the store
      */
     boolean trim(long storedBytes) {
+        this.storedBytes = storedBytes;
         long bytes = replica.log().bytes();
         if (bytes <= memory.retainedBytes()) {
             return false;
@@ -122,11 +127,29 @@ public final class Retention {
             if (lags(progress)) {
                 pin(progress, progress.match);
             }
-            if (progress.pin != null && log.bytes() <= retained + progress.pin.bytes()) {
-                last = Math.min(last, neededAfter(progress, progress.pin));
+            Pin pin = progress.pin;
+            if (pin != null && holds(progress, pin)) {
+                last = Math.min(last, neededAfter(progress, pin));
             }
         }
         log.trim(last, retained);
+    }
+
+    /** Whether the pin has room for what its peer needs, after borrowing if necessary. */
+    private boolean holds(Progress progress, Pin pin) {
+        long excess =
+                replica.log().bytesAfter(neededAfter(progress, pin)) - context.settings.retainedBytes() - pin.bytes();
+        if (progress.snapshot != null) {
+            snapshotBytes = Math.max(snapshotBytes, progress.snapshot.totalBytes());
+        }
+        if (excess <= pin.borrowedBytes()) {
+            return true;
+        }
+        if (excess > Math.max(storedBytes, snapshotBytes) || !memory.borrow(excess - pin.borrowedBytes())) {
+            return false;
+        }
+        progress.pin = new Pin(pin.after(), pin.bytes(), excess);
+        return true;
     }
 
     /** Whether pinned entries were trimmed; if so, doubles the size of the next pin. */
@@ -135,6 +158,7 @@ public final class Retention {
         if (pin == null || neededAfter(progress, pin) >= replica.log().base().index()) {
             return false;
         }
+        memory.abortedSnapshots += progress.snapshot == null ? 0 : 1;
         progress.nextPinBytes = 2 * pin.bytes();
         return true;
     }

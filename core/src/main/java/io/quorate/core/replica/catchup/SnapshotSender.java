@@ -141,9 +141,11 @@ public final class SnapshotSender {
     /** A repair never pauses, because that would prolong the time in which a second failure loses data. */
     private boolean mayPause(List<Progress> members) {
         Retention.Pin pin = progress.pin;
+        // What the pin may borrow counts only as the transfer advances, which spreads the pauses over all of it.
+        long earnedBytes = Math.min(totalBytes, context.settings.spareBytes()) * percent() / 100;
         return progress.learner
                 && pin != null
-                && replica.log().bytesAfter(pin.after()) < pin.bytes() / PIN_DIVISOR
+                && replica.log().bytesAfter(pin.after()) < (pin.bytes() + earnedBytes) / PIN_DIVISOR
                 && context.nanos() - percentChangedNanos < MAX_NANOS_PER_PERCENT
                 && !members.isEmpty()
                 && members.stream()
@@ -166,6 +168,11 @@ public final class SnapshotSender {
 
     void close() {
         replica.store().submit(new Effect.CloseSnapshot(replica.partition, transfer));
+    }
+
+    /** Returns the estimated size, which is at least what has been sent. */
+    long totalBytes() {
+        return totalBytes;
     }
 
     int percent() {

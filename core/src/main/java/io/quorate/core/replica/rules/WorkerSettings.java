@@ -13,6 +13,7 @@ import io.quorate.core.cluster.Now;
  * @param commitUpdateDelayNanos the delay before an empty append carries the commit index
  * @param retainedBytes applied entries retained per replica for lagging followers
  * @param transferBytes entries pinned per worker for peers that receive a snapshot or lag
+ * @param spareBytes further pinned entries per worker, which only large replicas may borrow
  * @param appendBytes entries per message; a single entry may be larger
  * @param inFlightBytes unacknowledged entries per partition and peer
  * @param requestBytes in-flight client requests per worker; also limits its leaders' uncommitted entries
@@ -32,6 +33,7 @@ public record WorkerSettings(
         long commitUpdateDelayNanos,
         long retainedBytes,
         long transferBytes,
+        long spareBytes,
         long appendBytes,
         long inFlightBytes,
         long requestBytes,
@@ -50,6 +52,7 @@ public record WorkerSettings(
             20 * Now.NANOS_PER_MILLI,
             1 << 20,
             64 << 20,
+            0,
             512 << 10,
             2 << 20,
             256 << 20,
@@ -67,7 +70,7 @@ public record WorkerSettings(
      * Scales these settings to the memory available besides the memtables. Byte limits shrink in proportion, except
      * {@code appendBytes}; requests get a quarter.
      */
-    public WorkerSettings within(long workBytes, long retainedBytes) {
+    public WorkerSettings within(long workBytes, long retainedBytes, long spareBytes) {
         double share = Math.min(1, (double) workBytes / STANDARD_WORK_BYTES);
         return new WorkerSettings(
                 leaseNanos,
@@ -77,6 +80,7 @@ public record WorkerSettings(
                 commitUpdateDelayNanos,
                 retainedBytes,
                 (long) (share * transferBytes),
+                spareBytes,
                 appendBytes,
                 (long) (share * inFlightBytes),
                 workBytes / 4,

@@ -22,8 +22,12 @@ public final class WorkerMemory {
 
     public long changedKeyBytes;
 
+    /** The snapshots that were aborted because their pins overflowed. */
+    public long abortedSnapshots;
+
     private final WorkerSettings settings;
     private long transferBytes;
+    private long borrowedBytes;
     private long retainedBytes;
 
     public WorkerMemory(WorkerSettings settings) {
@@ -55,7 +59,15 @@ public final class WorkerMemory {
         return granted;
     }
 
-    public void endTransfer(long grantedBytes) {
+    /** Reserves spare memory for a pin that is full, if there is that much. */
+    public boolean borrow(long bytes) {
+        boolean fits = borrowedBytes + bytes <= settings.spareBytes();
+        borrowedBytes += fits ? bytes : 0;
+        return fits;
+    }
+
+    public void endTransfer(long grantedBytes, long borrowed) {
+        borrowedBytes -= borrowed;
         transferBytes -= grantedBytes;
     }
 }

@@ -93,7 +93,17 @@ final class ResourceMonitor {
         count();
         checkWriteRate();
         checkSizes();
+        checkSnapshots();
         stats = currentStats();
+    }
+
+    private void checkSnapshots() {
+        if (totals.abortedSnapshots() > stats.abortedSnapshots()) {
+            LOG.warn(
+                    "Worker {} starts a snapshot again, because the writes during it did not fit into memory. If this"
+                            + " repeats, reduce the writes or enlarge the heap; see docs/operations.md#large-replicas.",
+                    disk.identity().worker());
+        }
     }
 
     /** Called after every event loop iteration, because memory can fill up long before the next periodic check. */
@@ -218,6 +228,7 @@ final class ResourceMonitor {
                 totals.ledBytes(),
                 totals.tableBytes(),
                 totals.idempotencyRecords(),
+                totals.abortedSnapshots(),
                 logBytes(),
                 freeBytes,
                 health.diskLow(),

@@ -49,6 +49,10 @@ public final class WorkerMeters {
                 "quorate.remembered",
                 "Number of idempotency keys and client sessions in this worker's replicas.",
                 WorkerStats::idempotencyRecords);
+        meters.counter(
+                "quorate.snapshots.aborted",
+                "Snapshots that started again because the writes during them did not fit into memory.",
+                WorkerStats::abortedSnapshots);
         meters.gauge(
                 "quorate.disk.free.bytes", "Free space on the data directory's file system.", WorkerStats::freeBytes);
         meters.gauge(

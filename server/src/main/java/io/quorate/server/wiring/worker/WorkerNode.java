@@ -103,7 +103,9 @@ public final class WorkerNode {
                 disk.member(),
                 disk.identity().incarnation(),
                 WorkerSettings.STANDARD.within(
-                        options.memory().workBytes(), options.memory().retainedBytes()),
+                        options.memory().workBytes(),
+                        options.memory().retainedBytes(),
+                        options.memory().spareBytes()),
                 Rules.STANDARD,
                 disk.lastSequence(),
                 disk.recovery(),

@@ -17,6 +17,7 @@ import io.quorate.server.wiring.StoreStats;
  * @param ledBytes the same for its leaders
  * @param tableBytes the size of memtables and read caches
  * @param idempotencyRecords idempotency keys and sessions in all replicas
+ * @param abortedSnapshots snapshots since startup that the writes to their partition have outrun
  * @param logBytes the size of the shared log's segments
  * @param freeBytes free disk space, or -1 if unknown
  * @param diskLow whether writes that add data are rejected
@@ -32,6 +33,7 @@ public record WorkerStats(
         long ledBytes,
         long tableBytes,
         long idempotencyRecords,
+        long abortedSnapshots,
         long logBytes,
         long freeBytes,
         boolean diskLow,
@@ -78,6 +80,7 @@ public record WorkerStats(
             0,
             0,
             0,
+            0,
             -1,
             false,
             0,
@@ -105,6 +108,7 @@ public record WorkerStats(
                 ledBytes,
                 tableBytes,
                 idempotencyRecords,
+                abortedSnapshots,
                 logBytes,
                 freeBytes,
                 diskLow,

@@ -51,7 +51,7 @@ class WorkerDiskTest {
                 Optional.empty(),
                 Optional.empty(),
                 StorageKind.ROCKSDB,
-                new MemoryBudget(16 << 20, 16 << 20, 16 << 20, 16 << 20, 1 << 20),
+                new MemoryBudget(16 << 20, 16 << 20, 16 << 20, 16 << 20, 1 << 20, 0),
                 Set.of(),
                 Optional.empty(),
                 AuditLog.Scope.OFF,
