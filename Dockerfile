@@ -6,6 +6,9 @@ COPY . /quorate
 WORKDIR /quorate
 ARG QUORATE_COMMIT
 RUN if [ -f pom.xml ]; then ./quorate --version && deploy/image cli/target/dist /image; else deploy/image . /image; fi
+# The cache only fits heaps on the same side of 32 GiB, so the build machine's memory must not decide.
+ARG AOT_CACHE=no
+RUN case $AOT_CACHE in yes) /image/opt/quorate/bin/rehearse -Xmx2g ;; no) ;; *) echo "AOT_CACHE must be yes or no." && exit 2 ;; esac
 
 FROM scratch
 COPY --from=build /image /

@@ -4,6 +4,7 @@ import io.quorate.cli.command.Output;
 import io.quorate.server.config.MemoryBudget;
 import io.quorate.server.config.Setting;
 import io.quorate.server.config.Settings;
+import java.lang.management.ManagementFactory;
 
 /** Facts about the environment that the process runs in. */
 final class HostEnvironment {
@@ -12,6 +13,13 @@ final class HostEnvironment {
     /** Whether the process runs in the container image, which sets {@code QUORATE_IMAGE}. */
     static boolean inImage() {
         return "1".equals(System.getenv("QUORATE_IMAGE"));
+    }
+
+    /** The JVM silently ignores a cache that does not fit it or the jars, and then shares no classes. */
+    static boolean usesAotCache() {
+        return System.getProperty("java.vm.info", "").contains("sharing")
+                && ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                        .anyMatch(option -> option.startsWith("-XX:AOTCache="));
     }
 
     /** Warns if the heap cannot hold an explicit MEMORY, or half of a worker's part of the smallest default. */

@@ -14,6 +14,7 @@ import io.quorate.server.wiring.worker.WorkerOptions;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -38,6 +39,11 @@ public final class WorkerCommand implements Callable<Integer> {
         } else {
             output.note("Each of the " + loops.size() + " loops has "
                     + (loops.getFirst().memory().tableBytes() >> 20) + " MiB of MEMORY.");
+        }
+        if (!HostEnvironment.usesAotCache()) {
+            LoggerFactory.getLogger(WorkerCommand.class)
+                    .info("No usable AOT cache, so clients wait longer when this worker first takes over a load."
+                            + " See docs/install.md#the-aot-cache.");
         }
         RequestClasses.initialize();
         Vertx vertx = EventLoops.open(loops.size());

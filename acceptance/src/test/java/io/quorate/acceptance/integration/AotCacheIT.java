@@ -8,16 +8,19 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A worker is ready to take over a load that it has never seen (ADR 94). */
+/** The training run, and the workers that compile ahead with its cache (ADR 94). */
 @Tag("deployment")
-class EagerCompilationIT {
+class AotCacheIT {
+    private static final String NO_CACHE = "No usable AOT cache";
     private static final Pattern COMPILED_CLASS = Pattern.compile("io\\.quorate\\.[a-z.]+(\\w+)::");
 
     @ParameterizedTest
@@ -38,6 +41,36 @@ class EagerCompilationIT {
                     .as(programs.printed("server"))
                     .contains("CommandDispatcher", "RedisBatchLog", "Interpreter"));
         }
+    }
+
+    @Test
+    void theTrainingIgnoresTheSettingsOfANodeAndWorksInAPathWithSpaces() throws IOException {
+        try (Programs programs = new Programs()) {
+            Path home = programs.directory.resolve("with space");
+            programs.run(List.of("cp", "-R", System.getProperty("quorate.dist"), home.toString()));
+            Files.writeString(home.resolve("lib/quorate.aot"), "of another version");
+            assertThat(startupLog(programs, home, "before")).contains(NO_CACHE);
+
+            // The temporary cluster has too few workers for these settings.
+            programs.run(List.of("env", "REPLICAS=5", "WRITE_QUORUM=5", home + "/bin/rehearse"));
+
+            assertThat(home.resolve("lib")).isDirectoryNotContaining("glob:**/rehearsal.*");
+            assertThat(startupLog(programs, home, "after")).doesNotContain(NO_CACHE);
+        }
+    }
+
+    private static String startupLog(Programs programs, Path home, String name) throws IOException {
+        int port = PortBlock.free();
+        programs.start(
+                name,
+                Map.of("ID", name, "DATA_DIR", name),
+                List.of(
+                        home + "/bin/quorate",
+                        "worker",
+                        "--controller=http://127.0.0.1:" + port,
+                        "--address=http://127.0.0.1:" + (port + 1)));
+        Programs.eventually(() -> assertThat(programs.printed(name)).contains("is listening on"));
+        return programs.printed(name);
     }
 
     private static Set<String> compiledClasses(Path directory) throws IOException {
