@@ -36,13 +36,13 @@ class PackageStructureTest {
                             + "controller.backup controller.liveness controller.leadership controller.placement controller "
                             + "replica.rules replica.table replica.state replica.resource replica.lock replica.limit replica.evaluation "
                             + "replica.follow replica.catchup replica.lease replica.quorum "
-                            + "replica.poll replica.copy replica.lead replica worker"),
+                            + "replica.poll replica.copy replica.entry replica.lead replica worker"),
             Map.entry("server.http", "exchange kv outgoing watch monitor controller worker"),
             Map.entry("server.redis", "protocol peers discovery pubsub stats execution function command ."),
             Map.entry("server.peer", "frame ."),
             Map.entry("server.store", ". cache json rocksdb"),
             Map.entry("server.log", "disk block ."),
-            Map.entry("server.wiring", ". controller worker"),
+            Map.entry("server.wiring", ". controller store worker"),
             Map.entry("simulation", "history machine cluster check transaction queue client fault . recording lab"),
             Map.entry("cli.command", ". key backup admin run access migrate"),
             Map.entry("acceptance.torture", "machine cluster client fault ."));

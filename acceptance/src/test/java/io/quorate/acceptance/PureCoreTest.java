@@ -28,7 +28,7 @@ class PureCoreTest {
 
     /** Classes that may build a hash table: they only look keys up, or sort what they iterated over. */
     private static final Set<String> LOOK_UP_ONLY = Set.of(
-            "io.quorate.core.replica.lead.OpenEntry",
+            "io.quorate.core.replica.entry.OpenEntry",
             "io.quorate.core.replica.table.ReadCache",
             "io.quorate.core.worker.Checkpoint",
             "io.quorate.core.replica.follow.ConsistencyCheck",

@@ -6,6 +6,8 @@ import io.quorate.core.activity.TransactionCounts;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Entry;
 import io.quorate.core.replica.catchup.LeaderTerm;
+import io.quorate.core.replica.entry.OpenEntry;
+import io.quorate.core.replica.entry.TransactionLog;
 import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.lock.Pauses;
 import io.quorate.core.replica.quorum.CommitQueue;

@@ -10,6 +10,7 @@ import io.quorate.core.log.Change;
 import io.quorate.core.log.IdempotencyRecord;
 import io.quorate.core.log.Space;
 import io.quorate.core.log.SystemKeys;
+import io.quorate.core.replica.entry.OpenEntry;
 import io.quorate.core.replica.evaluation.IdempotencyRecords;
 import io.quorate.core.replica.evaluation.Sessions;
 import io.quorate.core.replica.state.PendingWrite;

@@ -13,6 +13,7 @@ import io.quorate.core.log.SystemKeys;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.replica.catchup.LeaderTerm;
+import io.quorate.core.replica.entry.OpenEntry;
 import io.quorate.core.replica.lock.Claim;
 import io.quorate.core.replica.lock.Locks;
 import io.quorate.core.replica.state.Effect;

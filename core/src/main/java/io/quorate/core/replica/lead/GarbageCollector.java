@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.collection.Garbage;
 import io.quorate.core.log.Space;
+import io.quorate.core.replica.entry.OpenEntry;
 import io.quorate.core.replica.rules.Rule;
 import io.quorate.core.replica.state.WorkerContext;
 import java.util.ArrayList;

@@ -205,7 +205,7 @@ public final class Leader {
     /** Ends an event loop iteration: closes the open entry and replicates it. */
     public void flush() {
         pipeline.locks().serve();
-        writers.redis().waiters().serve();
+        writers.waiters().serve();
         transactions.coordinator.flush();
         pipeline.openEntry().close();
         quorum.replicate();

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.core.activity.TransactionCounts;
 import io.quorate.core.replica.catchup.LeaderTerm;
+import io.quorate.core.replica.entry.OpenEntry;
 import io.quorate.core.replica.evaluation.PendingLoads;
 import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.lock.Locks;

@@ -4,6 +4,7 @@ import io.quorate.api.Record;
 import io.quorate.core.log.Space;
 import io.quorate.core.log.SystemKeys;
 import io.quorate.core.redis.KeyspaceEvents;
+import io.quorate.core.replica.entry.OpenEntry;
 import io.quorate.core.wire.RedisCodecV1;
 import java.util.List;
 import java.util.Objects;

@@ -12,6 +12,8 @@ import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.Space;
 import io.quorate.core.replica.catchup.LeaderTerm;
+import io.quorate.core.replica.entry.OpenEntry;
+import io.quorate.core.replica.entry.TransactionLog;
 import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.lock.Claim;
 import io.quorate.core.replica.lock.Locks;

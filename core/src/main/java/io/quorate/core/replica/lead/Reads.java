@@ -9,6 +9,7 @@ import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Space;
 import io.quorate.core.replica.catchup.LeaderTerm;
+import io.quorate.core.replica.entry.OpenEntry;
 import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.lock.Claim;
 import io.quorate.core.replica.lock.Locks;

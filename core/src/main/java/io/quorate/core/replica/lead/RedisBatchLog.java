@@ -14,6 +14,7 @@ import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.RetryRecord;
 import io.quorate.core.redis.UsedKey;
+import io.quorate.core.replica.entry.OpenEntry;
 import io.quorate.core.replica.evaluation.ChangeSink;
 import io.quorate.core.replica.evaluation.RemoteKeys;
 import io.quorate.core.replica.evaluation.StoredReplies;

@@ -3,9 +3,6 @@ package io.quorate.core.replica.lead;
 import io.quorate.api.Bytes;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
-import io.quorate.core.cluster.FeatureLevel;
-import io.quorate.core.message.ClientReply;
-import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.Databases;
@@ -13,15 +10,13 @@ import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.RedisBatch;
-import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.core.redis.SpaceUse;
 import io.quorate.core.redis.command.BlockingCommand;
 import io.quorate.core.redis.command.Interpreter;
 import io.quorate.core.redis.command.LeaderCommands;
-import io.quorate.core.redis.rdb.DumpCommands;
-import io.quorate.core.replica.catchup.LeaderTerm;
+import io.quorate.core.replica.entry.OpenEntry;
 import io.quorate.core.replica.evaluation.CommandEvaluator;
 import io.quorate.core.replica.evaluation.CommandEvaluator.Done;
 import io.quorate.core.replica.evaluation.CommandEvaluator.Failed;
@@ -35,17 +30,12 @@ import io.quorate.core.replica.resource.RedisRuntime;
 import io.quorate.core.replica.resource.RedisScheduler;
 import io.quorate.core.replica.rules.Rule;
 import io.quorate.core.replica.state.Origin;
-import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
-import io.quorate.core.transaction.TransactionPlan;
 import io.quorate.core.wire.RedisCodecV1;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -79,195 +69,17 @@ final class RedisEvaluator {
     /** The second count of a database includes every deletion that preceded a request. */
     private static final int MAX_RECOUNTS = 2;
 
-    private final class PendingBatch extends PipelineRequest
-            implements CommandEvaluator.Pending, RequestView.BlindKeys {
-        final RedisBatch request;
-        final Interpreter.Scope scope;
-        final RedisScheduler scheduler;
-        AtomicCommand running = AtomicCommand.Multi.EMPTY;
-        KeyspaceEvents events = KeyspaceEvents.NONE;
-        int rounds;
-
-        /** The result, once the request has been evaluated. */
-        @Nullable RedisBatchLog result;
-
-        /** Set if the request is an attempt of a blocking command. */
-        Waiters.@Nullable Waiter waiter;
-
-        /** The blocking command for later attempts. */
-        @Nullable Arguments resolved;
-
-        /** The earlier rounds that exceeded the budget, which the missing records may have caused. */
-        int exceededRounds;
-
-        /** Whether the first atomic command has exceeded a short budget. */
-        boolean isLong;
-
-        /** How often it has waited for the count of a database that was full. */
-        int recounts;
-
-        PendingBatch(
-                Origin origin,
-                RedisBatch request,
-                long deadlineNanos,
-                Interpreter.Scope scope,
-                @Nullable Transaction transaction,
-                RedisScheduler scheduler) {
-            super(leader, origin, deadlineNanos, transaction);
-            this.request = request;
-            this.scope = scope;
-            this.scheduler = scheduler;
-        }
-
-        @Override
-        public RedisBatch request() {
-            return request;
-        }
-
-        @Override
-        public AtomicCommand atomicCommand() {
-            return running;
-        }
-
-        @Override
-        public Keyspace.Context context() {
-            return contextOf(request, events);
-        }
-
-        @Override
-        public Interpreter.Scope scope() {
-            return scope;
-        }
-
-        @Override
-        public Optional<Reply> misdirected() {
-            return transaction == null
-                    ? Optional.of(Errors.of(Problem.MISDIRECTED, leader.misdirected()))
-                    : Optional.empty();
-        }
-
-        @Override
-        public boolean mayBecomeLong() {
-            return transaction == null && context.level() >= FeatureLevel.V0_4;
-        }
-
-        @Override
-        public int rounds() {
-            return view.rounds();
-        }
-
-        @Override
-        public boolean needsLocks(Keyspace keyspace) {
-            if (transaction != null) {
-                return transaction.plan().addUndeclared(keyspace.changes().usedKeys());
-            }
-            boolean waits = request.writes()
-                    ? context.rules.enforces(Rule.WRITE_AWAITS_INTENTS)
-                    : context.rules.enforces(Rule.READ_AWAITS_INTENTS);
-            return waits && !leader.locks().isEmpty() && leader.locks().blocks(Claim.of(keyspace, view.hasListed()));
-        }
-
-        @Override
-        public void ran(Reply reply, Keyspace keyspace) {
-            if (waiter != null && BlockingCommand.isNullReply(reply)) {
-                resolved = waiter.command.withResolvedIds(keyspace);
-            }
-        }
-
-        @Override
-        public Set<Bytes> blindKeys() {
-            return LeaderCommands.blindKeys(running, request.database());
-        }
-
-        @Override
-        Next evaluate() {
-            Optional<Outcome.NotApplied> rejection = request.writes() || context.nanos() >= deadlineNanos
-                    ? limits.backpressure(deadlineNanos, true)
-                    : Optional.empty();
-            if (rejection.isPresent()) {
-                return new Next.Reject(rejection.get());
-            }
-            if (longRequests.usesSessionOf(request)) {
-                return new Next.Refuse(Claim.toPass(Map.of()), false);
-            }
-            if (exclusive != null && exclusive != this && !exclusive.mayBecomeLong() && request.writes()) {
-                return new Next.AwaitTurn(held::add);
-            }
-            return exclusive != this && scheduler.isBusy() ? new Next.AwaitTurn(scheduler::await) : evaluateAll(this);
-        }
-
-        @Override
-        long bytes() {
-            return request.bytes();
-        }
-
-        @Override
-        void refused() {
-            if (waiter != null) {
-                waiters.remove(waiter);
-            }
-        }
-
-        /** Resumes the writes that this request has held back. */
-        @Override
-        void yielded() {
-            if (exclusive == this) {
-                exclusive = null;
-                List<Runnable> resumed = List.copyOf(held);
-                held.clear();
-                resumed.forEach(Runnable::run);
-            }
-        }
-
-        @Override
-        void respond() {
-            RedisBatchLog log = Objects.requireNonNull(result);
-            int acks = log.lastIndex() == 0
-                    ? 0
-                    : Math.max(term.configuration().writeQuorum(), term.acknowledgements(log.lastIndex()));
-            send(
-                    origin,
-                    waiter != null
-                                    && resolved != null
-                                    && BlockingCommand.isNullReply(log.replies().getFirst())
-                            ? new RedisOutcome.Blocked(waiter.ticket, resolved, request.isRetry())
-                            : new RedisOutcome.Done(log.replies(), acks, log.publishedIndex(), request.isRetry()));
-        }
-
-        @Override
-        void reject(Problem problem, String detail) {
-            boolean isTooWide = transaction != null
-                    && request.database() == 0
-                    && transaction.plan().excess().isPresent();
-            send(origin, new RedisOutcome.NotServed(problem, isTooWide ? detail + Errors.PROFILE_ADVICE : detail));
-        }
-
-        /** The gateway gets the outcome of a logged request from the next leader. */
-        @Override
-        public void deposed() {
-            if (Objects.requireNonNull(result).lastIndex() > 0) {
-                send(origin, new RedisOutcome.Unknown());
-            } else {
-                super.deposed();
-            }
-        }
-    }
-
-    private final LeaderContext leader;
-    private final Replica replica;
+    final LeaderContext leader;
+    final Waiters waiters;
     private final WorkerContext context;
     private final RedisRuntime runtime;
-    private final LeaderTerm term;
     private final OpenEntry openEntry;
     private final WriteLimits limits;
     private final NotificationSetting notifications;
-    private final Coordinator coordinator;
     private final LongRequests longRequests;
     private final CopyRequests copies;
-    private final Waiters waiters;
     private final CommandEvaluator evaluator;
     private final Budget budget = new Budget();
-    private final Predicate<Bytes> isOwn;
     private final List<Runnable> held = new ArrayList<>();
     private @Nullable PendingBatch exclusive;
 
@@ -276,21 +88,16 @@ final class RedisEvaluator {
             RedisRuntime runtime,
             WriteLimits limits,
             NotificationSetting notifications,
-            Coordinator coordinator,
             LongRequests longRequests,
             CopyRequests copies) {
         this.copies = copies;
         this.longRequests = longRequests;
-        this.coordinator = coordinator;
         this.leader = leader;
-        this.replica = leader.replica();
         this.context = leader.worker();
         this.runtime = runtime;
-        this.term = leader.term();
         this.openEntry = leader.openEntry();
         this.evaluator = new CommandEvaluator(runtime.keyspace());
         this.limits = limits;
-        this.isOwn = leader::owns;
         this.notifications = notifications;
         this.waiters = new Waiters(leader, runtime.complex(), this::hasReply);
         openEntry.onChange(change -> {
@@ -299,84 +106,45 @@ final class RedisEvaluator {
         });
     }
 
-    Waiters waiters() {
-        return waiters;
+    Next evaluate(PendingBatch batch) {
+        Optional<Outcome.NotApplied> rejection = batch.request.writes() || context.nanos() >= batch.deadlineNanos
+                ? limits.backpressure(batch.deadlineNanos, true)
+                : Optional.empty();
+        if (rejection.isPresent()) {
+            return new Next.Reject(rejection.get());
+        }
+        if (longRequests.usesSessionOf(batch.request)) {
+            return new Next.Refuse(Claim.toPass(Map.of()), false);
+        }
+        if (exclusive != null && exclusive != batch && !exclusive.mayBecomeLong() && batch.request.writes()) {
+            return new Next.AwaitTurn(held::add);
+        }
+        return exclusive != batch && batch.scheduler.isBusy()
+                ? new Next.AwaitTurn(batch.scheduler::await)
+                : evaluateAll(batch);
     }
 
-    void submit(Origin origin, RedisBatch request, long deadlineNanos) {
-        Optional<BlockingCommand> blocking = request.waiting().flatMap(_ -> BlockingCommand.of(request.command()));
-        if (blocking.isEmpty()) {
-            admit(origin, request, deadlineNanos).ifPresent(PendingBatch::run);
-            return;
-        }
-        RedisBatch.Wait wait = request.waiting().orElseThrow();
-        switch (wait.step()) {
-            case ATTEMPT ->
-                admit(origin, request, deadlineNanos).ifPresent(batch -> {
-                    Waiters.Waiter waiter = waiters.add(origin, request, blocking.get());
-                    batch.waiter = waiter;
-                    waiters.hold(waiter, origin, batch::run);
-                });
-            case RENEW -> waiters.renew(origin, request, blocking.get());
-            case LEAVE -> waiters.leave(origin, request);
-        }
-        if (wait.step() != RedisBatch.Wait.Step.ATTEMPT) {
-            send(origin, new RedisOutcome.Blocked(wait.ticket(), request.command(), false));
+    /** Resumes the writes that the request has held back. */
+    void yielded(PendingBatch batch) {
+        if (exclusive == batch) {
+            exclusive = null;
+            List<Runnable> resumed = List.copyOf(held);
+            held.clear();
+            resumed.forEach(Runnable::run);
         }
     }
 
-    private Optional<PendingBatch> admit(Origin origin, RedisBatch request, long deadlineNanos) {
-        if (leader.longLocks().mustWait(origin)) {
-            leader.longLocks().refuse(origin, request.bytes());
-            return Optional.empty();
-        }
-        RedisScheduler scheduler = mayBeLong(request) ? runtime.complex() : runtime.simple();
-        int waiting = leader.lease().waiting()
-                + leader.commits().size()
-                + held.size()
-                + scheduler.waiting()
-                + limits.sizes.waiting();
-        int reading =
-                replica.storeReads().loadsInFlight() + replica.storeReads().scansInFlight();
-        if (waiting + reading >= context.settings.maxWaiting()) {
-            send(
-                    origin,
-                    new RedisOutcome.NotServed(
-                            Problem.OVERLOADED, "too many requests are queued in partition " + replica.partition));
-            return Optional.empty();
-        }
-        Map<Bytes, ScriptEngine.Program> programs = request.scripts().isEmpty() ? Map.of() : new TreeMap<>();
-        for (RedisBatch.Script script : request.scripts()) {
-            Optional<ScriptEngine.Program> program = context.redis().program(script);
-            if (program.isEmpty() && script.source().isEmpty()) {
-                send(origin, new RedisOutcome.ScriptMissing());
-                return Optional.empty();
-            }
-            program.ifPresent(compiled -> programs.put(script.sha1(), compiled));
-        }
-        if (!request.writes()) {
-            leader.lease().renew();
-        }
-        TransactionPlan plan = request.spansPartitions()
-                ? TransactionPlan.of(
-                        request.atomicCommands().getFirst(),
-                        request.database(),
-                        leader.partitioning(),
-                        notifications.mayBeEnabled())
-                : null;
-        Interpreter.Scope scope = scope(origin, programs, plan == null ? isOwn : plan::hasPartitionOf);
-        Transaction transaction =
-                plan == null ? null : coordinator.newTransaction(plan, deadlineNanos, Budget.MAX_READ_BYTES);
-        return Optional.of(new PendingBatch(origin, request, deadlineNanos, scope, transaction, scheduler));
+    /** The requests that wait for their turn, other than in a scheduler. */
+    int waiting() {
+        return held.size() + limits.sizes.waiting();
     }
 
-    private Interpreter.Scope scope(
-            Origin origin, Map<Bytes, ScriptEngine.Program> programs, Predicate<Bytes> isInPartition) {
+    Interpreter.Scope scope(Origin origin, Map<Bytes, ScriptEngine.Program> programs, Predicate<Bytes> isInPartition) {
         return new Interpreter.Scope(
                 origin.user(), context.redis().permissions(origin.user()), programs, isInPartition);
     }
 
-    private Keyspace.Context contextOf(RedisBatch request, KeyspaceEvents events) {
+    Keyspace.Context contextOf(RedisBatch request, KeyspaceEvents events) {
         long nowMillis = openEntry.wallMillis();
         Keyspace.Context last = runtime.keyspace().context();
         boolean isSame = last.nowMillis() == nowMillis
@@ -392,22 +160,10 @@ final class RedisEvaluator {
     private boolean hasReply(Origin origin, RedisBatch request, RequestView view) {
         Keyspace discarded = new Keyspace(contextOf(request, KeyspaceEvents.NONE), view);
         Interpreter interpreter = new Interpreter(discarded);
-        Reply reply = interpreter.run(request.atomicCommands().getFirst(), scope(origin, Map.of(), isOwn));
+        Reply reply = interpreter.run(request.atomicCommands().getFirst(), scope(origin, Map.of(), leader::owns));
         runtime.complex().charge(interpreter.work());
         return !BlockingCommand.isNullReply(reply)
                 || discarded.changes().pages().hasMissed();
-    }
-
-    private static boolean mayBeLong(RedisBatch request) {
-        for (AtomicCommand each : request.atomicCommands()) {
-            if (!(each instanceof Arguments command)
-                    || LeaderCommands.find(command)
-                            .filter(spec -> spec.family().usesCollections() || DumpCommands.includes(spec))
-                            .isPresent()) {
-                return true;
-            }
-        }
-        return !request.scripts().isEmpty();
     }
 
     private Next evaluateAll(PendingBatch batch) {
@@ -568,9 +324,5 @@ final class RedisEvaluator {
             exclusive = batch;
         }
         return Next.LOAD;
-    }
-
-    private void send(Origin origin, RedisOutcome outcome) {
-        replica.responder().respond(origin, new ClientReply.Executed(outcome));
     }
 }

@@ -13,6 +13,7 @@ import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.PartitionView;
 import io.quorate.core.redis.RedisEnvironment;
+import io.quorate.core.replica.entry.OpenEntry;
 import io.quorate.core.replica.evaluation.PendingLoads;
 import io.quorate.core.replica.evaluation.PendingLoads.StoreKey;
 import io.quorate.core.replica.evaluation.RemoteKeys;

@@ -9,6 +9,7 @@ import io.quorate.core.log.Space;
 import io.quorate.core.log.StagedParts;
 import io.quorate.core.log.SystemKeys;
 import io.quorate.core.redis.SpaceUse;
+import io.quorate.core.replica.entry.OpenEntry;
 import io.quorate.core.replica.evaluation.Parts;
 import io.quorate.core.replica.lock.Claim;
 import io.quorate.core.replica.poll.Watches;

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
 import io.quorate.core.activity.TransactionCounts;
 import io.quorate.core.message.ClientRequest;
+import io.quorate.core.replica.entry.TransactionLog;
 import io.quorate.core.replica.rules.Rule;
 import io.quorate.core.replica.state.LeaderComponent;
 import io.quorate.core.replica.state.Origin;

@@ -13,6 +13,7 @@ import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.command.BlockingCommand;
+import io.quorate.core.replica.entry.OpenEntry;
 import io.quorate.core.replica.resource.RedisScheduler;
 import io.quorate.core.replica.rules.Rule;
 import io.quorate.core.replica.state.LeaderComponent;

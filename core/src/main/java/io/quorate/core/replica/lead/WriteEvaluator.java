@@ -19,6 +19,7 @@ import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.redis.rdb.Payload;
 import io.quorate.core.replica.catchup.LeaderTerm;
+import io.quorate.core.replica.entry.OpenEntry;
 import io.quorate.core.replica.evaluation.AtomicEvaluation;
 import io.quorate.core.replica.evaluation.AtomicLimit;
 import io.quorate.core.replica.evaluation.Evaluation;

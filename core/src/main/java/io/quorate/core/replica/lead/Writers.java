@@ -1,5 +1,6 @@
 package io.quorate.core.replica.lead;
 
+import io.quorate.core.replica.entry.OpenEntry;
 import io.quorate.core.replica.poll.Watches;
 import io.quorate.core.replica.quorum.WriteResponder;
 import io.quorate.core.replica.resource.RedisRuntime;
@@ -11,14 +12,16 @@ import java.util.List;
  * of the {@link OpenEntry}.
  *
  * @param http evaluates the writes of the HTTP API
- * @param redis evaluates Redis commands, and its {@link Waiters} order the blocking ones
+ * @param redis passes Redis commands to their evaluator
+ * @param waiters orders the blocking ones
  * @param longRequests runs what is too large for the event loop
  * @param staged logs what is too large for one entry
  * @param sweeper deletes expired keys
  */
 record Writers(
         WriteEvaluator http,
-        RedisEvaluator redis,
+        RedisAdmission redis,
+        Waiters waiters,
         LongRequests longRequests,
         StagedWrites staged,
         ExpirySweeper sweeper) {
@@ -34,15 +37,17 @@ record Writers(
         NotificationSetting notifications = new NotificationSetting(leader);
         StagedWrites staged = new StagedWrites(leader, limits, watches);
         LongRequests longRequests = new LongRequests(leader, staged, limits);
+        RedisEvaluator redis = new RedisEvaluator(leader, runtime, limits, notifications, longRequests, copies);
         return new Writers(
                 new WriteEvaluator(leader, limits, responder),
-                new RedisEvaluator(leader, runtime, limits, notifications, coordinator, longRequests, copies),
+                new RedisAdmission(redis, runtime, notifications, coordinator),
+                redis.waiters,
                 longRequests,
                 staged,
                 new ExpirySweeper(leader, notifications));
     }
 
     List<LeaderComponent> components() {
-        return List.of(staged, longRequests, redis.waiters());
+        return List.of(staged, longRequests, waiters);
     }
 }

@@ -13,6 +13,7 @@ import io.quorate.server.backup.BackupPacer;
 import io.quorate.server.backup.BackupSecrets;
 import io.quorate.server.backup.Spool;
 import io.quorate.server.config.Setting;
+import io.quorate.server.wiring.store.StoreExecutor;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;

@@ -38,6 +38,7 @@ import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.wiring.KeyListing;
 import io.quorate.server.wiring.SecureLinks;
 import io.quorate.server.wiring.StoreStats;
+import io.quorate.server.wiring.store.StoreExecutor;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

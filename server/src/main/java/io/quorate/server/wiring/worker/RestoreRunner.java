@@ -22,6 +22,7 @@ import io.quorate.server.backup.BackupSecrets;
 import io.quorate.server.backup.Catalog;
 import io.quorate.server.backup.Replay;
 import io.quorate.server.store.ChunkedSnapshotSource;
+import io.quorate.server.wiring.store.SnapshotReader;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;

@@ -6,6 +6,7 @@ import io.quorate.core.replica.state.Effect;
 import io.quorate.core.wire.MessageCodecV1;
 import io.quorate.core.worker.ReplicaBackupService;
 import io.quorate.server.peer.PeerLinks;
+import io.quorate.server.wiring.store.StoreExecutor;
 import java.util.IdentityHashMap;
 import java.util.TreeMap;
 

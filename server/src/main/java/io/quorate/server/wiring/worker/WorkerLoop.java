@@ -19,6 +19,7 @@ import io.quorate.server.threads.ForegroundThread;
 import io.quorate.server.threads.JvmThreads;
 import io.quorate.server.wiring.Clock;
 import io.quorate.server.wiring.RequestIds;
+import io.quorate.server.wiring.store.StoreExecutor;
 import io.vertx.core.Context;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;

@@ -35,6 +35,8 @@ import io.quorate.server.wiring.HealthProbes;
 import io.quorate.server.wiring.SecureLinks;
 import io.quorate.server.wiring.StartupException;
 import io.quorate.server.wiring.WorkerRedisConfig;
+import io.quorate.server.wiring.store.StoreExecutor;
+import io.quorate.server.wiring.store.WorkerRedisEnvironment;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.ThreadingModel;

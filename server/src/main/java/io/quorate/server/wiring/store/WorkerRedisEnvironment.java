@@ -1,4 +1,4 @@
-package io.quorate.server.wiring.worker;
+package io.quorate.server.wiring.store;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
@@ -35,14 +35,14 @@ import java.util.function.Supplier;
  * Gives a worker's leaders its scripts, subscription counts, access rules and a fast path to its store. Confined to the
  * event loop.
  */
-final class WorkerRedisEnvironment implements RedisEnvironment {
+public final class WorkerRedisEnvironment implements RedisEnvironment {
 
     /** What the leaders of a worker have counted. Thread-safe. */
-    static final class Counters {
-        final LongAdder budgetsExceeded = new LongAdder();
-        final LongAdder reclaimedPages = new LongAdder();
-        final LongAdder evictedKeys = new LongAdder();
-        final LongAdder partitionLocks = new LongAdder();
+    public static final class Counters {
+        public final LongAdder budgetsExceeded = new LongAdder();
+        public final LongAdder reclaimedPages = new LongAdder();
+        public final LongAdder evictedKeys = new LongAdder();
+        public final LongAdder partitionLocks = new LongAdder();
     }
 
     final SharedScripts sharedScripts;
@@ -57,7 +57,7 @@ final class WorkerRedisEnvironment implements RedisEnvironment {
     private final WorkerRedisConfig config;
     private final ServerCalls serverCalls;
 
-    WorkerRedisEnvironment(
+    public WorkerRedisEnvironment(
             KeyValueStore store,
             AccessService access,
             SharedState shared,

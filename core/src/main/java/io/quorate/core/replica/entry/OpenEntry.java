@@ -1,4 +1,4 @@
-package io.quorate.core.replica.lead;
+package io.quorate.core.replica.entry;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
@@ -40,10 +40,10 @@ import org.jspecify.annotations.Nullable;
  * the exception: a Redis command's change replaces an earlier one in the open entry, unless a client may have learned that
  * revision. So the pages of a busy queue are logged once for each entry, not for each command.
  */
-final class OpenEntry {
+public final class OpenEntry {
     static final int MAX_CHANGES = 1_024;
 
-    static final int MAX_BYTES = 1 << 20;
+    public static final int MAX_BYTES = 1 << 20;
 
     private final Replica replica;
     private final WorkerContext context;
@@ -70,7 +70,7 @@ final class OpenEntry {
     private long closedMillis;
     private ClockOffset closedOffset;
 
-    OpenEntry(Replica replica, WorkerContext context, long term) {
+    public OpenEntry(Replica replica, WorkerContext context, long term) {
         this.replica = replica;
         this.context = context;
         this.term = term;
@@ -94,22 +94,22 @@ final class OpenEntry {
     }
 
     /** Sets the listener for changes. It must not change the entry. */
-    void onChange(Consumer<Change> newListener) {
+    public void onChange(Consumer<Change> newListener) {
         listener = newListener;
     }
 
     /** Returns the index of the open entry. */
-    long index() {
+    public long index() {
         return replica.log().last().index() + 1;
     }
 
     /** Returns the revision of the open entry. */
-    Revision revision() {
+    public Revision revision() {
         return new Revision(term, index());
     }
 
     /** Looks a key up in memory, including the uncommitted entries and the open one. */
-    Lookup lookup(Space space, Bytes key) {
+    public Lookup lookup(Space space, Bytes key) {
         Lookup uncommitted = context.rules.enforces(Rule.CONDITIONS_SEE_UNCOMMITTED)
                 ? tail.lookup(space, key)
                 : Lookup.NotInMemory.NOT_IN_MEMORY;
@@ -117,50 +117,50 @@ final class OpenEntry {
     }
 
     /** Whether the key's latest version is in an uncommitted entry or in the open one. */
-    boolean isUncommitted(Space space, Bytes key) {
+    public boolean isUncommitted(Space space, Bytes key) {
         return !(tail.lookup(space, key) instanceof Lookup.NotInMemory);
     }
 
     /** Whether the open entry changes the key. */
-    boolean changes(Space space, Bytes key) {
+    public boolean changes(Space space, Bytes key) {
         return !changes.isEmpty() && tail.isChangedBy(index(), space, key);
     }
 
     /** Whether a collection's change to the key can go into the open entry. */
-    boolean canMerge(Bytes key) {
+    public boolean canMerge(Bytes key) {
         return !changes(Space.KEYS, key) || replaceableKeys.containsKey(key);
     }
 
     /** Keeps the versions in the open entry, because a client learns their revision. */
-    void revealRevisions() {
+    public void revealRevisions() {
         replaceableKeys.clear();
     }
 
     /** Whether a key may own pages. A write must then read the record that it replaces, so that it can drop them. */
-    boolean mayHavePages() {
+    public boolean mayHavePages() {
         return mayHavePages;
     }
 
     /** A cache of the keys that hold a database's marker, which every write to it checks. A change removes its key. */
-    Set<Bytes> markers() {
+    public Set<Bytes> markers() {
         return markers;
     }
 
-    Removals removals() {
+    public Removals removals() {
         return removals;
     }
 
-    Bytes newCollectionId(Bytes databasePrefix) {
+    public Bytes newCollectionId(Bytes databasePrefix) {
         return PageKeys.id(databasePrefix, revision(), createdIds++);
     }
 
     /** Adds the change to a collection's key, for which {@link #canMerge} must hold. */
-    void merge(Bytes key, Change change) {
+    public void merge(Bytes key, Change change) {
         merge(replaceableKeys, key, change);
     }
 
     /** @param content empty to remove the page, or all pages if the key is an ID */
-    void mergePage(Bytes key, Bytes content) {
+    public void mergePage(Bytes key, Bytes content) {
         mayHavePages = true;
         merge(
                 replaceablePages,
@@ -181,7 +181,7 @@ final class OpenEntry {
     }
 
     /** Adds a system record, which the open entry must not have changed yet. */
-    void putSystem(Bytes id, Bytes content, long expiresMillis) {
+    public void putSystem(Bytes id, Bytes content, long expiresMillis) {
         add(new Change.PutSystem(id, Record.of(Value.raw(content, ""), revision(), logTimeMillis(), expiresMillis)));
     }
 
@@ -201,37 +201,37 @@ final class OpenEntry {
     }
 
     /** Removes all pages of a collection; does nothing if the ID is empty. */
-    void dropPages(Bytes id) {
+    public void dropPages(Bytes id) {
         if (!id.isEmpty()) {
             mergePage(id, Bytes.EMPTY);
         }
     }
 
-    List<Change> openChanges() {
+    public List<Change> openChanges() {
         return changes;
     }
 
     /** Whether the open entry stays within its usual size with that many more changes and bytes. */
-    boolean hasRoomFor(int moreChanges, long moreBytes) {
+    public boolean hasRoomFor(int moreChanges, long moreBytes) {
         return changes.size() + moreChanges < MAX_CHANGES && bytes + moreBytes <= MAX_BYTES;
     }
 
     /** Returns the number of idempotency keys and sessions, including uncommitted ones. */
-    int idempotencyRecords() {
+    public int idempotencyRecords() {
         return replica.table().idempotencyRecords() + tail.idempotencyRecords();
     }
 
-    void applied(Entry entry) {
+    public void applied(Entry entry) {
         tail.applied(entry);
     }
 
     /** Returns the index of the last entry that has a change, whether open or closed. */
-    long lastAssignedIndex() {
+    public long lastAssignedIndex() {
         return changes.isEmpty() ? index() - 1 : index();
     }
 
     /** Returns the log time of a change made now. */
-    long logTimeMillis() {
+    public long logTimeMillis() {
         if (changes.isEmpty()) {
             logTimeMillis = clock.next();
             offset = clock.offset();
@@ -240,7 +240,7 @@ final class OpenEntry {
     }
 
     /** Returns an evaluator for the open entry. */
-    Evaluation evaluation() {
+    public Evaluation evaluation() {
         long logTime = logTimeMillis();
         if (evaluation == null || !evaluation.isAt(index(), logTime, offset)) {
             evaluation = new Evaluation(revision(), logTime, offset);
@@ -249,18 +249,18 @@ final class OpenEntry {
     }
 
     /** Returns {@link #logTimeMillis} as a wall-clock time. */
-    long wallMillis() {
+    public long wallMillis() {
         long logTime = logTimeMillis();
         return offset.toWallTime(logTime);
     }
 
     /** The clock offset at the last {@link #logTimeMillis}. */
-    ClockOffset offset() {
+    public ClockOffset offset() {
         return offset;
     }
 
     /** Logs the clock offset if it has changed, so that a restart or a backup finds it even in an idle partition. */
-    void logOffset() {
+    public void logOffset() {
         if (!changes.isEmpty() && !offset.equals(clock.offset())) {
             close();
         }
@@ -273,7 +273,7 @@ final class OpenEntry {
      * Advances log time to a time that the leader's clock has reached; returns an index whose log time is at least
      * that.
      */
-    long advanceTimeTo(long wantedMillis) {
+    public long advanceTimeTo(long wantedMillis) {
         long assignedMillis = changes.isEmpty() ? closedMillis : logTimeMillis;
         if (assignedMillis < wantedMillis) {
             add(new Change.Time());
@@ -282,7 +282,7 @@ final class OpenEntry {
     }
 
     /** Closes the open entry unless it has room for changes to these keys and to the idempotency record. */
-    void makeRoomFor(List<Bytes> wanted, Optional<Bytes> id) {
+    public void makeRoomFor(List<Bytes> wanted, Optional<Bytes> id) {
         boolean conflicts = id.isPresent() && changes(Space.SYSTEM, id.get());
         for (Bytes key : wanted) {
             conflicts |= changes(Space.KEYS, key);
@@ -292,13 +292,13 @@ final class OpenEntry {
         }
     }
 
-    void expire(Change.Expire expire) {
+    public void expire(Change.Expire expire) {
         makeRoomFor(expire);
         add(expire);
     }
 
     /** Removes an expired record that the store reported and publishes its event, unless it has changed since. */
-    void expired(Expiries.Due due, KeyspaceEvents events) {
+    public void expired(Expiries.Due due, KeyspaceEvents events) {
         Change.Expire expire = new Change.Expire(due.space(), due.key());
         makeRoomFor(expire);
         long logTime = logTimeMillis();
@@ -333,7 +333,7 @@ final class OpenEntry {
     }
 
     /** Adds a change; the caller has made room for it. */
-    void add(Change change) {
+    public void add(Change change) {
         tail.add(index(), change);
         if (changes.isEmpty()) {
             logTimeMillis();
@@ -355,7 +355,7 @@ final class OpenEntry {
     }
 
     /** Appends the open entry to the log. */
-    void close() {
+    public void close() {
         if (changes.isEmpty()) {
             return;
         }

@@ -1,4 +1,4 @@
-package io.quorate.server.wiring.worker;
+package io.quorate.server.wiring.store;
 
 import static io.quorate.server.store.StoreSamples.key;
 import static io.quorate.server.store.StoreSamples.meta;

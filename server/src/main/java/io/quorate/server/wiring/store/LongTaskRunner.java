@@ -1,4 +1,4 @@
-package io.quorate.server.wiring.worker;
+package io.quorate.server.wiring.store;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * Runs a worker's long Redis requests on background threads, each on its own view of the store, and accounts for their
  * memory. Thread-safe.
  */
-final class LongTaskRunner {
+public final class LongTaskRunner {
 
     private static final int THREADS = 8;
     private static final long WAIT_SECONDS = 10;
@@ -71,14 +71,14 @@ final class LongTaskRunner {
         this.threads = Executors.newFixedThreadPool(THREADS, BackgroundThreads.named(name + "-long"));
     }
 
-    void attach(WorkerRedisEnvironment environment) {
+    public void attach(WorkerRedisEnvironment environment) {
         onLoop = environment;
         environment.sharedScripts.onKill((functions, user) -> runs.values().stream()
                 .map(run -> run.kill(functions, user))
                 .reduce(Killed.NOTHING, BinaryOperator.maxBy(Comparator.naturalOrder())));
     }
 
-    long started() {
+    public long started() {
         return started.sum();
     }
 

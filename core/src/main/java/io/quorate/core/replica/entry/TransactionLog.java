@@ -1,4 +1,4 @@
-package io.quorate.core.replica.lead;
+package io.quorate.core.replica.entry;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.log.SystemKeys;
@@ -7,25 +7,25 @@ import io.quorate.core.wire.TransactionCodecV1;
 import java.util.BitSet;
 
 /** Writes a leader's intents and decisions to the rows of the {@link TransactionTable}. */
-final class TransactionLog {
+public final class TransactionLog {
     /** The limit on a partition's intents, and on the transactions that it coordinates. */
-    static final int MAX_OPEN = 2_048;
+    public static final int MAX_OPEN = 2_048;
 
     private final OpenEntry openEntry;
     private final BitSet used = new BitSet();
 
-    TransactionLog(OpenEntry openEntry) {
+    public TransactionLog(OpenEntry openEntry) {
 
         this.openEntry = openEntry;
     }
 
     /** Notes a row that an earlier leader has filled. */
-    void inherit(int row) {
+    public void inherit(int row) {
         used.set(row);
     }
 
     /** Adds the record to the open entry; returns its row. */
-    int add(TransactionRecord record) {
+    public int add(TransactionRecord record) {
         int row = used.nextClearBit(0);
         used.set(row);
         openEntry.mergeRow(
@@ -35,7 +35,7 @@ final class TransactionLog {
         return row;
     }
 
-    void remove(int row) {
+    public void remove(int row) {
         used.clear(row);
         openEntry.mergeRow(SystemKeys.ofTransaction(row), Bytes.EMPTY, false);
     }

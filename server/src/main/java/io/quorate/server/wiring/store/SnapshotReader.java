@@ -1,4 +1,4 @@
-package io.quorate.server.wiring.worker;
+package io.quorate.server.wiring.store;
 
 import io.quorate.core.port.SnapshotSource;
 import io.quorate.core.replica.state.Effect;
@@ -14,11 +14,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /** Lets background threads read replica snapshots at their own pace. Thread-safe. */
-final class SnapshotReader {
+public final class SnapshotReader {
     private static final long WAIT_SECONDS = 60;
 
     /** A replica's state after the entry that {@code request} identifies. */
-    record OpenSnapshot(Effect.OpenBackupSnapshot request, SnapshotSource source) {}
+    public record OpenSnapshot(Effect.OpenBackupSnapshot request, SnapshotSource source) {}
 
     private final StoreExecutor.Core core;
     private final AtomicLong requestIds = new AtomicLong();
@@ -29,7 +29,7 @@ final class SnapshotReader {
     }
 
     /** Reads a snapshot of the applied state on the calling thread. Returns empty if none is available now. */
-    <T> Optional<T> read(int partition, Function<OpenSnapshot, T> reading) {
+    public <T> Optional<T> read(int partition, Function<OpenSnapshot, T> reading) {
         long requestId = requestIds.incrementAndGet();
         CompletableFuture<Optional<OpenSnapshot>> snapshot = new CompletableFuture<>();
         pending.put(requestId, snapshot);
@@ -60,7 +60,7 @@ final class SnapshotReader {
         }
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return pending.isEmpty();
     }
 }

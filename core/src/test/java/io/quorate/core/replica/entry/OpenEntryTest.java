@@ -1,4 +1,4 @@
-package io.quorate.core.replica.lead;
+package io.quorate.core.replica.entry;
 
 import static io.quorate.core.replica.Entries.delete;
 import static io.quorate.core.replica.Entries.key;

@@ -1,4 +1,4 @@
-package io.quorate.server.wiring.worker;
+package io.quorate.server.wiring.store;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.port.CorruptionException;
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * snapshots and expiry searches in the order of a {@link StoreQueue}; two serve point reads, one serves scans, and one
  * scrubs.
  */
-final class StoreExecutor {
+public final class StoreExecutor {
     private static final Logger LOG = LoggerFactory.getLogger(StoreExecutor.class);
     private static final int READERS = 2;
     private static final int CHUNK_BYTES = 512 << 10;
@@ -40,7 +40,7 @@ final class StoreExecutor {
     private static final ThreadLocal<ForegroundThread> SCHEDULING = ThreadLocal.withInitial(ForegroundThread::new);
 
     /** Posts inputs to the core on its event loop. */
-    interface Core {
+    public interface Core {
         void post(Consumer<WorkerCore> input);
 
         void failed(Throwable cause);
@@ -62,8 +62,8 @@ final class StoreExecutor {
         }
     }
 
-    final SnapshotReader snapshots;
-    final LongTaskRunner tasks;
+    public final SnapshotReader snapshots;
+    public final LongTaskRunner tasks;
     private final KeyValueStore store;
     private final Core core;
     private final Clock clock;
@@ -76,7 +76,7 @@ final class StoreExecutor {
     private final Set<Integer> corrupted = ConcurrentHashMap.newKeySet();
     private final Scrubber scrubber;
 
-    StoreExecutor(String name, KeyValueStore store, Core core, Clock clock, long scriptSteps) {
+    public StoreExecutor(String name, KeyValueStore store, Core core, Clock clock, long scriptSteps) {
         this.tasks = new LongTaskRunner(name, store, core, scriptSteps);
         this.store = store;
         this.core = core;
@@ -91,7 +91,7 @@ final class StoreExecutor {
         scrubber.start();
     }
 
-    void load(Effect.Load load) {
+    public void load(Effect.Load load) {
         run(readers, () -> {
             SCHEDULING.get().adapt();
             try {
@@ -103,7 +103,7 @@ final class StoreExecutor {
         });
     }
 
-    void scan(Effect.Scan scan) {
+    public void scan(Effect.Scan scan) {
         run(scanner, () -> {
             try {
                 var page = scan.memory()
@@ -117,7 +117,7 @@ final class StoreExecutor {
         });
     }
 
-    void count(Effect.Count count) {
+    public void count(Effect.Count count) {
         run(scanner, () -> {
             var counts = store.counts(
                     count.partition(),
@@ -133,7 +133,7 @@ final class StoreExecutor {
     }
 
     /** Marks one replica as corrupted and notifies the core. */
-    void corrupted(CorruptionException corruption) {
+    public void corrupted(CorruptionException corruption) {
         int partition = corruption.partition();
         if (corrupted.add(partition)) {
             LOG.error(
@@ -146,11 +146,11 @@ final class StoreExecutor {
     }
 
     /** Runs the action on a reader thread. */
-    void read(Consumer<KeyValueStore> reading) {
+    public void read(Consumer<KeyValueStore> reading) {
         run(readers, () -> reading.accept(store));
     }
 
-    void sync(Effect.SyncStore sync) {
+    public void sync(Effect.SyncStore sync) {
         afterQueuedWork(() -> {
             store.sync();
             core.post(running -> running.storeSynced(sync.checkpoint(), clock.now()));
@@ -158,7 +158,7 @@ final class StoreExecutor {
         });
     }
 
-    void work(Effect.StoreWork work) {
+    public void work(Effect.StoreWork work) {
         boolean isAwaited = !(work instanceof Effect.Flush || work instanceof Effect.FindExpired);
         if (isAwaited) {
             // A client or a peer waits for it, possibly behind a sync.
@@ -303,12 +303,12 @@ final class StoreExecutor {
     }
 
     /** Thread-safe. */
-    StoreStats stats() {
+    public StoreStats stats() {
         return new StoreStats(corrupted.size(), scrubber.bytes(), scrubber.completedMillis(), store.cacheUsage());
     }
 
     /** Waits with a timeout for queued work to finish. */
-    void close() throws InterruptedException {
+    public void close() throws InterruptedException {
         scrubber.close();
         readers.shutdown();
         scanner.shutdown();

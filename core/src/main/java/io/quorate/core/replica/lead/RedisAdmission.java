@@ -1,0 +1,133 @@
+package io.quorate.core.replica.lead;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Problem;
+import io.quorate.core.message.ClientReply;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
+import io.quorate.core.redis.Budget;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.RedisOutcome;
+import io.quorate.core.redis.ScriptEngine;
+import io.quorate.core.redis.command.BlockingCommand;
+import io.quorate.core.redis.command.Interpreter;
+import io.quorate.core.redis.command.LeaderCommands;
+import io.quorate.core.redis.rdb.DumpCommands;
+import io.quorate.core.replica.resource.RedisRuntime;
+import io.quorate.core.replica.resource.RedisScheduler;
+import io.quorate.core.replica.state.Origin;
+import io.quorate.core.replica.state.Replica;
+import io.quorate.core.replica.state.WorkerContext;
+import io.quorate.core.transaction.TransactionPlan;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** Admits Redis requests to the {@link RedisEvaluator}, with their scripts, permissions and transactions. */
+final class RedisAdmission {
+    private final LeaderContext leader;
+    private final Replica replica;
+    private final WorkerContext context;
+    private final RedisEvaluator evaluator;
+    private final Waiters waiters;
+    private final RedisRuntime runtime;
+    private final NotificationSetting notifications;
+    private final Coordinator coordinator;
+    private final Predicate<Bytes> isOwn;
+
+    RedisAdmission(
+            RedisEvaluator evaluator,
+            RedisRuntime runtime,
+            NotificationSetting notifications,
+            Coordinator coordinator) {
+        this.leader = evaluator.leader;
+        this.replica = leader.replica();
+        this.context = leader.worker();
+        this.evaluator = evaluator;
+        this.waiters = evaluator.waiters;
+        this.runtime = runtime;
+        this.notifications = notifications;
+        this.coordinator = coordinator;
+        this.isOwn = leader::owns;
+    }
+
+    void submit(Origin origin, RedisBatch request, long deadlineNanos) {
+        Optional<BlockingCommand> blocking = request.waiting().flatMap(_ -> BlockingCommand.of(request.command()));
+        if (blocking.isEmpty()) {
+            admit(origin, request, deadlineNanos).ifPresent(PendingBatch::run);
+            return;
+        }
+        RedisBatch.Wait wait = request.waiting().orElseThrow();
+        switch (wait.step()) {
+            case ATTEMPT ->
+                admit(origin, request, deadlineNanos).ifPresent(batch -> {
+                    Waiters.Waiter waiter = waiters.add(origin, request, blocking.get());
+                    batch.waiter = waiter;
+                    waiters.hold(waiter, origin, batch::run);
+                });
+            case RENEW -> waiters.renew(origin, request, blocking.get());
+            case LEAVE -> waiters.leave(origin, request);
+        }
+        if (wait.step() != RedisBatch.Wait.Step.ATTEMPT) {
+            send(origin, new RedisOutcome.Blocked(wait.ticket(), request.command(), false));
+        }
+    }
+
+    private Optional<PendingBatch> admit(Origin origin, RedisBatch request, long deadlineNanos) {
+        if (leader.longLocks().mustWait(origin)) {
+            leader.longLocks().refuse(origin, request.bytes());
+            return Optional.empty();
+        }
+        RedisScheduler scheduler = mayBeLong(request) ? runtime.complex() : runtime.simple();
+        int waiting = leader.lease().waiting() + leader.commits().size() + scheduler.waiting() + evaluator.waiting();
+        int reading =
+                replica.storeReads().loadsInFlight() + replica.storeReads().scansInFlight();
+        if (waiting + reading >= context.settings.maxWaiting()) {
+            send(
+                    origin,
+                    new RedisOutcome.NotServed(
+                            Problem.OVERLOADED, "too many requests are queued in partition " + replica.partition));
+            return Optional.empty();
+        }
+        Map<Bytes, ScriptEngine.Program> programs = request.scripts().isEmpty() ? Map.of() : new TreeMap<>();
+        for (RedisBatch.Script script : request.scripts()) {
+            Optional<ScriptEngine.Program> program = context.redis().program(script);
+            if (program.isEmpty() && script.source().isEmpty()) {
+                send(origin, new RedisOutcome.ScriptMissing());
+                return Optional.empty();
+            }
+            program.ifPresent(compiled -> programs.put(script.sha1(), compiled));
+        }
+        if (!request.writes()) {
+            leader.lease().renew();
+        }
+        TransactionPlan plan = request.spansPartitions()
+                ? TransactionPlan.of(
+                        request.atomicCommands().getFirst(),
+                        request.database(),
+                        leader.partitioning(),
+                        notifications.mayBeEnabled())
+                : null;
+        Interpreter.Scope scope = evaluator.scope(origin, programs, plan == null ? isOwn : plan::hasPartitionOf);
+        Transaction transaction =
+                plan == null ? null : coordinator.newTransaction(plan, deadlineNanos, Budget.MAX_READ_BYTES);
+        return Optional.of(new PendingBatch(evaluator, origin, request, deadlineNanos, scope, transaction, scheduler));
+    }
+
+    private static boolean mayBeLong(RedisBatch request) {
+        for (AtomicCommand each : request.atomicCommands()) {
+            if (!(each instanceof Arguments command)
+                    || LeaderCommands.find(command)
+                            .filter(spec -> spec.family().usesCollections() || DumpCommands.includes(spec))
+                            .isPresent()) {
+                return true;
+            }
+        }
+        return !request.scripts().isEmpty();
+    }
+
+    private void send(Origin origin, RedisOutcome outcome) {
+        replica.responder().respond(origin, new ClientReply.Executed(outcome));
+    }
+}
