@@ -4,13 +4,14 @@ import java.util.AbstractList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
  * Limits how fast the flushes and compactions of a lightly written store read and write, so that they leave the disk and
- * the cores to requests (ADR 76, 90). There is no limit while they might fall behind, or while something waits for them.
+ * the cores to requests (ADR 76, 90, 96). There is no limit while they might fall behind, or while something waits for them.
  * Thread-safe.
  */
 public final class StorePacer {
@@ -18,7 +19,16 @@ public final class StorePacer {
     public static final long UNLIMITED = 2L << 30;
 
     /** About a sixth of a core. */
-    static final long MIN_BYTES_PER_SECOND = 8L << 20;
+    public static final long MIN_BYTES_PER_SECOND = 8L << 20;
+
+    /** What compactions keep while requests are short of CPU time. */
+    static final long STARVED_BYTES_PER_SECOND = 2L << 20;
+
+    /** That doubles with each such number of late files, so that compactions cannot fall behind for good. */
+    static final int FILES_PER_DOUBLING = 4;
+
+    /** When requests have enough again, the limit grows by this fraction (1/n) with each report. */
+    private static final int RECOVERY_DIVISOR = 4;
 
     /** The addition during a flush, for which other work of the store waits. */
     static final long FLUSH_BYTES_PER_SECOND = 8L << 20;
@@ -35,22 +45,35 @@ public final class StorePacer {
     static final long PAUSE_NANOS = 4 * SLICE_NANOS;
 
     private final LongConsumer limiter;
+    private final BooleanSupplier isStarved;
     private final AtomicInteger waiters = new AtomicInteger();
     private volatile long applied = UNLIMITED;
     private long compactionBytesPerSecond = MIN_BYTES_PER_SECOND;
+    private long spareBytesPerSecond = UNLIMITED;
+    private long guaranteedBytesPerSecond = STARVED_BYTES_PER_SECOND;
     private int lightReports;
     private boolean isFlushing;
     private boolean isAwaited;
     private boolean isStopped;
 
-    /** @param limiter receives the limit in bytes per second, which is initially {@link #UNLIMITED} */
-    public StorePacer(LongConsumer limiter) {
+    /**
+     * @param limiter receives the limit in bytes per second, which is initially {@link #UNLIMITED}
+     * @param isStarved whether requests are short of CPU time
+     */
+    public StorePacer(LongConsumer limiter, BooleanSupplier isStarved) {
+        this.isStarved = isStarved;
         this.limiter = limiter;
     }
 
     /** Implements {@link io.quorate.core.port.KeyValueStore#pace}. */
     public synchronized void pace(boolean isLight) {
         lightReports = isLight ? Math.min(LIGHT_REPORTS, lightReports + 1) : 0;
+        if (isLight) {
+            long next = isStarved.getAsBoolean()
+                    ? Math.min(spareBytesPerSecond, MIN_BYTES_PER_SECOND) / 2
+                    : spareBytesPerSecond + spareBytesPerSecond / RECOVERY_DIVISOR;
+            spareBytesPerSecond = Math.clamp(next, STARVED_BYTES_PER_SECOND, UNLIMITED);
+        }
         apply();
     }
 
@@ -99,12 +122,14 @@ public final class StorePacer {
 
     /**
      * @param backlogBytes what compactions have yet to read
-     * @param isBehind whether clearly more flushed files wait than start a compaction
+     * @param lateFiles the flushed files beyond those that usually wait for a compaction
      */
-    public synchronized void flushed(long backlogBytes, boolean isBehind) {
+    public synchronized void flushed(long backlogBytes, int lateFiles) {
+        guaranteedBytesPerSecond =
+                (long) (STARVED_BYTES_PER_SECOND * Math.pow(2, (double) lateFiles / FILES_PER_DOUBLING));
         isFlushing = false;
         compactionBytesPerSecond =
-                isBehind ? UNLIMITED : Math.max(MIN_BYTES_PER_SECOND, backlogBytes / BACKLOG_SECONDS);
+                lateFiles > 0 ? UNLIMITED : Math.max(MIN_BYTES_PER_SECOND, backlogBytes / BACKLOG_SECONDS);
         apply();
     }
 
@@ -121,9 +146,10 @@ public final class StorePacer {
     }
 
     private void apply() {
+        long compactions = Math.min(compactionBytesPerSecond, Math.max(spareBytesPerSecond, guaranteedBytesPerSecond));
         long limit = isStopped || isAwaited || lightReports < LIGHT_REPORTS
                 ? UNLIMITED
-                : Math.min(UNLIMITED, compactionBytesPerSecond + (isFlushing ? FLUSH_BYTES_PER_SECOND : 0));
+                : Math.min(UNLIMITED, compactions + (isFlushing ? FLUSH_BYTES_PER_SECOND : 0));
         if (limit != applied) {
             applied = limit;
             limiter.accept(limit);

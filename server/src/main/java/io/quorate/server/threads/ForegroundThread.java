@@ -1,6 +1,6 @@
 package io.quorate.server.threads;
 
-import java.util.concurrent.atomic.AtomicLong;
+import java.lang.management.ManagementFactory;
 
 /**
  * Chooses the scheduling class of a thread that requests wait for. At a moderate load, it preempts background
@@ -22,9 +22,28 @@ public final class ForegroundThread {
     /** So many requests end a sample early. If they took at most half of a sample, and kept the thread half busy, it is saturated. */
     static final long BURST_REQUESTS = 750;
 
-    private static final AtomicLong PROCESS_SATURATED_UNTIL = new AtomicLong(System.nanoTime());
+    /** A thread is starved if it has waited for a core during this fraction (1/n) of a sample. */
+    private static final int STARVED_DIVISOR = 3;
 
-    private final AtomicLong saturatedUntilNanos;
+    /** What the threads of a process have observed. */
+    static final class Shared {
+        private volatile long saturatedUntilNanos;
+        private volatile long starvedUntilNanos;
+
+        Shared(long nowNanos) {
+            saturatedUntilNanos = nowNanos;
+            starvedUntilNanos = nowNanos;
+        }
+
+        boolean isStarved(long nowNanos) {
+            return nowNanos - starvedUntilNanos < 0;
+        }
+    }
+
+    private static final Shared PROCESS = new Shared(System.nanoTime());
+
+    private final Shared shared;
+    private long sampledWaitedNanos;
     private long sampledNanos;
     private long sampledRunnableNanos;
     private long sampledRequests;
@@ -32,12 +51,17 @@ public final class ForegroundThread {
     private boolean isBatch = true;
 
     public ForegroundThread() {
-        this(PROCESS_SATURATED_UNTIL, System.nanoTime());
+        this(PROCESS, System.nanoTime());
     }
 
-    ForegroundThread(AtomicLong saturatedUntilNanos, long nowNanos) {
-        this.saturatedUntilNanos = saturatedUntilNanos;
+    ForegroundThread(Shared shared, long nowNanos) {
+        this.shared = shared;
         this.sampledNanos = nowNanos;
+    }
+
+    /** Whether any such thread of the process was starved in the last second. Thread-safe. */
+    public static boolean isAnyStarved() {
+        return PROCESS.isStarved(System.nanoTime());
     }
 
     /** The thread calls this after each step of its work. */
@@ -55,7 +79,10 @@ public final class ForegroundThread {
         boolean mayBeBurst = requests - sampledRequests >= BURST_REQUESTS && !isSaturated(nowNanos + HOLD_NANOS / 2);
         if (nowNanos - sampledNanos >= SAMPLE_NANOS || mayBeBurst) {
             sampledRequests = requests;
-            sample(nowNanos, LinuxScheduler.runnableNanos());
+            sample(
+                    nowNanos,
+                    ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime(),
+                    LinuxScheduler.waitedNanos());
         }
         if (isSaturated(nowNanos) != isBatch) {
             isBatch = !isBatch;
@@ -64,20 +91,25 @@ public final class ForegroundThread {
         }
     }
 
-    void sample(long nowNanos, long runnableNanos) {
+    void sample(long nowNanos, long cpuNanos, long waitedNanos) {
         long lengthNanos = nowNanos - sampledNanos;
+        if (STARVED_DIVISOR * (waitedNanos - sampledWaitedNanos) > lengthNanos) {
+            shared.starvedUntilNanos = nowNanos + 2 * SAMPLE_NANOS;
+        }
+        sampledWaitedNanos = waitedNanos;
+        long runnableNanos = cpuNanos + waitedNanos;
         boolean isBurst = 2 * lengthNanos <= SAMPLE_NANOS && 2 * (runnableNanos - sampledRunnableNanos) > lengthNanos;
         boolean isBusy = 4 * (runnableNanos - sampledRunnableNanos) > 3 * lengthNanos;
         busySamples = Math.clamp(busySamples + (isBusy ? 1L : -1L), 0, SATURATED_SAMPLES);
         sampledNanos = nowNanos;
         sampledRunnableNanos = runnableNanos;
         if (isBurst || busySamples == SATURATED_SAMPLES) {
-            saturatedUntilNanos.set(nowNanos + HOLD_NANOS);
+            shared.saturatedUntilNanos = nowNanos + HOLD_NANOS;
         }
     }
 
     /** Whether any such thread of the process is. */
     boolean isSaturated(long nowNanos) {
-        return nowNanos - saturatedUntilNanos.get() < 0;
+        return nowNanos - shared.saturatedUntilNanos < 0;
     }
 }

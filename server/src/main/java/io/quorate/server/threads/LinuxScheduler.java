@@ -10,7 +10,6 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
-import java.lang.management.ManagementFactory;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,13 +84,12 @@ final class LinuxScheduler {
         call(NICE, increment);
     }
 
-    /** Returns how long the thread has run or waited for a core. Some kernels do not count the waits. */
-    static long runnableNanos() {
-        long cpuNanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+    /** Returns how long the thread has waited for a core, or 0 if the kernel does not count that. */
+    static long waitedNanos() {
         try {
-            return cpuNanos + Long.parseLong(Files.readString(STATISTICS).split(" ", -1)[1]);
+            return Long.parseLong(Files.readString(STATISTICS).split(" ", -1)[1]);
         } catch (IOException | RuntimeException unavailable) {
-            return cpuNanos;
+            return 0;
         }
     }
 

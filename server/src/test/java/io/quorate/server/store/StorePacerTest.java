@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 
 class StorePacerTest {
     private final AtomicLong limit = new AtomicLong(UNLIMITED);
-    private final StorePacer pacer = new StorePacer(limit::set);
+    private boolean isStarved;
+    private final StorePacer pacer = new StorePacer(limit::set, () -> isStarved);
 
     @BeforeEach
     void reportALightLoad() {
@@ -49,13 +50,13 @@ class StorePacerTest {
 
     @Test
     void theLimitGrowsWithTheBacklogUntilCompactionsFallBehind() {
-        pacer.flushed(1 << 20, false);
+        pacer.flushed(1 << 20, 0);
         assertThat(limit).hasValue(MIN_BYTES_PER_SECOND);
 
-        pacer.flushed(60L << 30, false);
+        pacer.flushed(60L << 30, 0);
         assertThat(limit).hasValue(1 << 30);
 
-        pacer.flushed(0, true);
+        pacer.flushed(0, 1);
         assertThat(limit).hasValue(UNLIMITED);
     }
 
@@ -72,10 +73,45 @@ class StorePacerTest {
     @Test
     void aFlushDoesNotLimitAnAwaitedCompaction() {
         pacer.awaited(true);
-        pacer.flushed(0, false);
+        pacer.flushed(0, 0);
         assertThat(limit).hasValue(UNLIMITED);
 
         pacer.awaited(false);
         assertThat(limit).hasValue(MIN_BYTES_PER_SECOND);
+    }
+
+    @Test
+    void compactionsGiveWayToStarvedRequestsAndReturnGradually() {
+        pacer.flushed(60L << 30, 0);
+        report(2, true);
+        assertThat(limit).hasValue(StorePacer.STARVED_BYTES_PER_SECOND);
+
+        report(3, false);
+        assertThat(limit.get()).isStrictlyBetween(StorePacer.STARVED_BYTES_PER_SECOND, MIN_BYTES_PER_SECOND);
+
+        report(30, false);
+        assertThat(limit).hasValue(1 << 30);
+    }
+
+    @Test
+    void starvedRequestsHoldUpNothingThatWritesWaitFor() {
+        report(100, true);
+        pacer.flushing();
+        assertThat(limit).hasValue(StorePacer.STARVED_BYTES_PER_SECOND + FLUSH_BYTES_PER_SECOND);
+
+        pacer.flushed(0, 2 * StorePacer.FILES_PER_DOUBLING);
+        assertThat(limit).hasValue(4 * StorePacer.STARVED_BYTES_PER_SECOND);
+
+        pacer.flushed(0, 1_000);
+        assertThat(limit).hasValue(UNLIMITED);
+
+        pacer.flushed(0, 0);
+        pacer.pace(false);
+        assertThat(limit).hasValue(UNLIMITED);
+    }
+
+    private void report(int times, boolean starved) {
+        isStarved = starved;
+        IntStream.range(0, times).forEach(_ -> pacer.pace(true));
     }
 }

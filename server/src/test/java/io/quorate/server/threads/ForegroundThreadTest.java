@@ -5,13 +5,12 @@ import static io.quorate.server.threads.ForegroundThread.SAMPLE_NANOS;
 import static io.quorate.server.threads.ForegroundThread.SATURATED_SAMPLES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class ForegroundThreadTest {
 
-    private final AtomicLong saturatedUntil = new AtomicLong();
-    private final ForegroundThread loop = new ForegroundThread(saturatedUntil, 0);
+    private final ForegroundThread.Shared shared = new ForegroundThread.Shared(0);
+    private final ForegroundThread loop = new ForegroundThread(shared, 0);
     private long nanos;
     private long runnableNanos;
 
@@ -20,7 +19,7 @@ class ForegroundThreadTest {
         for (int sample = 0; sample < samples; sample++) {
             nanos += SAMPLE_NANOS;
             runnableNanos += SAMPLE_NANOS * percent / 100;
-            loop.sample(nanos, runnableNanos);
+            loop.sample(nanos, runnableNanos / 2, runnableNanos / 2);
         }
         return loop.isSaturated(nanos);
     }
@@ -44,7 +43,7 @@ class ForegroundThreadTest {
 
     @Test
     void saturationAppliesToAllThreadsUntilAWhileAfterTheLoad() {
-        ForegroundThread logWriter = new ForegroundThread(saturatedUntil, 0);
+        ForegroundThread logWriter = new ForegroundThread(shared, 0);
 
         assertThat(isSaturatedAfter(SATURATED_SAMPLES, 80)).isTrue();
         assertThat(logWriter.isSaturated(nanos)).isTrue();
@@ -56,10 +55,21 @@ class ForegroundThreadTest {
     @Test
     void aBurstOfRequestsSaturatesAtOnceUnlessTheyAreCheap() {
         long step = SAMPLE_NANOS / 5;
-        loop.sample(step, step / 4);
+        loop.sample(step, step / 4, 0);
         assertThat(loop.isSaturated(step)).isFalse();
 
-        loop.sample(2 * step, step);
+        loop.sample(2 * step, step, 0);
         assertThat(loop.isSaturated(2 * step)).isTrue();
+    }
+
+    @Test
+    void onlyWaitsForACoreAreStarvation() {
+        loop.sample(SAMPLE_NANOS, SAMPLE_NANOS, 0);
+        assertThat(shared.isStarved(SAMPLE_NANOS)).isFalse();
+
+        loop.sample(2 * SAMPLE_NANOS, SAMPLE_NANOS, SAMPLE_NANOS / 2);
+        loop.sample(3 * SAMPLE_NANOS, SAMPLE_NANOS, SAMPLE_NANOS / 4 * 3);
+        assertThat(shared.isStarved(3 * SAMPLE_NANOS)).isTrue();
+        assertThat(shared.isStarved(4 * SAMPLE_NANOS)).isFalse();
     }
 }

@@ -15,6 +15,7 @@ import io.quorate.server.store.StoreOpenException;
 import io.quorate.server.store.StorePacer;
 import io.quorate.server.store.cache.CachedReplica;
 import io.quorate.server.store.cache.RecordCache;
+import io.quorate.server.threads.ForegroundThread;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -80,7 +81,7 @@ final class RocksDatabase implements AutoCloseable {
             handles.put(family, inOrder.next());
         }
         this.guard = new CloseGuard("the store in " + directory);
-        this.pacer = new StorePacer(options::pace);
+        this.pacer = new StorePacer(options::pace, ForegroundThread::isAnyStarved);
         this.maintenance = new MaintenanceThread(db, guard, pacer, options::hasCorruptFiles);
         this.blobs = new RocksBlobs(db, handle(RocksFamily.DATA), maintenance);
         this.compactor = new RocksCompactor(this);
@@ -180,7 +181,7 @@ final class RocksDatabase implements AutoCloseable {
             int files = Integer.parseInt(db.getProperty(handle(RocksFamily.DATA), "rocksdb.num-files-at-level0"));
             pacer.flushed(
                     aggregatedProperty("rocksdb.estimate-pending-compaction-bytes"),
-                    files >= RocksOptions.BEHIND_FILES + extraFiles);
+                    Math.max(0, files - RocksOptions.USUAL_FILES - extraFiles));
         } catch (RocksDBException e) {
             throw failed("flushing", e);
         }

@@ -60,8 +60,8 @@ final class RocksOptions implements AutoCloseable {
 
     private static final long BASE_LEVEL_BYTES = 256L << 20;
 
-    /** With this many files in level 0, compactions are not paced. */
-    static final int BEHIND_FILES = COMPACTION_FILES + EXTRA_DATA_FILES + 4;
+    /** With more files in level 0, compactions are paced only while requests are short of CPU time. */
+    static final int USUAL_FILES = COMPACTION_FILES + EXTRA_DATA_FILES + 3;
 
     /** A paced flush pauses after each write of this size, which takes less than a millisecond. */
     private static final long WRITE_BYTES = 64L << 10;
@@ -209,10 +209,11 @@ final class RocksOptions implements AutoCloseable {
                 .build();
     }
 
-    /** Sets the limit of a {@link StorePacer}, which also applies to the deletion of obsolete files. */
+    /** Sets the limit of a {@link StorePacer}. Deleting obsolete files takes little CPU time, so it has a higher minimum. */
     void pace(long bytesPerSecond) {
         limiter.setBytesPerSecond(bytesPerSecond);
-        files.setDeleteRateBytesPerSecond(bytesPerSecond == StorePacer.UNLIMITED ? 0 : bytesPerSecond);
+        files.setDeleteRateBytesPerSecond(
+                bytesPerSecond == StorePacer.UNLIMITED ? 0 : Math.max(bytesPerSecond, StorePacer.MIN_BYTES_PER_SECOND));
     }
 
     /** The rate 0 deletes at once. Any share of the files may await deletion, because one compaction can replace all. */
