@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 
 /**
  * Limits how fast the flushes and compactions of a lightly written store read and write, so that they leave the disk and
- * the cores to requests (ADR 76, 90, 96). There is no limit while they might fall behind, or while something waits for them.
- * Thread-safe.
+ * the cores to requests (ADR 76, 90, 96). The limit rises as they fall behind, and there is none while something waits
+ * for them. Thread-safe.
  */
 public final class StorePacer {
     /** Not larger, because RocksDB's limiter keeps the unused allowance of a period when its rate is lowered. */
