@@ -68,6 +68,9 @@ public final class Replication {
     /** The log matches the leader's up to {@code index}, as established by appends of this term, and is durable. */
     public record Appended(int partition, long term, Member from, long index, long appliedIndex) implements Reply {}
 
+    /** How far the follower's store is behind. From level 6, it precedes each acknowledgement, until it has been 0 once. */
+    public record Backlog(int partition, long term, Member from, int percent) implements Reply {}
+
     /** The log does not contain {@code previous}. The leader resumes after {@code hint}, the last possible match. */
     public record Mismatch(int partition, long term, Member from, long hint) implements Reply {}
 

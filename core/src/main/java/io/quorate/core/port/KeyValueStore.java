@@ -56,6 +56,11 @@ public interface KeyValueStore extends AutoCloseable {
      */
     default void pace(boolean isLight) {}
 
+    /** How far compactions are behind: 0 while they keep up, and 100 when writes block. Runs on any thread, and must not block. */
+    default int compactionBacklog() {
+        return 0;
+    }
+
     /** Returns once everything that was written before survives a crash. */
     void sync();
 

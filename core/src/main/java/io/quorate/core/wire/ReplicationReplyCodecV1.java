@@ -11,6 +11,7 @@ import java.util.List;
  * body  = APPENDED: index (index - appliedIndex):zigzag | MISMATCH: hint | DEPOSED, NO_REPLICA: empty
  *       | LEASE_GRANTED: sentNanos:fixed64 | SNAPSHOT_ACK: transfer sequence:zigzag
  *       | CHECKSUM_REPLY: comparison index digest:fixed64 | TRACED: index onDiskNanos appliedNanos
+ *       | BACKLOG: percent:u8
  * </pre>
  */
 final class ReplicationReplyCodecV1 {
@@ -22,6 +23,7 @@ final class ReplicationReplyCodecV1 {
     private static final int SNAPSHOT_ACK = 6;
     private static final int CHECKSUM_REPLY = 7;
     private static final int TRACED = 8;
+    private static final int BACKLOG = 9;
 
     private static final int MIN_BYTES = 4;
 
@@ -65,6 +67,10 @@ final class ReplicationReplyCodecV1 {
                 writer.nonNegative(checksum.index());
                 writer.fixed64(checksum.digest());
             }
+            case Replication.Backlog backlog -> {
+                head(writer, BACKLOG, reply, members);
+                writer.u8(backlog.percent());
+            }
             case Replication.Traced traced -> {
                 head(writer, TRACED, reply, members);
                 writer.nonNegative(traced.index());
@@ -93,6 +99,7 @@ final class ReplicationReplyCodecV1 {
             case CHECKSUM_REPLY ->
                 new Replication.ChecksumReply(
                         partition, term, from, reader.varint(), reader.nonNegative(), reader.fixed64());
+            case BACKLOG -> new Replication.Backlog(partition, term, from, reader.u8());
             default -> throw reader.unknown("replication reply kind", kind);
         };
     }

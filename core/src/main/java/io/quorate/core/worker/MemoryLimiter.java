@@ -62,6 +62,7 @@ final class MemoryLimiter {
                 uncommittedBytes,
                 idempotencyRecords,
                 memory.abortedSnapshots,
+                backpressure.throttledWrites(),
                 awaitsClearing,
                 awaitsDrop);
     }
@@ -80,14 +81,27 @@ final class MemoryLimiter {
         }
         memory.tables.limit(tableBytes, held.tableBytes());
         backpressure.headroom(headroom(held, tableBytes));
+        backpressure.flushBacklog(backlogPercent(held.unflushedBytes(), tableBytes));
         return held;
+    }
+
+    /** A checkpoint starts at a quarter of the limit at the latest, so a store that keeps up stays below a third. */
+    private static int backlogPercent(long unflushedBytes, long tableBytes) {
+        long usualBytes = tableBytes / 3;
+        double share = (double) (unflushedBytes - usualBytes) / Math.max(1, clientBytes(tableBytes) - usualBytes);
+        return Math.clamp((long) (100 * share), 0, 100);
+    }
+
+    /** The rest is reserved for the entries of other leaders. */
+    private static long clientBytes(long tableBytes) {
+        return tableBytes / 4 * 3;
     }
 
     private MemoryHeadroom headroom(ReplicaTotals held, long tableBytes) {
         if (held.unflushedBytes() > tableBytes) {
             return MemoryHeadroom.NONE;
         }
-        if (held.unflushedBytes() > tableBytes / 4 * 3 || held.uncommittedBytes() > settings.requestBytes()) {
+        if (held.unflushedBytes() > clientBytes(tableBytes) || held.uncommittedBytes() > settings.requestBytes()) {
             return MemoryHeadroom.LOW;
         }
         boolean isReduced =

@@ -12,6 +12,7 @@ package io.quorate.core.worker;
  * @param uncommittedBytes uncommitted entries of this worker's leaders
  * @param idempotencyRecords idempotency keys and sessions
  * @param abortedSnapshots snapshots since startup that the writes to their partition have outrun
+ * @param throttledWrites writes since startup whose response was delayed, because a store was behind
  * @param awaitsClearing whether a cleared partition has not been flushed; a checkpoint frees its space
  * @param awaitsDrop the same for the pages of a removed collection
  */
@@ -26,7 +27,8 @@ public record ReplicaTotals(
         long uncommittedBytes,
         long idempotencyRecords,
         long abortedSnapshots,
+        long throttledWrites,
         boolean awaitsClearing,
         boolean awaitsDrop) {
-    public static final ReplicaTotals NONE = new ReplicaTotals(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false, false);
+    public static final ReplicaTotals NONE = new ReplicaTotals(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false, false);
 }

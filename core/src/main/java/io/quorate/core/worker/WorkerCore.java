@@ -392,6 +392,11 @@ public final class WorkerCore {
         resources.backpressure().disk(space, logFull);
     }
 
+    /** Records the store's {@link io.quorate.core.port.KeyValueStore#compactionBacklog}. */
+    public void compactionBacklog(int percent) {
+        resources.backpressure().compactionBacklog(percent);
+    }
+
     /** Whether the disk backlog is so large that appends from other leaders are dropped. */
     public boolean diskIsBehind() {
         return resources.backpressure().diskIsBehind();

@@ -83,6 +83,9 @@ final class MessageSamples {
         samples.put(
                 "replication-reply-traced",
                 new Message.ReplicationReplies(List.of(new Replication.Traced(3, 7, W2, 301, 1_500_000, 2_000_000))));
+        samples.put(
+                "replication-reply-backlog",
+                new Message.ReplicationReplies(List.of(new Replication.Backlog(3, 7, W2, 40))));
         CommandSamples.requests()
                 .forEach((name, request) -> samples.put("forward-" + name, forward(new ClientRequest.Write(request))));
         samples.put(

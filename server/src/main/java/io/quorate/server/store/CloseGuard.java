@@ -46,6 +46,17 @@ public final class CloseGuard {
         }
     }
 
+    /** Like {@link #ifOpen}, but never waits, so that a thread may call it for which the closing itself waits. */
+    public void unlessClosing(Runnable call) {
+        if (lock.readLock().tryLock()) {
+            try {
+                ifOpen(call);
+            } finally {
+                lock.readLock().unlock();
+            }
+        }
+    }
+
     /** Waits for all permits to be returned, then runs {@code release}. Idempotent. */
     public void close(Runnable release) {
         close("", release);

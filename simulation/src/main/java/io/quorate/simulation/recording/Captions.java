@@ -137,6 +137,7 @@ public final class Captions {
             case Replication.LeaseGranted _ -> "granted";
             case Replication.NoReplica _,
                     Replication.Traced _,
+                    Replication.Backlog _,
                     Replication.SnapshotAck _,
                     Replication.ChecksumReply _ -> "";
         };

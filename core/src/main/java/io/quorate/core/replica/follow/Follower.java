@@ -1,5 +1,6 @@
 package io.quorate.core.replica.follow;
 
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.log.Entry;
@@ -33,6 +34,8 @@ public final class Follower {
     private long confirmed;
     /** The highest commit index received in this term; may be above {@link #confirmed}. */
     private long leaderCommit;
+
+    private boolean hasReportedBacklog;
 
     public Follower(Replica replica, WorkerContext context, Backpressure backpressure, Fencing fencing) {
         this.replica = replica;
@@ -154,12 +157,21 @@ public final class Follower {
 
     public void acknowledge() {
         if (leader != null && acknowledged() > 0 && replica.termIsDurable()) {
+            reportBacklog();
             reply(new Replication.Appended(
                     replica.partition,
                     replica.term(),
                     context.self,
                     acknowledged(),
                     replica.table().applied().index()));
+        }
+    }
+
+    private void reportBacklog() {
+        int percent = backpressure.backlogPercent();
+        if ((percent > 0 || hasReportedBacklog) && context.level() >= FeatureLevel.V0_5) {
+            hasReportedBacklog = percent > 0;
+            reply(new Replication.Backlog(replica.partition, replica.term(), context.self, percent));
         }
     }
 

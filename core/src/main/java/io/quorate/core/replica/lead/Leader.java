@@ -69,7 +69,7 @@ public final class Leader {
         this.context = worker.context();
         this.load = worker.load();
         this.barrier = replica.log().last().index() + 1;
-        this.quorum = new Quorum(replica, context, worker.memory(), directive, this::advance);
+        this.quorum = new Quorum(replica, worker, directive, this::advance);
         this.pipeline = LeaderContext.of(replica, context, quorum, worker.transactions());
         this.sizes = new SizeLimits(replica, context, pipeline.locks());
         WriteLimits limits = new WriteLimits(pipeline, quorum, worker.backpressure(), sizes);

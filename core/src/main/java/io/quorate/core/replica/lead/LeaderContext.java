@@ -11,6 +11,7 @@ import io.quorate.core.replica.lock.Locks;
 import io.quorate.core.replica.lock.LongLocks;
 import io.quorate.core.replica.quorum.CommitQueue;
 import io.quorate.core.replica.quorum.Quorum;
+import io.quorate.core.replica.quorum.WriteThrottle;
 import io.quorate.core.replica.state.LeaderComponent;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
@@ -27,7 +28,8 @@ record LeaderContext(
         Locks locks,
         LongLocks longLocks,
         PendingLoads loads,
-        CommitQueue commits) {
+        CommitQueue commits,
+        WriteThrottle throttle) {
 
     static LeaderContext of(Replica replica, WorkerContext worker, Quorum quorum, TransactionCounts counts) {
         LongLocks longLocks = new LongLocks(
@@ -41,7 +43,8 @@ record LeaderContext(
                 new Locks(replica.partition, worker, counts, longLocks),
                 longLocks,
                 new PendingLoads(replica),
-                new CommitQueue(replica));
+                new CommitQueue(replica),
+                quorum.throttle);
     }
 
     List<LeaderComponent> components() {

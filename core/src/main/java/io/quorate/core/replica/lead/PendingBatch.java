@@ -149,6 +149,12 @@ final class PendingBatch extends PipelineRequest implements CommandEvaluator.Pen
         return request.bytes();
     }
 
+    /** A long request has been paced while it was logged. */
+    @Override
+    long throttledBytes() {
+        return isLong || waiter != null || Objects.requireNonNull(result).lastIndex() == 0 ? 0 : request.bytes();
+    }
+
     @Override
     void refused() {
         if (waiter != null) {

@@ -57,6 +57,11 @@ abstract class PipelineRequest implements CommitQueue.Listener {
         return 0;
     }
 
+    /** The size by which the response is delayed while a store is behind; 0 unless the request has been logged. */
+    long throttledBytes() {
+        return 0;
+    }
+
     /** Starts the request, or continues it after a wait. */
     final void run() {
         if (leader.term().hasEnded()) {
@@ -135,6 +140,8 @@ abstract class PipelineRequest implements CommitQueue.Listener {
                             deadlineNanos,
                             this::respond,
                             detail -> reject(Problem.NO_QUORUM, detail)));
+        } else if (!needsLease && leader.throttle().isActive()) {
+            leader.throttle().respond(throttledBytes(), deadlineNanos, this::respond);
         } else {
             respond();
         }

@@ -31,6 +31,7 @@ import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.OrphanedWrites;
 import io.quorate.core.replica.state.PendingWrite;
+import io.quorate.core.replica.table.EntrySizes;
 import io.quorate.core.replica.table.Lookup;
 import io.quorate.core.wire.ItemResultsV1;
 import java.util.List;
@@ -109,6 +110,11 @@ final class WriteEvaluator {
         Next confirm(Outcome found) {
             outcome = found;
             return new Next.Confirm(openEntry.lastAssignedIndex());
+        }
+
+        @Override
+        long throttledBytes() {
+            return write == null ? 0 : EntrySizes.of(request.commands());
         }
 
         @Override

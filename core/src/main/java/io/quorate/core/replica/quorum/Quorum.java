@@ -9,16 +9,16 @@ import io.quorate.core.replica.catchup.Progress;
 import io.quorate.core.replica.catchup.Replicator;
 import io.quorate.core.replica.catchup.WriteTracer;
 import io.quorate.core.replica.lease.Lease;
+import io.quorate.core.replica.resource.WorkerResources;
 import io.quorate.core.replica.state.LeaderComponent;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
-import io.quorate.core.replica.state.WorkerMemory;
 import java.util.List;
 
 /**
  * A leader's peers, and what their replies prove. {@link LeaderTerm} tracks them, and {@link Replicator} sends to them.
  * Their replies commit entries, grant the {@link Lease}, and give {@link WriteResponder} further acknowledgments; {@link
- * StallDetector} notices when they stop.
+ * StallDetector} notices when they stop. {@link WriteThrottle} learns from them that a store is behind.
  */
 public final class Quorum {
     /** A learner within this many entries of the end of the log can be promoted. */
@@ -29,27 +29,28 @@ public final class Quorum {
     public final WriteResponder responder;
     public final Lease lease;
     public final StallDetector stall;
+    public final WriteThrottle throttle;
     private final Replica replica;
     private final WorkerContext context;
     private final WriteTracer tracer;
     private final Runnable advance;
 
     /** @param advance is called when a reply may have committed more entries */
-    public Quorum(
-            Replica replica, WorkerContext context, WorkerMemory memory, Directive.Lead directive, Runnable advance) {
+    public Quorum(Replica replica, WorkerResources worker, Directive.Lead directive, Runnable advance) {
         this.replica = replica;
-        this.context = context;
+        this.context = worker.context();
         this.advance = advance;
         this.term = new LeaderTerm(replica, context.self, directive.term(), directive.configuration());
         this.tracer = new WriteTracer(replica, context, term);
-        this.replicator = new Replicator(replica, context, memory, term, tracer);
+        this.replicator = new Replicator(replica, context, worker.memory(), term, tracer);
         this.responder = new WriteResponder(context, term, replica.responder(), tracer);
         this.lease = new Lease(replica, context, term);
         this.stall = new StallDetector(replica, context, lease);
+        this.throttle = new WriteThrottle(context, worker.backpressure());
     }
 
     public List<LeaderComponent> components() {
-        return List.of(replicator, responder, lease, stall);
+        return List.of(throttle, replicator, responder, lease, stall);
     }
 
     public void updateLearners(List<Member> wanted) {
@@ -100,6 +101,8 @@ public final class Quorum {
                 }
                 responder.acknowledged();
             }
+            case Replication.Backlog backlog ->
+                throttle.reported(progress.member, progress.learner ? 0 : backlog.percent());
             case Replication.Mismatch mismatch -> replicator.mismatch(progress, mismatch.hint());
             case Replication.NoReplica _ -> progress.backOff();
             case Replication.LeaseGranted granted -> lease.granted(progress, granted.sentNanos());

@@ -21,6 +21,9 @@ public final class Backpressure {
     private DiskSpace diskSpace = DiskSpace.SUFFICIENT;
     private boolean logFull;
     private MemoryHeadroom headroom = MemoryHeadroom.SUFFICIENT;
+    private int flushPercent;
+    private int compactionPercent;
+    private long throttledWrites;
 
     Backpressure(WorkerLog log, long maxBacklogBytes) {
         this.log = log;
@@ -34,6 +37,27 @@ public final class Backpressure {
 
     public void headroom(MemoryHeadroom left) {
         headroom = left;
+    }
+
+    public void flushBacklog(int percent) {
+        flushPercent = percent;
+    }
+
+    public void compactionBacklog(int percent) {
+        compactionPercent = percent;
+    }
+
+    /** How far the store is behind: 0 while it keeps up, and 100 when writes have to stop. */
+    public int backlogPercent() {
+        return Math.max(flushPercent, compactionPercent);
+    }
+
+    public void countThrottled() {
+        throttledWrites++;
+    }
+
+    public long throttledWrites() {
+        return throttledWrites;
     }
 
     public DiskSpace diskSpace() {

@@ -401,6 +401,11 @@ final class DatabaseStore implements KeyValueStore {
     }
 
     @Override
+    public int compactionBacklog() {
+        return database.compactionBacklog();
+    }
+
+    @Override
     public void pace(boolean isLight) {
         database.pacer().pace(isLight);
     }

@@ -66,7 +66,9 @@ final class RocksDatabase implements AutoCloseable {
     private final RocksCompactor compactor;
     private final RecordCache records;
     private final Map<Generation, CachedReplica> cached = new ConcurrentHashMap<>();
+    private final Object countLock = new Object();
     private volatile int extraFiles;
+    private volatile int level0Files;
 
     private record Generation(int partition, int keyGeneration) {}
 
@@ -85,7 +87,10 @@ final class RocksDatabase implements AutoCloseable {
         this.maintenance = new MaintenanceThread(db, guard, pacer, options::hasCorruptFiles);
         this.blobs = new RocksBlobs(db, handle(RocksFamily.DATA), maintenance);
         this.compactor = new RocksCompactor(this);
-        options.corruptionListener().afterCompaction(blobs::compacted);
+        options.corruptionListener().afterCompaction(() -> {
+            blobs.compacted();
+            guard.unlessClosing(this::countFiles);
+        });
     }
 
     /** @param corrupted whether files are known to be corrupt; disables compactions and paranoid checks */
@@ -178,13 +183,28 @@ final class RocksDatabase implements AutoCloseable {
         try {
             pacer.flushing();
             db.flush(options.flush(), List.copyOf(handles.values()));
-            int files = Integer.parseInt(db.getProperty(handle(RocksFamily.DATA), "rocksdb.num-files-at-level0"));
+            countFiles();
             pacer.flushed(
                     aggregatedProperty("rocksdb.estimate-pending-compaction-bytes"),
-                    Math.max(0, files - RocksOptions.USUAL_FILES - extraFiles));
+                    Math.max(0, level0Files - RocksOptions.USUAL_FILES - extraFiles));
         } catch (RocksDBException e) {
             throw failed("flushing", e);
         }
+    }
+
+    private void countFiles() {
+        try {
+            synchronized (countLock) {
+                level0Files = Integer.parseInt(db.getProperty(handle(RocksFamily.DATA), "rocksdb.num-files-at-level0"));
+            }
+        } catch (RocksDBException e) {
+            throw failed("counting", e);
+        }
+    }
+
+    /** Needs no permit. A corrupt database is not compacted, and does not block writes. */
+    int compactionBacklog() {
+        return options.hasCorruptFiles() ? 0 : RocksOptions.backlogPercent(level0Files - extraFiles);
     }
 
     byte @Nullable [] value(RocksFamily family, byte[] key) {

@@ -201,6 +201,11 @@ final class RocksOptions implements AutoCloseable {
                 .build();
     }
 
+    /** Returns how close this many files of data in level 0 are to stopping writes. */
+    static int backlogPercent(int files) {
+        return Math.clamp(100L * (files - EXTRA_DATA_FILES - SLOWDOWN_FILES) / (STOP_FILES - SLOWDOWN_FILES), 0, 100);
+    }
+
     /** Also limits the level below level 0, because a compaction of level 0 rewrites all of it. */
     static MutableColumnFamilyOptions compactionLimit(long limitBytes) {
         return MutableColumnFamilyOptions.builder()

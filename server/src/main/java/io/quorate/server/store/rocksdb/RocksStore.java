@@ -274,6 +274,11 @@ public final class RocksStore implements KeyValueStore {
     }
 
     @Override
+    public int compactionBacklog() {
+        return stores().mapToInt(DatabaseStore::compactionBacklog).max().orElse(0);
+    }
+
+    @Override
     public void pace(boolean isLight) {
         stores().forEach(store -> store.pace(isLight));
     }

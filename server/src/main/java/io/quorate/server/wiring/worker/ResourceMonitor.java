@@ -151,7 +151,10 @@ final class ResourceMonitor {
         disk.log().retainSpares(reclaimChecksLeft > 0 ? 0 : checkpointLogBytes());
         boolean full =
                 !disk.log().hasCapacity() || logBytes() > options.settings().bytes(Setting.LOG_MAX_BYTES);
-        loop.input(core -> core.disk(space, full));
+        loop.input(core -> {
+            core.disk(space, full);
+            core.compactionBacklog(disk.store().compactionBacklog());
+        });
     }
 
     private void logDiskState(boolean low) {
@@ -229,6 +232,7 @@ final class ResourceMonitor {
                 totals.tableBytes(),
                 totals.idempotencyRecords(),
                 totals.abortedSnapshots(),
+                totals.throttledWrites(),
                 logBytes(),
                 freeBytes,
                 health.diskLow(),

@@ -53,6 +53,10 @@ public final class WorkerMeters {
                 "quorate.snapshots.aborted",
                 "Snapshots that started again because the writes during them did not fit into memory.",
                 WorkerStats::abortedSnapshots);
+        meters.counter(
+                "quorate.writes.throttled",
+                "Write requests whose response was delayed because the store of a replica was behind.",
+                WorkerStats::throttledWrites);
         meters.gauge(
                 "quorate.disk.free.bytes", "Free space on the data directory's file system.", WorkerStats::freeBytes);
         meters.gauge(

@@ -18,6 +18,7 @@ import io.quorate.server.wiring.StoreStats;
  * @param tableBytes the size of memtables and read caches
  * @param idempotencyRecords idempotency keys and sessions in all replicas
  * @param abortedSnapshots snapshots since startup that the writes to their partition have outrun
+ * @param throttledWrites writes since startup whose response was delayed, because a store was behind
  * @param logBytes the size of the shared log's segments
  * @param freeBytes free disk space, or -1 if unknown
  * @param diskLow whether writes that add data are rejected
@@ -34,6 +35,7 @@ public record WorkerStats(
         long tableBytes,
         long idempotencyRecords,
         long abortedSnapshots,
+        long throttledWrites,
         long logBytes,
         long freeBytes,
         boolean diskLow,
@@ -81,6 +83,7 @@ public record WorkerStats(
             0,
             0,
             0,
+            0,
             -1,
             false,
             0,
@@ -109,6 +112,7 @@ public record WorkerStats(
                 tableBytes,
                 idempotencyRecords,
                 abortedSnapshots,
+                throttledWrites,
                 logBytes,
                 freeBytes,
                 diskLow,
