@@ -76,7 +76,13 @@ public final class CachedReplica {
             return store.get();
         }
         byte[] record = space.isClientData() ? new Entry(space, key).get() : UNKNOWN;
-        return isUnknown(record) ? store.get() : record;
+        if (isUnknown(record)) {
+            record = store.get();
+            if (space == Space.KEYS && record == null) {
+                filter.missed();
+            }
+        }
+        return record;
     }
 
     /** Like {@link #peek}, but caches the store's record unless a write may have replaced it meanwhile. */
@@ -84,9 +90,6 @@ public final class CachedReplica {
         long before = version.get();
         return peek(space, key, () -> {
             byte[] record = store.get();
-            if (space == Space.KEYS && record == null) {
-                filter.missed();
-            }
             if (space.isClientData() && !isUnknown(record) && before % 2 == 0) {
                 Entry entry = new Entry(space, key);
                 synchronized (entry.shard) {
@@ -115,7 +118,7 @@ public final class CachedReplica {
             return result;
         } finally {
             // Even a write that fails may have stored its keys.
-            changes.forEach(this::addToFilter);
+            changes.forEach(this::updateFilter);
             if (!succeeded) {
                 clear();
             }
@@ -123,9 +126,11 @@ public final class CachedReplica {
         }
     }
 
-    private void addToFilter(StoredChange change) {
+    private void updateFilter(StoredChange change) {
         if (change.space() == Space.KEYS && !change.isDeletion()) {
             filter.add(change.bytes().view(0, change.keyLength()));
+        } else if (change.space() == Space.KEYS) {
+            filter.deleted(change.bytes().view(0, change.keyLength()));
         }
     }
 
@@ -170,6 +175,7 @@ public final class CachedReplica {
     }
 
     public void clear() {
+        filter.cleared();
         cache.discard(keysPrefix.getAndSet(cache.newPrefix()));
         clearPages();
     }

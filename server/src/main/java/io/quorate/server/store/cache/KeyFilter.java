@@ -1,6 +1,7 @@
 package io.quorate.server.store.cache;
 
 import io.quorate.api.Bytes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
@@ -16,8 +17,9 @@ import org.slf4j.LoggerFactory;
  * A Bloom filter of a replica's stored keys, which answers most lookups of absent keys without the store (ADR 89). The bits
  * of a key are in one word (Putze, Sanders and Singler, "Cache-, Hash- and Space-Efficient Bloom Filters").
  *
- * <p>A scan builds it when lookups that found nothing have cost about as much as that scan. A filter that has filled up
- * lets such lookups pass, so the same rule replaces it. Thread-safe.
+ * <p>A scan builds it when lookups that found nothing have cost about as much as that scan. It grows with the data
+ * by adding layers (Almeida et al., "Scalable Bloom Filters"). One that deleted keys have filled lets such lookups pass, so
+ * the same rule replaces it. Thread-safe, and lookups take no lock.
  */
 final class KeyFilter {
     private static final Logger LOG = LoggerFactory.getLogger(KeyFilter.class);
@@ -28,8 +30,14 @@ final class KeyFilter {
     /** A scan reads this many bytes in the time of a miss, which is slow unless misses are very frequent. */
     static final int BYTES_PER_MISS = 2_048;
 
-    /** A new filter passes about one absent key in a thousand, and one in 30 after its keys have grown fourfold. */
+    /** A new filter passes about one absent key in a thousand. */
     private static final int KEYS_PER_WORD = 2;
+
+    /** A full layer passes about one in 200. */
+    private static final int MAX_KEYS_PER_WORD = 4;
+
+    /** A further layer is this many times as large as all others, if there is enough memory. */
+    private static final int GROWTH_FACTOR = 3;
 
     static final int MIN_WORDS = 1_024;
 
@@ -45,8 +53,23 @@ final class KeyFilter {
     record Shared(long seed, Semaphore freeWords, Executor scanner) {}
 
     /** @param isComplete false while the scan lasts */
-    private record Bits(AtomicLongArray words, boolean isComplete) {
-        int index(long hash) {
+    private record Bits(List<AtomicLongArray> layers, boolean isComplete) {
+        boolean has(long hash) {
+            for (int layer = layers.size() - 1; layer >= 0; layer--) {
+                AtomicLongArray words = layers.get(layer);
+                if ((mask(hash) & ~words.get(index(hash, words))) == 0) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        void add(long hash) {
+            AtomicLongArray words = layers.getLast();
+            words.accumulateAndGet(index(hash, words), mask(hash), (word, mask) -> word | mask);
+        }
+
+        private static int index(long hash, AtomicLongArray words) {
             return (int) Math.unsignedMultiplyHigh(hash, words.length());
         }
     }
@@ -57,6 +80,9 @@ final class KeyFilter {
     private final AtomicBoolean isScanning = new AtomicBoolean();
     private volatile @Nullable Bits bits;
     private boolean isDiscarded;
+    private int totalWords;
+    private long addedKeys;
+    private long deletedKeys;
 
     /** What the last scan has counted. Confined to the scanner. */
     private long keys;
@@ -69,19 +95,51 @@ final class KeyFilter {
     /** Whether the store certainly lacks the key. */
     boolean excludes(Bytes key) {
         Bits current = bits;
-        if (current == null || !current.isComplete()) {
-            return false;
-        }
-        long hash = key.hash(shared.seed());
-        return (mask(hash) & ~current.words().get(current.index(hash))) != 0;
+        return current != null && current.isComplete() && !current.has(key.hash(shared.seed()));
     }
 
     /** Call it <em>after</em> the store has the key: a scan has then either begun, or will find it. */
-    void add(Bytes key) {
+    synchronized void add(Bytes key) {
         Bits current = bits;
-        if (current != null) {
-            long hash = key.hash(shared.seed());
-            current.words().accumulateAndGet(current.index(hash), mask(hash), (word, mask) -> word | mask);
+        if (current == null) {
+            return;
+        }
+        long hash = key.hash(shared.seed());
+        if (!current.has(hash)) {
+            current.add(hash);
+            if (++addedKeys == (long) totalWords * MAX_KEYS_PER_WORD && deletedKeys < addedKeys / 2) {
+                grow(current);
+            }
+        }
+    }
+
+    /** The key's bits remain, but a filter of mostly deleted keys does not grow. */
+    synchronized void deleted(Bytes key) {
+        Bits current = bits;
+        if (current != null && current.has(key.hash(shared.seed()))) {
+            deletedKeys++;
+        }
+    }
+
+    /** Any number of keys have been deleted. */
+    synchronized void cleared() {
+        deletedKeys = addedKeys;
+    }
+
+    private void grow(Bits current) {
+        int words = (int)
+                Math.min((long) totalWords * GROWTH_FACTOR, shared.freeWords().availablePermits());
+        if (words >= totalWords) {
+            addLayer(current, words);
+        }
+    }
+
+    private void addLayer(Bits current, int words) {
+        if (shared.freeWords().tryAcquire(words)) {
+            totalWords += words;
+            List<AtomicLongArray> layers = new ArrayList<>(current.layers());
+            layers.add(new AtomicLongArray(words));
+            bits = new Bits(layers, current.isComplete());
         }
     }
 
@@ -100,11 +158,7 @@ final class KeyFilter {
     private void rebuild() {
         try {
             if (misses.get() * BYTES_PER_MISS >= stored.bytes()) {
-                long expectedKeys = (long) wantedWords() * KEYS_PER_WORD;
                 scan();
-                if (keys > 2 * expectedKeys) {
-                    scan();
-                }
                 misses.set(0);
             }
         } catch (RuntimeException closedOrUnreadable) {
@@ -117,12 +171,8 @@ final class KeyFilter {
         }
     }
 
-    private int wantedWords() {
-        return Math.clamp(keys / KEYS_PER_WORD, MIN_WORDS, Integer.MAX_VALUE);
-    }
-
     private void scan() {
-        allocate(wantedWords());
+        allocate(Math.clamp(keys / KEYS_PER_WORD, MIN_WORDS, Integer.MAX_VALUE));
         keys = 0;
         for (Bytes from = Bytes.EMPTY; bits != null; ) {
             long startNanos = System.nanoTime();
@@ -141,24 +191,24 @@ final class KeyFilter {
     /** Without enough memory, the replica has no filter. */
     private synchronized void allocate(int words) {
         free();
-        if (!isDiscarded && shared.freeWords().tryAcquire(words)) {
-            bits = new Bits(new AtomicLongArray(words), false);
+        if (!isDiscarded) {
+            addLayer(new Bits(List.of(), false), words);
         }
     }
 
     private synchronized void complete() {
         Bits current = bits;
         if (current != null) {
-            bits = new Bits(current.words(), true);
+            bits = new Bits(current.layers(), true);
         }
     }
 
     private synchronized void free() {
-        Bits current = bits;
-        if (current != null) {
-            bits = null;
-            shared.freeWords().release(current.words().length());
-        }
+        bits = null;
+        shared.freeWords().release(totalWords);
+        totalWords = 0;
+        addedKeys = 0;
+        deletedKeys = 0;
     }
 
     /** The replica is gone. */

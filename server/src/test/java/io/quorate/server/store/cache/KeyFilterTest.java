@@ -46,7 +46,7 @@ class KeyFilterTest {
         assertThat(passedAbsentKeys()).isEqualTo(PROBES);
 
         miss();
-        assertThat(passedAbsentKeys()).isLessThan(PROBES / 200);
+        assertThat(passedAbsentKeys()).isLessThan(PROBES / 50);
         assertThat(stored.all).noneMatch(filter::excludes);
     }
 
@@ -62,20 +62,36 @@ class KeyFilterTest {
         write("later", 100);
 
         assertThat(stored.all).hasSizeGreaterThan(5_100).noneMatch(filter::excludes);
-        assertThat(passedAbsentKeys()).isLessThan(PROBES / 200);
+        assertThat(passedAbsentKeys()).isLessThan(PROBES / 100);
     }
 
     @Test
     void aFilterThatDeletedKeysHaveFilledIsReplaced() {
         miss();
-        write("job", 60_000);
-        stored.all.clear();
+        for (int round = 0; round < 60; round++) {
+            write("job" + round, 1_000);
+            stored.all.forEach(filter::deleted);
+            stored.all.clear();
+        }
         assertThat(passedAbsentKeys()).isGreaterThan(PROBES / 2);
 
         miss();
 
         assertThat(passedAbsentKeys()).isZero();
         assertThat(freeWords.availablePermits()).isEqualTo(WORDS - KeyFilter.MIN_WORDS);
+    }
+
+    @Test
+    void itGrowsWithTheKeysUntilItsMemoryIsUsedUp() {
+        miss();
+
+        write("new", 3 * WORDS);
+        assertThat(passedAbsentKeys()).isLessThan(PROBES / 30);
+        write("more", 3 * WORDS);
+
+        assertThat(stored.all).noneMatch(filter::excludes);
+        filter.discard();
+        assertHasNoFilter();
     }
 
     @Test
@@ -95,6 +111,8 @@ class KeyFilterTest {
     void aReplicaWithTooManyKeysHasNoFilter() {
         write("many", 3 * WORDS);
 
+        miss();
+        assertThat(stored.all).noneMatch(filter::excludes);
         miss();
 
         assertHasNoFilter();

@@ -46,6 +46,26 @@ class AbsentKeysTest {
         }
     }
 
+    @Test
+    void theFlushesOfNewKeysSufficeForAFilter(@TempDir Path directory) throws Exception {
+        try (RocksMemory memory = RocksMemory.allocate(RocksSettings.DEFAULT);
+                DatabaseStore store = DatabaseStore.open(directory, memory)) {
+            store.write(
+                    meta(0, 0, keys),
+                    IntStream.rangeClosed(1, keys)
+                            .mapToObj(n -> put("k" + n, record(1, "v")))
+                            .toList());
+
+            Rocks.await(() -> {
+                long misses = memory.records().usage().misses();
+                assertThat(store.read(0, Space.KEYS, key("k" + ++keys))).isEmpty();
+                return memory.records().usage().misses() == misses;
+            });
+
+            assertThat(memory.records().usage().misses()).isLessThan(5_000);
+        }
+    }
+
     /** Adds a key, looks up absent ones, and returns how many of them RocksDB has searched for. */
     private long lookupsAfterAWrite(DatabaseStore store, RocksDB counters) {
         keys++;
