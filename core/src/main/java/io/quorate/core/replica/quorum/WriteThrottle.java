@@ -6,7 +6,7 @@ import io.quorate.core.replica.resource.Backpressure;
 import io.quorate.core.replica.state.LeaderComponent;
 import io.quorate.core.replica.state.WorkerContext;
 import java.util.ArrayDeque;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Queue;
 
@@ -38,7 +38,7 @@ public final class WriteThrottle implements LeaderComponent {
 
     private final WorkerContext context;
     private final Backpressure pressure;
-    private final Map<Member, Report> reports = new HashMap<>();
+    private final Map<Member, Report> reports = new LinkedHashMap<>();
     private final Queue<Held> held = new ArrayDeque<>();
 
     WriteThrottle(WorkerContext context, Backpressure pressure) {
