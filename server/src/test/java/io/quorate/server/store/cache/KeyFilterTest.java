@@ -48,6 +48,12 @@ class KeyFilterTest {
         miss();
         assertThat(passedAbsentKeys()).isLessThan(PROBES / 50);
         assertThat(stored.all).noneMatch(filter::excludes);
+
+        // The next scan knows the number of keys, and needs only one layer.
+        miss();
+        miss();
+        assertThat(passedAbsentKeys()).isLessThan(PROBES / 200);
+        assertThat(stored.all).noneMatch(filter::excludes);
     }
 
     @Test
