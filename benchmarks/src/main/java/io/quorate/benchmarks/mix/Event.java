@@ -9,6 +9,7 @@ import io.quorate.benchmarks.stores.Store;
 import io.quorate.core.redis.Databases;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.SplittableRandom;
 import redis.clients.jedis.Jedis;
 
 /** What happens beside the load. An operator's task concerns only Quorate, and begins after the warm-up. */
@@ -17,6 +18,9 @@ public enum Event {
 
     /** In each minute, one of three large commands. */
     LARGE,
+
+    /** After the warm-up, another client writes new keys to the same database as fast as it can. */
+    LOAD,
 
     BACKUP,
 
@@ -27,6 +31,9 @@ public enum Event {
     RESTART;
 
     private static final int SIZE = 300_000;
+    private static final int LOADED_KEYS = 1_000_000;
+    private static final int LOADED_KEY_BYTES = 16;
+    private static final int LOADED_VALUE_BYTES = 1_000;
     private static final String SCORES = "scores";
     private static final String LIST = "list";
     private static final Duration TIMEOUT = Duration.ofMinutes(20);
@@ -42,14 +49,27 @@ public enum Event {
     void run(Store store, int minute) {
         if (this == LARGE) {
             runLargeCommand(store, minute);
+        } else if (minute == MixReport.WARM_UP_MINUTES + 1 && this == LOAD) {
+            runBulkLoad(store);
         } else if (minute == MixReport.WARM_UP_MINUTES + 1 && store instanceof QuorateStore cluster) {
             switch (this) {
                 case BACKUP -> cluster.run(TIMEOUT, "backup", "start", cluster.data() + "-backup");
                 case DRAIN ->
                     cluster.run(TIMEOUT, "drain", LeaderMap.leader(cluster.controller(), Databases.prefix(1)));
                 case RESTART -> MaintenanceBenchmark.restartWorkers(cluster);
-                case NONE, LARGE -> {}
+                case NONE, LARGE, LOAD -> {}
             }
+        }
+    }
+
+    private static void runBulkLoad(Store store) {
+        SplittableRandom random = new SplittableRandom(1);
+        try (Jedis redis = store.connect()) {
+            LargeData.pipelined(
+                    redis,
+                    LOADED_KEYS,
+                    (pipeline, _) ->
+                            pipeline.set(Mix.hex(random, LOADED_KEY_BYTES), Mix.hex(random, LOADED_VALUE_BYTES)));
         }
     }
 

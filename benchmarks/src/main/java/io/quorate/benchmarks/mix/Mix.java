@@ -131,7 +131,7 @@ public enum Mix {
                 .collect(Collectors.toMap(n -> "field" + n, _ -> hex(random, FIELD_BYTES)));
     }
 
-    private static String hex(SplittableRandom random, int digits) {
+    static String hex(SplittableRandom random, int digits) {
         byte[] bytes = new byte[digits / 2];
         random.nextBytes(bytes);
         return HexFormat.of().formatHex(bytes);
