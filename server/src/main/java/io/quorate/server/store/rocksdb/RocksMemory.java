@@ -1,5 +1,7 @@
 package io.quorate.server.store.rocksdb;
 
+import static io.quorate.server.store.rocksdb.RocksSettings.STORES_PER_PROCESS;
+
 import io.quorate.server.store.StoreOpenException;
 import io.quorate.server.store.cache.RecordCache;
 import io.quorate.server.threads.BackgroundThreads;
@@ -19,9 +21,6 @@ public final class RocksMemory implements AutoCloseable {
     /** The share of the cache in which data blocks do not evict indexes and filters. */
     private static final double INDEX_CACHE_SHARE = 0.5;
 
-    /** RocksDB's threads serve the whole process, but it would start only as many as one store needs. */
-    private static final int STORES_PER_PROCESS = 4;
-
     private final RocksSettings settings;
     private final LRUCache cache;
     private final WriteBufferManager writeBuffers;
@@ -37,6 +36,7 @@ public final class RocksMemory implements AutoCloseable {
     /** Loads the native library, and fails if it cannot. The memory itself is allocated on demand. */
     public static RocksMemory allocate(RocksSettings settings) throws StoreOpenException {
         RocksLibrary.load();
+        // RocksDB's threads serve the whole process, but it would start only as many as one store needs.
         BackgroundThreads.startNative(
                 BackgroundThreads.withFullShare("flush"),
                 () -> Env.getDefault().setBackgroundThreads(STORES_PER_PROCESS, Priority.HIGH));

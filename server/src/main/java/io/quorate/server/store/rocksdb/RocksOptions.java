@@ -77,7 +77,6 @@ final class RocksOptions implements AutoCloseable {
     /** The blocks of a deleted file leave the cache, which would otherwise fill with them. RocksDB gives up after about so many misses for each hit. */
     private static final int UNCACHE_AGGRESSIVENESS = 10_000;
 
-    private static final int OPEN_FILES = 256;
     private static final long INFO_LOG_BYTES = 1L << 20;
     private static final int INFO_LOG_FILES = 2;
 
@@ -129,7 +128,7 @@ final class RocksOptions implements AutoCloseable {
                 .setSstFileManager(files)
                 .setBytesPerSync(BYTES_PER_SYNC)
                 .setStrictBytesPerSync(true)
-                .setMaxOpenFiles(OPEN_FILES)
+                .setMaxOpenFiles(memory.settings().openFiles())
                 .setMaxFileOpeningThreads(1)
                 .setStatsDumpPeriodSec(0)
                 .setStatsPersistPeriodSec(0)

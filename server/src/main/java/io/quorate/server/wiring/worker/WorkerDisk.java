@@ -1,5 +1,6 @@
 package io.quorate.server.wiring.worker;
 
+import com.sun.management.UnixOperatingSystemMXBean;
 import io.quorate.core.cluster.Incarnation;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.Member;
@@ -22,6 +23,7 @@ import io.quorate.server.store.rocksdb.RocksStore;
 import io.quorate.server.wiring.DataDirectory;
 import io.quorate.server.wiring.StartupException;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -188,10 +190,18 @@ public final class WorkerDisk {
         return identity;
     }
 
+    /** Returns 0 if the limit is unknown. */
+    private static long descriptorLimit() {
+        return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+                ? unix.getMaxFileDescriptorCount()
+                : 0;
+    }
+
     private static KeyValueStore openStore(DataDirectory directory, WorkerOptions options) throws StoreOpenException {
         return switch (options.storage()) {
             case ROCKSDB -> {
-                RocksSettings settings = RocksSettings.within(options.memory().storeBytes());
+                RocksSettings settings = RocksSettings.within(options.memory().storeBytes())
+                        .withDescriptors(descriptorLimit(), options.process().loops());
                 RocksStore store = RocksStore.open(directory.internal("rocksdb"), RocksMemory.allocate(settings));
                 store.prewarm(PREWARM_DELAY);
                 yield store;
