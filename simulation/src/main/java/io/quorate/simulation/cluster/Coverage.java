@@ -76,6 +76,9 @@ public final class Coverage {
         CORRUPTION_DETECTED,
         OUTCOME_UNKNOWN,
         WRITE_REJECTED,
+        WRITE_THROTTLED,
+        /** Unflushed writes filled so much memory that other writes had to wait. */
+        MEMORY_REDUCED,
         REJECTED_DISK_FULL,
         CONDITION_FAILED,
         /** A read was served with bounded staleness. */

@@ -140,6 +140,11 @@ public final class SimulatedCluster {
         }
     }
 
+    /** Whether a slow disk also makes its store fall behind. In the other seeds, writes keep piling up in the log. */
+    boolean hasStoreBacklogs() {
+        return !profile.steady() && seed % 2 == 0;
+    }
+
     /** Whether some clients use Redis commands. Two seeds in eleven do, with every topology. */
     public boolean hasRedisClients() {
         return !profile.steady() && Math.floorMod(seed, 11L) >= 9;

@@ -2,6 +2,7 @@ package io.quorate.simulation.cluster;
 
 import io.quorate.core.cluster.Now;
 import io.quorate.core.replica.state.DiskSpace;
+import io.quorate.core.worker.WorkerCore;
 
 /** A worker's periodic checks of free disk space, log size and memory. */
 final class SimulatedMaintenance {
@@ -13,11 +14,17 @@ final class SimulatedMaintenance {
     /** Memory is short at one in this many checks, so that cached tables are evicted and their arrays reused. */
     private static final int CHECKS_PER_EVICTION = 3;
 
+    /** The memory for tables while the disk is slow, which a few writes fill, and otherwise. */
+    private static final long SCARCE_BYTES = 32 << 10;
+
+    private static final long AMPLE_BYTES = 1 << 30;
+
     private final SimulatedWorker worker;
     private final SimulatedCluster cluster;
     private boolean diskIsFull;
     private boolean diskWasFull;
     private boolean isLogFull;
+    private boolean wasBehind;
     private int checks;
 
     SimulatedMaintenance(SimulatedWorker worker, SimulatedCluster cluster) {
@@ -53,8 +60,25 @@ final class SimulatedMaintenance {
             if (++checks % CHECKS_PER_EVICTION == 0) {
                 worker.submit(core -> core.evict(1));
             }
+            if (cluster.hasStoreBacklogs() && (worker.diskIsSlow() || wasBehind)) {
+                worker.submit(this::reportBacklog);
+            }
             schedule();
         });
+    }
+
+    /** The store of a slow disk falls behind, so that writes are throttled and memory runs out. */
+    private void reportBacklog(WorkerCore core) {
+        boolean isBehind = worker.diskIsSlow();
+        core.compactionBacklog(isBehind ? 100 : 0);
+        if (core.limitMemory(isBehind ? SCARCE_BYTES : AMPLE_BYTES).throttledWrites() > 0) {
+            cluster.coverage().record(Coverage.RareEvent.WRITE_THROTTLED);
+        }
+        if (core.memoryIsReduced()) {
+            cluster.coverage().record(Coverage.RareEvent.MEMORY_REDUCED);
+            core.checkpoint(worker.now());
+        }
+        wasBehind = isBehind || core.memoryIsReduced();
     }
 
     private void reportDiskState() {
