@@ -13,6 +13,7 @@ import io.quorate.server.redis.execution.Call;
 import io.quorate.server.redis.execution.CommitDelay;
 import io.quorate.server.redis.execution.PartitionQueues;
 import io.quorate.server.redis.execution.RedisLimits;
+import io.quorate.server.redis.execution.SendWindow;
 import io.quorate.server.redis.execution.Spares;
 import io.quorate.server.redis.pubsub.Subscriptions;
 import io.quorate.server.redis.pubsub.Tracker;
@@ -45,6 +46,7 @@ final class Pipeline {
     record Shared(
             RedisBatchMerger merger,
             CommitDelay commitDelay,
+            SendWindow.BaseLatencies latencies,
             CommandMeter meter,
             Spares<PendingCommand> commands,
             Spares<Call> calls) {
@@ -52,6 +54,7 @@ final class Pipeline {
             this(
                     new RedisBatchMerger(scheduler),
                     new CommitDelay(scheduler, commitDelayMillis, System.nanoTime()),
+                    new SendWindow.BaseLatencies(),
                     meter,
                     new Spares<>(PendingCommand::new),
                     new Spares<>(Call::new));
@@ -95,6 +98,7 @@ final class Pipeline {
                 client.cluster(),
                 shared.merger(),
                 shared.commitDelay(),
+                new SendWindow(shared.latencies()),
                 shared.calls(),
                 client.ackTracker(),
                 memory,

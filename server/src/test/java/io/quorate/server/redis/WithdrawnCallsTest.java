@@ -18,6 +18,7 @@ import io.quorate.server.redis.execution.Call;
 import io.quorate.server.redis.execution.Cluster;
 import io.quorate.server.redis.execution.CommitDelay;
 import io.quorate.server.redis.execution.PartitionQueues;
+import io.quorate.server.redis.execution.SendWindow;
 import io.quorate.server.redis.execution.Spares;
 import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
@@ -51,6 +52,7 @@ class WithdrawnCallsTest {
                 cluster,
                 merger,
                 new CommitDelay((_, step) -> flushes.add(step), 0, 0),
+                new SendWindow(new SendWindow.BaseLatencies()),
                 new Spares<>(Call::new),
                 new AckTracker(),
                 FakeConnection.SETTINGS.memory().open(new FakeConnection(new FakeKeyspace())),
@@ -101,6 +103,19 @@ class WithdrawnCallsTest {
         assertThat(staying.replies).containsExactly(Reply.OK, Reply.OK);
         assertThat(leaving.replies).singleElement().isInstanceOf(Reply.ErrorReply.class);
         assertThat(leaving.cluster.disconnect().isAbandoned()).isTrue();
+    }
+
+    @Test
+    void aFailureFreesTheSendWindowForTheNextPart() {
+        callbacks.remove().accept(new RedisOutcome.Unknown());
+        staying.send(Collections.nCopies(1_000, "x".repeat(1_024)).toArray(String[]::new));
+        for (int part = 0; part < 2; part++) {
+            flushes.remove().run();
+            assertThat(batches.getLast().atomicCommands()).hasSizeBetween(480, 520);
+            callbacks.remove().accept(new RedisOutcome.Unknown());
+            staying.send();
+        }
+        assertThat(staying.replies).hasSize(1_002);
     }
 
     @Test

@@ -42,6 +42,7 @@ public final class PartitionQueues {
     private final Cluster cluster;
     private final RedisBatchMerger merger;
     private final CommitDelay commitDelay;
+    private final SendWindow window;
     private final Spares<Call> spareCalls;
     private final AckTracker ackTracker;
     private final ClientMemory.Account memory;
@@ -79,6 +80,7 @@ public final class PartitionQueues {
             Cluster cluster,
             RedisBatchMerger merger,
             CommitDelay commitDelay,
+            SendWindow window,
             Spares<Call> spareCalls,
             AckTracker ackTracker,
             ClientMemory.Account memory,
@@ -88,6 +90,7 @@ public final class PartitionQueues {
         this.cluster = cluster;
         this.merger = merger;
         this.commitDelay = commitDelay;
+        this.window = window;
         this.spareCalls = spareCalls;
         this.ackTracker = ackTracker;
         this.maxInFlight = maxInFlight;
@@ -163,6 +166,7 @@ public final class PartitionQueues {
         PartitionQueue next = idle.peek();
         if (next == null
                 || queues.size() - idle.size() >= maxInFlight
+                || window.isFull()
                 || ((onlyOldest || next.discardedBytes > 0) && next.first().number != calls.getFirst().number)
                 || mustWait(next.first())
                 || (next.discardedBytes > 0 && !memory.acquire(next.discardedBytes))) {
@@ -259,6 +263,7 @@ public final class PartitionQueues {
         long discardedBytes;
 
         private int started;
+        private long units;
         private long startNanos;
         private long timeoutMillis;
         private boolean writes;
@@ -287,10 +292,15 @@ public final class PartitionQueues {
                 started++;
                 bytes += call.atomicCommand().bytes() + (call.mode.scripts().isEmpty() ? 0 : addScripts(call));
                 writes |= call.mode.kind().writes();
-                if (call.mode.kind() == Call.Kind.WATCH || bytes >= PART_BYTES || started == RedisBatch.MAX_COMMANDS) {
+                units = SendWindow.units(started, bytes);
+                if (call.mode.kind() == Call.Kind.WATCH
+                        || units >= window.limit()
+                        || bytes >= PART_BYTES
+                        || started == RedisBatch.MAX_COMMANDS) {
                     break;
                 }
             }
+            window.sent(units);
             Call.Mode mode = first().mode;
             boolean isAlone = mode.spansPartitions()
                     || !scripts.isEmpty()
@@ -391,6 +401,11 @@ public final class PartitionQueues {
             try {
                 if (!Cluster.isOverloaded(outcome)
                         || !cluster.retryLater(startNanos, cluster.settings().commandTimeoutMillis(), this::retry)) {
+                    if (outcome instanceof RedisOutcome.Done) {
+                        window.answered(units, partition(), writes, System.nanoTime() - startNanos);
+                    } else {
+                        window.failed(units);
+                    }
                     track(partition(), outcome);
                     complete(outcome, from, keepsReplies(outcome, from, to) ? to : from);
                 }
