@@ -47,6 +47,16 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations: {summary: "A disk is nearly full, and its worker rejects new values."}
+      - alert: QuorateStoreBehind
+        expr: avg_over_time(quorate_store_backlog_ratio[5m]) > 0.25
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "A worker cannot flush and compact as fast as clients write, so writes are throttled."}
+      - alert: QuorateSnapshotsAborted
+        expr: increase(quorate_snapshots_aborted_total[30m]) > 2.5
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "Writes keep outrunning a snapshot, so a repair or drain does not finish."}
       - alert: QuorateReplicaDamaged
         expr: quorate_partitions_damaged > 0
         for: 1m

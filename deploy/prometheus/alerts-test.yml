@@ -13,6 +13,8 @@ tests:
       - {series: 'quorate_partitions_under_replicated{job="q"}', values: 0+0x20 9+0x20}
       - {series: 'quorate_disk_low{job="q"}', values: 0+0x20 1+0x20}
       - {series: 'quorate_worker_degraded{job="q",worker="w1",cause="disk"}', values: _x21 1+0x20}
+      - {series: 'quorate_store_backlog_ratio{job="q"}', values: 0+0x17 0.9 0 0 0.6+0x20}
+      - {series: 'quorate_snapshots_aborted_total{job="q"}', values: 0+0x10 2+0x9 3+1x20}
       - {series: 'quorate_partitions_damaged{job="q"}', values: 0+0x20 1+0x20}
       - {series: 'quorate_backup_lag_seconds{job="q"}', values: 2+0x20 90+0x20}
       - {series: 'quorate_mirror_lag_seconds{job="q"}', values: 0+0x20 90+0x20}
@@ -23,7 +25,7 @@ tests:
     promql_expr_test:
       - {eval_time: 20m, expr: ALERTS, exp_samples: []}
       - {eval_time: 21m, expr: 'ALERTS{alertstate="firing"}', exp_samples: []}
-      - {eval_time: 40m, expr: 'count(ALERTS{alertstate="firing"})', exp_samples: [{value: 14}]}
+      - {eval_time: 40m, expr: 'count(ALERTS{alertstate="firing"})', exp_samples: [{value: 16}]}
   - name: one of several clusters loses all controllers
     interval: 1m
     input_series:

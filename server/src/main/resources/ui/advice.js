@@ -8,6 +8,7 @@ import { span } from "./parts.js";
 const MAX_BACKUP_LAG_MILLIS = 60_000;
 const MAX_INTENT_MILLIS = 5_000;
 export const DISK_WARNING_SHARE = 0.9;
+const BACKLOG_WARNING_PERCENT = 25;
 const MAX_NAMED = 5;
 
 /** @typedef {{ tone: "bad" | "warn" | "busy", what: string, action: string, view?: string }} Advice */
@@ -71,7 +72,9 @@ export function nodeAdvice({ workers, intervalMillis, diskLow, maintenance, rele
   const filling = samples.filter(([id, { sample }]) => diskShare(sample) >= DISK_WARNING_SHARE && !diskLow.includes(id));
   const expiring = [{ id: controller, end: certificateEndMillis }, ...samples.map(([id, { sample }]) => ({ id, end: sample.certificateEndMillis }))]
     .flatMap(({ id, end }) => (end ? `${id} (${dateTime(end)})` : []));
-  const locked = samples.filter(([, { ageMillis, sample }]) => ageMillis < 2 * intervalMillis && sample.transactions.oldestMillis > MAX_INTENT_MILLIS);
+  const recent = samples.filter(([, { ageMillis }]) => ageMillis < 2 * intervalMillis);
+  const behind = recent.filter(([, { sample }]) => (sample.backlogPercent ?? 0) > BACKLOG_WARNING_PERCENT);
+  const locked = recent.filter(([, { sample }]) => sample.transactions.oldestMillis > MAX_INTENT_MILLIS);
   const nodes = Object.entries(releases);
   const known = nodes.filter(([, { version }]) => version !== "");
   const isUpgrading = new Set(known.map(([, { version }]) => version)).size > 1 || known.some(([, node]) => node.level > level);
@@ -79,6 +82,7 @@ export function nodeAdvice({ workers, intervalMillis, diskLow, maintenance, rele
     ...(maintenance.awaitsSalvage ? about([controller], "bad", "Waiting for a salvage", "There is no failover until you run 'quorate salvage'.") : []),
     ...about(diskLow, "bad", "Disk full", "Writes that add data are rejected there. Free some space, or add workers."),
     ...about(filling.map(([id]) => id), "warn", `Disk over ${100 * DISK_WARNING_SHARE} % full`, "Free some space, or add workers."),
+    ...about(behind.map(([id]) => id), "warn", "The store is behind", "Large writes are throttled. Unless this is a bulk load, add cores or workers."),
     ...about(locked.map(([id]) => id), "warn", "Keys stay locked by a transaction", "They are released once every partition has a leader."),
     ...about(expiring, "warn", "Certificate about to expire", "Replace the certificate file; no restart is needed."),
     ...about(nodes.filter(([, { version }]) => version === "").map(([id]) => id), "warn", "Controller not responding", "Restart it, or run 'quorate controller replace'."),

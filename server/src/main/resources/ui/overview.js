@@ -24,7 +24,7 @@ const TONES = ["bad", "warn", "busy"];
  *   unreported: number }} Point
  * @typedef {{ storedBytes: number, ledBytes: number, logBytes: number, freeBytes: number, totalBytes: number,
  *   certificateEndMillis?: number, redis: Record<string, number> & { migrations?: import("./redis.js").MigrationState },
- *   transactions: Record<string, number>, cache?: { bytes: number, limitBytes: number } }} Sample
+ *   transactions: Record<string, number>, cache?: { bytes: number, limitBytes: number }, backlogPercent?: number }} Sample
  * @typedef {{ nowMillis: number, intervalMillis: number, points: Point[], level: number, diskLow: string[],
  *   workers: Record<string, { ageMillis: number, sample: Sample }>, releases: Record<string, { version: string, level: number }>,
  *   maintenance: { draining: string[], drained: string[], warnings: string[], awaitsSalvage: boolean },

@@ -265,7 +265,7 @@ class WebPageIT {
         String overview = """
             {"nowMillis":0,"intervalMillis":5000,"points":[],"level":3,"diskLow":["w2"],
              "workers":{"w1":{"ageMillis":0,"sample":{"storedBytes":0,"ledBytes":0,"logBytes":0,"freeBytes":5,"totalBytes":100,
-               "certificateEndMillis":1,"redis":{},"transactions":{"oldestMillis":6000}}}},
+               "certificateEndMillis":1,"backlogPercent":60,"redis":{},"transactions":{"oldestMillis":6000}}}},
              "releases":{"c1":{"version":"0.3.0","level":4},"w1":{"version":"0.2.0","level":3}},
              "maintenance":{"draining":["w4"],"drained":[],"warnings":[],"awaitsSalvage":false}}""";
         try (Page page = browser.blank()) {
@@ -284,6 +284,7 @@ class WebPageIT {
                 "Disk full: w2",
                 "Clock skew: w1 (2.5 s)",
                 "Disk over 90 % full: w1",
+                "The store is behind: w1",
                 "Keys stay locked by a transaction: w1",
                 "Certificate about to expire: w1",
                 "An upgrade is in progress: 1 node on 0.2.0, 1 node on 0.3.0",

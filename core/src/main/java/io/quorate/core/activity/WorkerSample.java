@@ -12,7 +12,8 @@ import java.util.Optional;
  * @param freeBytes the free space of its file system, or -1 if unknown
  * @param totalBytes the size of its file system, or 0 if unknown
  * @param certificateEndMillis when its TLS certificate expires, if that is soon
- * @param cache releases before 0.5.0 omit it
+ * @param cache releases before 0.5.0 omit it, and the backlog
+ * @param backlogPercent how far the store is behind: 0 while it keeps up, and 100 when writes have to stop
  */
 public record WorkerSample(
         long incarnation,
@@ -25,7 +26,8 @@ public record WorkerSample(
         Optional<Long> certificateEndMillis,
         Redis redis,
         TransactionCounts.Totals transactions,
-        Optional<CacheUsage> cache) {
+        Optional<CacheUsage> cache,
+        Optional<Long> backlogPercent) {
     /**
      * The statistics of the worker's Redis server.
      *

@@ -63,6 +63,7 @@ final class MemoryLimiter {
                 idempotencyRecords,
                 memory.abortedSnapshots,
                 backpressure.throttledWrites(),
+                backpressure.backlogPercent(),
                 awaitsClearing,
                 awaitsDrop);
     }
@@ -82,7 +83,7 @@ final class MemoryLimiter {
         memory.tables.limit(tableBytes, held.tableBytes());
         backpressure.headroom(headroom(held, tableBytes));
         backpressure.flushBacklog(backlogPercent(held.unflushedBytes(), tableBytes));
-        return held;
+        return held.backlogPercent() == backpressure.backlogPercent() ? held : totals();
     }
 
     /** A checkpoint starts at a quarter of the limit at the latest, so a store that keeps up stays below a third. */

@@ -13,6 +13,7 @@ package io.quorate.core.worker;
  * @param idempotencyRecords idempotency keys and sessions
  * @param abortedSnapshots snapshots since startup that the writes to their partition have outrun
  * @param throttledWrites writes since startup whose response was delayed, because a store was behind
+ * @param backlogPercent how far the store is behind: 0 while it keeps up, and 100 when writes have to stop
  * @param awaitsClearing whether a cleared partition has not been flushed; a checkpoint frees its space
  * @param awaitsDrop the same for the pages of a removed collection
  */
@@ -28,7 +29,8 @@ public record ReplicaTotals(
         long idempotencyRecords,
         long abortedSnapshots,
         long throttledWrites,
+        int backlogPercent,
         boolean awaitsClearing,
         boolean awaitsDrop) {
-    public static final ReplicaTotals NONE = new ReplicaTotals(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false, false);
+    public static final ReplicaTotals NONE = new ReplicaTotals(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false, false);
 }

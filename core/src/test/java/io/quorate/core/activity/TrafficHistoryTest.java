@@ -58,6 +58,7 @@ final class TrafficHistoryTest {
                                     Optional.empty(),
                                     redis,
                                     TransactionCounts.Totals.NONE,
+                                    Optional.empty(),
                                     Optional.empty()),
                             now));
         }

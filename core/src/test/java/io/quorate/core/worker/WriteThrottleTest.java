@@ -6,6 +6,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +36,10 @@ class WriteThrottleTest extends RedisScenario {
     void unflushedWritesAreABacklog() {
         millisToSet(LARGE);
         cluster.worker("w1")
-                .act(core -> core.limitMemory(2 * core.limitMemory(1 << 30).unflushedBytes()));
+                .act(core -> assertThat(
+                                core.limitMemory(2 * core.limitMemory(1 << 30).unflushedBytes())
+                                        .backlogPercent())
+                        .isBetween(39, 41));
 
         assertThat(millisToSet(LARGE)).isBetween(20, 50);
     }
@@ -104,6 +108,23 @@ class WriteThrottleTest extends RedisScenario {
         backlog("w2", 0);
 
         assertThat(millisToSet(LARGE)).isLessThanOrEqualTo(2 * STEP_MILLIS);
+    }
+
+    @Test
+    void aFollowerReportsNothingThatAnOlderLeaderCannotRead() {
+        run("crash w2", "restart w2", "wait 1s", "settle");
+        cluster.worker("w2").act(core -> core.level(FeatureLevel.V0_5 - 1));
+        backlog("w2", 100);
+        millisToSet(LARGE);
+        run("wait 20ms", "settle");
+
+        assertThat(millisToSet(LARGE)).isLessThanOrEqualTo(STEP_MILLIS);
+
+        cluster.worker("w2").act(core -> core.level(FeatureLevel.V0_5));
+        millisToSet(LARGE);
+        run("wait 20ms", "settle");
+
+        assertThat(millisToSet(LARGE)).isBetween(250, 270);
     }
 
     private static WriteRequest put() {

@@ -255,6 +255,7 @@ final class FakeWorkerService implements WorkerService {
                 Optional.empty(),
                 redis,
                 TransactionCounts.Totals.NONE,
+                Optional.empty(),
                 Optional.empty());
     }
 

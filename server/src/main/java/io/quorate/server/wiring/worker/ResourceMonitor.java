@@ -233,6 +233,7 @@ final class ResourceMonitor {
                 totals.idempotencyRecords(),
                 totals.abortedSnapshots(),
                 totals.throttledWrites(),
+                totals.backlogPercent(),
                 logBytes(),
                 freeBytes,
                 health.diskLow(),

@@ -98,6 +98,7 @@ final class WorkerActivity {
                         Optional.of((long) redis.trackingClients()),
                         Optional.of(redis.migrations())),
                 now.transactions(),
-                Optional.of(now.store().cache()));
+                Optional.of(now.store().cache()),
+                Optional.of((long) now.backlogPercent()));
     }
 }

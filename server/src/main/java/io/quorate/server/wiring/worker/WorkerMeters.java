@@ -53,6 +53,10 @@ public final class WorkerMeters {
                 "quorate.snapshots.aborted",
                 "Snapshots that started again because the writes during them did not fit into memory.",
                 WorkerStats::abortedSnapshots);
+        meters.gauge(
+                "quorate.store.backlog.ratio",
+                "How far flushes or compactions are behind. Writes are throttled above 0, and stop at 1.",
+                current -> current.backlogPercent() / 100.0);
         meters.counter(
                 "quorate.writes.throttled",
                 "Write requests whose response was delayed because the store of a replica was behind.",

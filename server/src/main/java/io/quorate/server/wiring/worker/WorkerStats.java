@@ -19,6 +19,7 @@ import io.quorate.server.wiring.StoreStats;
  * @param idempotencyRecords idempotency keys and sessions in all replicas
  * @param abortedSnapshots snapshots since startup that the writes to their partition have outrun
  * @param throttledWrites writes since startup whose response was delayed, because a store was behind
+ * @param backlogPercent how far the store is behind: 0 while it keeps up, and 100 when writes have to stop
  * @param logBytes the size of the shared log's segments
  * @param freeBytes free disk space, or -1 if unknown
  * @param diskLow whether writes that add data are rejected
@@ -36,6 +37,7 @@ public record WorkerStats(
         long idempotencyRecords,
         long abortedSnapshots,
         long throttledWrites,
+        int backlogPercent,
         long logBytes,
         long freeBytes,
         boolean diskLow,
@@ -84,6 +86,7 @@ public record WorkerStats(
             0,
             0,
             0,
+            0,
             -1,
             false,
             0,
@@ -113,6 +116,7 @@ public record WorkerStats(
                 idempotencyRecords,
                 abortedSnapshots,
                 throttledWrites,
+                backlogPercent,
                 logBytes,
                 freeBytes,
                 diskLow,
