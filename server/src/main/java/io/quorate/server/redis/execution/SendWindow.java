@@ -27,7 +27,7 @@ public final class SendWindow {
     private static final int MAX_LATE_REPLIES = 128;
 
     /** The shortest recent latency of the reads or the writes of a partition. */
-    private static final class Base {
+    private static final class BaseLatency {
         /** 0 until a small request has been answered. Until then, windows shrink, so that there will be one. */
         long nanos;
 
@@ -36,12 +36,12 @@ public final class SendWindow {
 
     /** What the connections of a worker have measured together. */
     public static final class BaseLatencies {
-        private final List<Base> all = new ArrayList<>();
+        private final List<BaseLatency> all = new ArrayList<>();
 
-        private Base of(int partition, boolean writes) {
+        private BaseLatency of(int partition, boolean writes) {
             int index = 2 * partition + (writes ? 1 : 0);
             while (all.size() <= index) {
-                all.add(new Base());
+                all.add(new BaseLatency());
             }
             return all.get(index);
         }
@@ -75,7 +75,7 @@ public final class SendWindow {
     }
 
     void answered(long units, int partition, boolean writes, long nanos) {
-        Base base = bases.of(partition, writes);
+        BaseLatency base = bases.of(partition, writes);
         if (base.nanos == 0 ? Math.min(units, limit) <= MIN_UNITS : nanos < base.nanos) {
             base.nanos = nanos;
         }

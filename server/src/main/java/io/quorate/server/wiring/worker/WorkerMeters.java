@@ -54,14 +54,6 @@ public final class WorkerMeters {
                 "Snapshots that started again because the writes during them did not fit into memory.",
                 WorkerStats::abortedSnapshots);
         meters.gauge(
-                "quorate.store.backlog.ratio",
-                "How far flushes or compactions are behind. Writes are throttled above 0, and stop at 1.",
-                current -> current.backlogPercent() / 100.0);
-        meters.counter(
-                "quorate.writes.throttled",
-                "Write requests whose response was delayed because the store of a replica was behind.",
-                WorkerStats::throttledWrites);
-        meters.gauge(
                 "quorate.disk.free.bytes", "Free space on the data directory's file system.", WorkerStats::freeBytes);
         meters.gauge(
                 "quorate.disk.low",
@@ -73,6 +65,7 @@ public final class WorkerMeters {
                 "Sum of the steps of the wall clock since the worker started; positive is forward.",
                 current -> current.clockSteppedMillis() / 1e3);
         meters.gauge("quorate.watches", "Number of open watches on this worker.", WorkerStats::watches);
+        meters.bindThrottle();
         meters.bindCache();
         meters.bindLog();
         meters.bindClients();
@@ -82,6 +75,17 @@ public final class WorkerMeters {
         meters.bindMigrations();
         meters.bindTransactions();
         meters.counter("quorate.watch.changes", "Changes sent to watches.", WorkerStats::changesWatched);
+    }
+
+    private void bindThrottle() {
+        gauge(
+                "quorate.store.backlog.ratio",
+                "How far flushes or compactions are behind. Writes are throttled above 0, and stop at 1.",
+                current -> current.backlogPercent() / 100.0);
+        counter(
+                "quorate.writes.throttled",
+                "Write requests whose response was delayed because the store of a replica was behind.",
+                WorkerStats::throttledWrites);
     }
 
     private void bindCache() {
