@@ -23,7 +23,7 @@ public final class SendWindow {
 
     private static final int GROWTH_DIVISOR = 4;
 
-    /** After this many late replies to full windows, a base latency is measured anew: the leader may have moved. */
+    /** After this many late replies to full windows, a base latency is measured again: the leader may have moved. */
     private static final int MAX_LATE_REPLIES = 128;
 
     /** The shortest recent latency of the reads or the writes of a partition. */

@@ -50,7 +50,7 @@ class SendWindowTest {
     }
 
     @Test
-    void aBaseLatencyThatHasNearlyDoubledIsMeasuredAnew() {
+    void aBaseLatencyThatHasNearlyDoubledIsMeasuredAgain() {
         single(0, true, 40 * MILLI);
 
         pipeline(1_000, 75 * MILLI);
