@@ -58,6 +58,7 @@ final class CacheShard {
     private static final class Chunk {
         private final int number;
         private final MemorySegment memory = Arena.ofAuto().allocate(CHUNK_BYTES, ALIGNMENT);
+        private final ByteBuffer buffer = memory.asByteBuffer();
         private int end;
         private int liveBytes;
         private int emptyBytes;
@@ -85,7 +86,19 @@ final class CacheShard {
         }
 
         ByteBuffer key(int position) {
-            return memory.asByteBuffer().slice(position + KEY, field(position, KEY_LENGTH));
+            return buffer.slice(position + KEY, field(position, KEY_LENGTH));
+        }
+
+        /** A loop, because a comparison of segments would allocate one for the key. */
+        boolean hasKey(int position, byte[] key) {
+            if (field(position, KEY_LENGTH) != key.length) {
+                return false;
+            }
+            int same = 0;
+            while (same < key.length && buffer.get(position + KEY + same) == key[same]) {
+                same++;
+            }
+            return same == key.length;
         }
     }
 
@@ -175,12 +188,7 @@ final class CacheShard {
     private void write(Chunk chunk, int position, byte[] key, Bytes value) {
         chunk.memory.set(JAVA_SHORT, position + VALUE_LENGTH, (short) value.length());
         countEmpty(chunk, position, 1);
-        MemorySegment.copy(
-                MemorySegment.ofBuffer(value.asBuffer()),
-                0,
-                chunk.memory,
-                (long) position + KEY + key.length,
-                value.length());
+        value.putTo(chunk.buffer.position(position + KEY + key.length));
     }
 
     private void countEmpty(Chunk chunk, int position, int sign) {
@@ -293,12 +301,7 @@ final class CacheShard {
     }
 
     private int find(int hash, byte[] key) {
-        return index.find(hash, address -> {
-            Chunk chunk = chunk(address);
-            long from = (long) position(address) + KEY;
-            long to = from + chunk.field(position(address), KEY_LENGTH);
-            return MemorySegment.mismatch(chunk.memory, from, to, MemorySegment.ofArray(key), 0, key.length) < 0;
-        });
+        return index.find(hash, address -> chunk(address).hasKey(position(address), key));
     }
 
     private Chunk chunk(int address) {

@@ -4,7 +4,9 @@ import io.quorate.api.Bytes;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.StoredChange;
-import java.nio.ByteBuffer;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CachedReplica {
     private static final byte[] UNKNOWN = {};
+    private static final VarHandle PREFIX = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     /** With more dropped ranges than this, all pages are cleared instead. */
     private static final int MAX_DROPPED_RANGES = 1_024;
@@ -49,7 +52,8 @@ public final class CachedReplica {
 
         Entry(Space space, Bytes recordKey) {
             key = new byte[Long.BYTES + recordKey.length()];
-            recordKey.putTo(ByteBuffer.wrap(key).putLong(prefix(space).get()));
+            PREFIX.set(key, 0, prefix(space).get());
+            recordKey.copyTo(key, Long.BYTES);
             long wide = Bytes.wrap(key).hash(cache.seed);
             hash = (int) wide;
             shard = cache.shard(wide);
@@ -113,13 +117,16 @@ public final class CachedReplica {
         boolean succeeded = false;
         try {
             T result = write.get();
-            changes.forEach(this::apply);
+            for (StoredChange change : changes) {
+                apply(change);
+                updateFilter(change);
+            }
             succeeded = true;
             return result;
         } finally {
-            // Even a write that fails may have stored its keys.
-            changes.forEach(this::updateFilter);
             if (!succeeded) {
+                // Even a write that fails may have stored its keys.
+                changes.forEach(this::updateFilter);
                 clear();
             }
             version.incrementAndGet();

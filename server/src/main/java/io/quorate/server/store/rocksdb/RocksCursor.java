@@ -118,10 +118,10 @@ final class RocksCursor implements AutoCloseable {
         return length <= buffer.length ? Bytes.wrap(buffer, 0, length) : Bytes.wrap(key());
     }
 
-    /** See {@link #key(byte[])}. */
-    Bytes value(byte[] buffer) {
+    /** Like {@link #value}, but faster for a value that fits into the buffer. The result is a copy. */
+    byte[] value(byte[] buffer) {
         int length = iterator.value(buffer);
-        return length <= buffer.length ? Bytes.wrap(buffer, 0, length) : Bytes.wrap(value());
+        return length <= buffer.length ? Arrays.copyOf(buffer, length) : value();
     }
 
     @Override

@@ -230,15 +230,10 @@ final class RocksDatabase implements AutoCloseable {
                 : null;
     }
 
-    /** Decodes a record, or reports it as corrupted. */
+    /** Decodes a record, or reports it as corrupted. Its value is a view of the array, which must not be reused. */
     Record decoded(int partition, SpaceKey at, byte[] encoded) {
-        return decoded(partition, at, Bytes.wrap(encoded));
-    }
-
-    /** The record shares no memory with its encoding. */
-    Record decoded(int partition, SpaceKey at, Bytes encoded) {
         try {
-            return RecordCodecV1.decode(encoded);
+            return RecordCodecV1.view(Bytes.wrap(encoded));
         } catch (MalformedException e) {
             throw at.corrupted(directory, partition, e);
         }

@@ -100,10 +100,10 @@ record RocksRecords(
             for (; cursor.valid(); cursor.next()) {
                 Bytes dataKey = cursor.key(buffer);
                 Bytes key = dataKey.slice(DataKeys.PREFIX_BYTES, dataKey.length());
-                Bytes value = cursor.value(buffer);
+                byte[] value = cursor.value(buffer);
                 Record record = database.decoded(partition, new SpaceKey(space, key), value);
                 records.add(new KeyedRecord(key, record));
-                bytes += key.length() + value.length();
+                bytes += key.length() + value.length;
                 if (records.size() >= limit || bytes >= MAX_CHUNK_BYTES) {
                     return new RecordChunk(records, Optional.of(key.successor()), cursor.tombstones());
                 }
