@@ -134,9 +134,20 @@ class TableMemoryTest {
 
         memory.caches.evict(1);
         memory.caches.evict(1);
-        IntStream.range(20_000, 20_100).forEach(number -> read(leader, key(number), Map.of()));
+        IntStream.range(20_000, 20_200).forEach(number -> read(leader, key(number), Map.of()));
 
-        assertThat(IntStream.range(20_000, 20_100).filter(this::isCached)).hasSize(100 - 2 * 7);
+        assertThat(IntStream.range(20_000, 20_200).filter(this::isCached)).hasSize(200 - 2 * 63);
+    }
+
+    @Test
+    void keysThatAreSeldomReadAndSometimesWrittenDoNotFillALargeCache() {
+        memory.limit(1L << 30, 0);
+        for (int index = 1; index <= 100_000; index++) {
+            random.ints(3, 0, 300_000).forEach(number -> read(leader, key(number), Map.of()));
+            leader.apply(new Entry(1, index, 1, 0, 0, List.of(new Change.Delete(key(random.nextInt(300_000))))));
+        }
+
+        assertThat(leader.bytes() - leader.unflushedBytes()).isBetween(1L << 20, 5L << 20);
     }
 
     @Test
