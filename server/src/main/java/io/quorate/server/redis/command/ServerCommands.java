@@ -18,12 +18,14 @@ import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.redis.pubsub.Monitors;
 import io.quorate.server.redis.pubsub.Subscriptions;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Server management commands. */
 final class ServerCommands {
@@ -164,15 +166,15 @@ final class ServerCommands {
     private static Prepared configGet(Arguments arguments, ClientState client) throws CommandException {
         Subcommands.requireArity(arguments, arguments.count() >= 3);
         Map<String, String> values = fixedValues(client);
-        List<Glob> patterns = arguments.from(2).stream()
-                .map(each -> new Glob(Bytes.utf8(Arguments.keyword(each).toLowerCase(Locale.ROOT))))
-                .toList();
-        Predicate<String> isWanted = name -> {
-            Bytes text = Bytes.utf8(name);
-            return patterns.stream().anyMatch(pattern -> pattern.matches(text));
-        };
-        values.keySet().removeIf(isWanted.negate());
-        if (!isWanted.test(NotificationConfig.NAME)
+        List<Bytes> unwanted = Stream.concat(values.keySet().stream(), Stream.of(NotificationConfig.NAME))
+                .map(Bytes::utf8)
+                .collect(Collectors.toCollection(ArrayList::new));
+        // One pattern at a time: parsed, thousands of them would outlive a young collection.
+        for (Bytes pattern : arguments.from(2)) {
+            unwanted.removeIf(new Glob(Bytes.utf8(Arguments.keyword(pattern).toLowerCase(Locale.ROOT)))::matches);
+        }
+        values.keySet().removeIf(name -> unwanted.contains(Bytes.utf8(name)));
+        if (unwanted.contains(Bytes.utf8(NotificationConfig.NAME))
                 || client.cluster().partitioning().isEmpty()
                 || client.transaction().isPresent()) {
             return Prepared.ofReply(pairs(values));
