@@ -45,7 +45,7 @@ class GreedyClientsIT {
     private static final int CONNECTIONS = 120;
     private static final byte[] MEGABYTE = new byte[1_000_000];
     private static final ClusterUnderTest CLUSTER =
-            ClusterUnderTest.up("greedy-clients", "--workers=3", "--partitions=8");
+            ClusterUnderTest.up("greedy-clients", "--workers=3", "--partitions=8", "--memory=128MiB");
     private static final int PORT = CLUSTER.port() - 999;
 
     private final Queue<Jedis> opened = new ConcurrentLinkedQueue<>();
