@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,7 +61,11 @@ class WithdrawnCallsTest {
                 () -> {});
 
         void send(String... names) {
-            var mode = new Call.Mode(0, Caller.ANONYMOUS, Call.Kind.WRITE, List.of(), false, Call.NEVER_CANCELLED);
+            send(List.of(), names);
+        }
+
+        void send(List<RedisBatch.Script> scripts, String... names) {
+            var mode = new Call.Mode(0, Caller.ANONYMOUS, Call.Kind.WRITE, scripts, false, Call.NEVER_CANCELLED);
             for (String name : names) {
                 queues.add(queues.newCall(0, mode, new Arguments(List.of(Bytes.utf8(name)))), replies::add);
             }
@@ -116,6 +121,15 @@ class WithdrawnCallsTest {
             staying.send();
         }
         assertThat(staying.replies).hasSize(1_002);
+    }
+
+    @Test
+    void theSourceOfAScriptDoesNotFillTheSendWindow() {
+        callbacks.remove().accept(new RedisOutcome.Unknown());
+        var script = new RedisBatch.Script(Bytes.utf8("0".repeat(40)), Optional.of(Bytes.wrap(new byte[100_000])));
+        staying.send(List.of(script), Collections.nCopies(1_000, "x").toArray(String[]::new));
+        flushes.forEach(Runnable::run);
+        assertThat(batches.getLast().atomicCommands()).hasSizeGreaterThan(980);
     }
 
     @Test

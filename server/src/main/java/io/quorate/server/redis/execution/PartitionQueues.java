@@ -288,11 +288,15 @@ public final class PartitionQueues {
             wasSent = false;
             after = lastPublished;
             long bytes = 0;
+            long commandBytes = 0;
             for (Call call = head; call != null && (started == 0 || mayJoin(call)); call = call.next) {
                 started++;
-                bytes += call.atomicCommand().bytes() + (call.mode.scripts().isEmpty() ? 0 : addScripts(call));
+                long callBytes = call.atomicCommand().bytes();
+                commandBytes += callBytes;
+                bytes += callBytes + (call.mode.scripts().isEmpty() ? 0 : addScripts(call));
                 writes |= call.mode.kind().writes();
-                units = SendWindow.units(started, bytes);
+                // A leader that has a script neither receives nor compiles its source again.
+                units = SendWindow.units(started, commandBytes);
                 if (call.mode.kind() == Call.Kind.WATCH
                         || units >= window.limit()
                         || bytes >= PART_BYTES
