@@ -224,11 +224,20 @@ final class ScenarioCluster {
 
     /** Delivers the in-flight messages from one worker to another, but not the resulting ones. */
     void deliver(String from, String to) {
+        intercept(from, to).forEach(message -> deliver(from, to, message));
+    }
+
+    /** Removes the in-flight messages from one worker to another, which the caller may deliver later. */
+    List<Message> intercept(String from, String to) {
         List<Sent> taken = held.stream()
                 .filter(sent -> sent.from().equals(from) && sent.to().equals(to))
                 .toList();
         held.removeAll(taken);
-        taken.forEach(this::dispatch);
+        return taken.stream().map(Sent::message).toList();
+    }
+
+    void deliver(String from, String to, Message message) {
+        dispatch(new Sent(from, to, message));
     }
 
     /** Delivers all messages, including resulting ones; returns whether there were any. */

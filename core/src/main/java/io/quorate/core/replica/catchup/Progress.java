@@ -120,7 +120,8 @@ public final class Progress {
     }
 
     long resendAtNanos(WorkerSettings settings) {
-        return waitsSinceNanos + settings.resendNanos() * backoff;
+        long timeoutNanos = Math.max(settings.resendNanos(), snapshot == null ? 0 : snapshot.timeoutNanos());
+        return waitsSinceNanos + timeoutNanos * backoff;
     }
 
     public void backOff() {

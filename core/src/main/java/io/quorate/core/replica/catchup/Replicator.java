@@ -19,9 +19,10 @@ import java.util.List;
 /**
  * Replicates a leader's log to its followers and learners: Raft's AppendEntries and InstallSnapshot.
  *
- * <p>Appends are pipelined within a window of entries and bytes, and resent after a timeout. There are no heartbeats:
- * once every peer has applied the commit index, an idle partition sends nothing. A peer that needs trimmed entries gets
- * a snapshot, and {@link Retention} pins the entries that follow it.
+ * <p>Appends are pipelined within a window of entries and bytes. After a timeout, an empty append finds out whether they
+ * were lost, because duplicates would congest a link that is merely slow. There are no heartbeats: once every peer has
+ * applied the commit index, an idle partition sends nothing. A peer that needs trimmed entries gets a snapshot, and
+ * {@link Retention} pins the entries that follow it.
  *
  * <p>While the fastest members form a write quorum and reply promptly, the others receive the entries of a busy partition
  * in batches (ADR 75).
@@ -177,12 +178,11 @@ public final class Replicator implements LeaderComponent {
         if (snapshot != null && snapshot.isEndedBy(reply.index())) {
             close(progress);
             context.emit(new Effect.ReportNow());
-            progress.mode = Progress.Mode.PROBE;
+            progress.probeFrom(progress.match + 1);
         }
         retention.caughtUp(progress);
         if (progress.mode == Progress.Mode.PROBE) {
             progress.mode = Progress.Mode.REPLICATE;
-            progress.next = progress.match + 1;
             context.reports.changed(replica.partition);
         }
         if (progress.learner) {
@@ -298,14 +298,14 @@ public final class Replicator implements LeaderComponent {
         context.wakeBy(commitUpdateAtNanos);
     }
 
-    /** Resends unacknowledged messages, which may have been lost with the previous connection. */
+    /** Probes for unacknowledged messages, which may have been lost with the previous connection. */
     public void linkUp(String worker) {
         for (Progress progress : term.peers()) {
             if (progress.member.worker().equals(worker)) {
                 progress.replied(context.nanos());
                 progress.leaseSentNanos = Rules.NEVER;
                 progress.diskReplaced = false;
-                resend(progress);
+                probe(progress);
             }
         }
     }
@@ -336,11 +336,11 @@ public final class Replicator implements LeaderComponent {
                     || progress.applied < replica.commitIndex();
             if (awaitsAck && progress.resendAtNanos(context.settings) <= now) {
                 progress.timedOut();
-                resend(progress);
+                probe(progress);
             } else if (commitUpdateDue
                     && progress.mode == Progress.Mode.REPLICATE
                     && progress.sentCommit < replica.commitIndex()) {
-                sendCommitUpdate(progress);
+                sendEmpty(progress);
             }
             if (awaitsAck) {
                 context.wakeBy(progress.resendAtNanos(context.settings));
@@ -349,7 +349,7 @@ public final class Replicator implements LeaderComponent {
     }
 
     /** Sends the commit index, or a snapshot if the peer needs trimmed entries. */
-    private void sendCommitUpdate(Progress progress) {
+    private void sendEmpty(Progress progress) {
         if (progress.next <= replica.log().base().index()) {
             sendSnapshot(progress, false);
         } else {
@@ -377,13 +377,19 @@ public final class Replicator implements LeaderComponent {
         context.wakeBy(progress.resendAtNanos(context.settings));
     }
 
-    private void resend(Progress progress) {
+    /** The peer replies to the empty append with a mismatch if it lacks anything that was sent before. */
+    private void probe(Progress progress) {
         if (progress.snapshot != null) {
             progress.sent(context.nanos());
             progress.snapshot.resend();
             return;
         }
-        progress.probeFrom(progress.match >= 0 ? progress.match + 1 : progress.next);
-        sendOne(progress);
+        progress.probeFrom(progress.next);
+        if (progress.next > 1) {
+            sendEmpty(progress);
+        } else {
+            // A peer does not acknowledge an empty log.
+            sendOne(progress);
+        }
     }
 }

@@ -33,6 +33,9 @@ public final class SnapshotSender {
     /** Pauses end when new entries fill this fraction (1/n) of the pin, whose overflow would abort the transfer. */
     private static final int PIN_DIVISOR = 8;
 
+    /** Leaves time to resend a lost chunk before the transfer is aborted. */
+    private static final long MAX_TIMEOUT_NANOS = 10_000 * Now.NANOS_PER_MILLI;
+
     private final Replica replica;
     private final WorkerContext context;
     private final Progress progress;
@@ -48,6 +51,9 @@ public final class SnapshotSender {
 
     /** When the read of the latest chunk began, or will begin if the transfer is paused. */
     private long readNanos;
+
+    /** How long the previous chunk took from its read to its acknowledgement. */
+    private long chunkNanos;
 
     private boolean paused;
     private long sentBytes;
@@ -125,13 +131,19 @@ public final class SnapshotSender {
         }
     }
 
+    /** Adapts to a slow link, on which each duplicate would delay the next chunk further. */
+    long timeoutNanos() {
+        return Math.min(2 * chunkNanos, MAX_TIMEOUT_NANOS);
+    }
+
     /** Reads the next chunk once the current one is acknowledged. */
     void acknowledged(int sequence, List<Progress> members) {
         if (current != null && sequence == current.sequence() && !current.last() && !reading) {
             reading = true;
             paused = true;
+            chunkNanos = context.nanos() - readNanos;
             long pauseNanos = Math.min(
-                    PAUSE_FACTOR * (context.nanos() - readNanos),
+                    PAUSE_FACTOR * chunkNanos,
                     MAX_PAUSE_NANOS_PER_BYTE * current.data().length());
             readNanos = context.nanos() + (mayPause(members) ? pauseNanos : 0);
             tick();

@@ -36,6 +36,7 @@ public final class Follower {
     private long leaderCommit;
 
     private boolean hasReportedBacklog;
+    private boolean hasDroppedAppends;
 
     public Follower(Replica replica, WorkerContext context, Backpressure backpressure, Fencing fencing) {
         this.replica = replica;
@@ -77,8 +78,8 @@ public final class Follower {
 
     /**
      * Appends the missing entries. If the disk is behind or memory is exhausted, it applies backpressure by silently
-     * dropping them, and the leader resends them after a timeout. It still processes the commit index, because applying
-     * entries frees memory.
+     * dropping them, and reports the gap later. It still processes the commit index, because applying entries frees
+     * memory.
      */
     public void append(Append append) {
         follow(append.leader());
@@ -88,10 +89,10 @@ public final class Follower {
         ReplicaLog log = replica.log();
         LogPosition previous = append.previous();
         boolean fits = previous.index() < log.base().index() || log.matches(previous);
-        if (backpressure.dropsAppends() && !(fits && append.entries().isEmpty())) {
-            if (fits) {
-                updateCommitIndex(previous.index(), append.commitIndex());
-            }
+        hasDroppedAppends =
+                backpressure.dropsAppends() && !(fits && append.entries().isEmpty());
+        if (hasDroppedAppends) {
+            updateCommitIndex(fits ? previous.index() : confirmed, append.commitIndex());
             return;
         }
         if (!fits) {
@@ -164,6 +165,10 @@ public final class Follower {
                     context.self,
                     acknowledged(),
                     replica.table().applied().index()));
+            if (hasDroppedAppends && !backpressure.dropsAppends()) {
+                hasDroppedAppends = false;
+                reply(new Replication.Mismatch(replica.partition, replica.term(), context.self, confirmed));
+            }
         }
     }
 
