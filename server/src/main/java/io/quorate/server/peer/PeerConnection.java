@@ -7,8 +7,10 @@ import io.quorate.server.peer.frame.Frame;
 import io.quorate.server.peer.frame.FrameQueue;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.nio.channels.ClosedChannelException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -58,6 +60,8 @@ final class PeerConnection implements Transport.Receiver {
     private int readIdleTicks;
     private int writeIdleTicks;
     private int handshakeTicks;
+    private int slowTicks;
+    private OptionalLong deliveredBytes = OptionalLong.empty();
 
     PeerConnection(LinkEnvironment environment, Transport transport, FrameQueue queue, Listener listener) {
         this.environment = environment;
@@ -71,7 +75,9 @@ final class PeerConnection implements Transport.Receiver {
     static String reason(Throwable failure) {
         String message =
                 SYSTEM_CALL.matcher(String.valueOf(failure.getMessage())).replaceFirst("");
-        return CONNECTION_RESETS.contains(message) ? CLOSED_BY_PEER : message;
+        return failure instanceof ClosedChannelException || CONNECTION_RESETS.contains(message)
+                ? CLOSED_BY_PEER
+                : message;
     }
 
     Segments segments() {
@@ -152,7 +158,7 @@ final class PeerConnection implements Transport.Receiver {
         }
     }
 
-    /** Sends a ping if the connection is idle, and closes it if the peer has timed out. */
+    /** Sends a ping if the connection is idle, and closes it if it is silent or too slow. */
     void tick() {
         if (!established) {
             tickHandshake();
@@ -160,15 +166,30 @@ final class PeerConnection implements Transport.Receiver {
         }
         readIdleTicks = bytesReceived ? 0 : readIdleTicks + 1;
         writeIdleTicks = sentSinceTick ? 0 : writeIdleTicks + 1;
+        slowTicks = wasSlowSinceTick() ? slowTicks + 1 : 0;
         bytesReceived = false;
         sentSinceTick = false;
         PeerSettings settings = environment.settings();
         if (readIdleTicks >= settings.silentAfterTicks()) {
             close("no data received for " + readIdleTicks * settings.tickMillis() + " ms");
+        } else if (slowTicks >= settings.silentAfterTicks()) {
+            close("sent less than " + PeerLimits.MIN_KILOBYTES_PER_SECOND + " KB/s for "
+                    + slowTicks * settings.tickMillis() + " ms");
         } else if (writeIdleTicks >= settings.pingAfterTicks() && queue.isEmpty() && !writing) {
             queue.offer(PING, PeerLimits.MAX_QUEUED_BYTES);
             wake();
         }
+    }
+
+    /** After packet loss, TCP can keep a very low rate for minutes. A new connection measures the path again. */
+    private boolean wasSlowSinceTick() {
+        OptionalLong before = deliveredBytes;
+        deliveredBytes = transport.deliveredIfBacklogged();
+        long minBytes = (long) PeerLimits.MIN_KILOBYTES_PER_SECOND
+                * environment.settings().tickMillis();
+        return before.isPresent()
+                && deliveredBytes.isPresent()
+                && deliveredBytes.getAsLong() - before.getAsLong() < minBytes;
     }
 
     private void tickHandshake() {
@@ -181,8 +202,9 @@ final class PeerConnection implements Transport.Receiver {
 
     /** Closes immediately, dropping unsent frames, and notifies the listener. */
     void close(String reason) {
-        transport.close();
+        // In this order, because a pending write then fails with another reason.
         lost(reason);
+        transport.close();
     }
 
     /** Flushes the queue within a grace period, then closes. */

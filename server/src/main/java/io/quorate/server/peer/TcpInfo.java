@@ -5,6 +5,8 @@ import io.netty.channel.unix.RawUnixChannelOption;
 import io.quorate.core.worker.PeerProbes.Segments;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /** Reads Linux's {@code struct tcp_info}. Netty's own class for it lacks the newer fields. */
 final class TcpInfo {
@@ -15,6 +17,8 @@ final class TcpInfo {
     private static final int RETRANSMITS = 2;
     private static final int PROBES = 3;
     private static final int TOTAL_RETRANS = 100;
+    private static final int BYTES_ACKED = 120;
+    private static final int NOTSENT_BYTES = 144;
     private static final int DATA_SEGS_OUT = 156;
     private static final int BYTES_SENT = 200;
     private static final int DSACK_DUPS = 216;
@@ -25,14 +29,26 @@ final class TcpInfo {
     private TcpInfo() {}
 
     /** TCP also retransmits to a busy peer that acknowledges late. That peer reports duplicates, which were not lost. */
-    static Segments of(Channel channel) {
-        ByteBuffer info = channel.isOpen() ? channel.config().getOption(OPTION) : null;
-        if (info == null || info.order(ByteOrder.nativeOrder()).getLong(BYTES_SENT) == 0) {
+    static Segments segments(Channel channel) {
+        ByteBuffer info = read(channel);
+        if (info == null || info.getLong(BYTES_SENT) == 0) {
             return Segments.UNKNOWN;
         }
         return new Segments(
                 Integer.toUnsignedLong(info.getInt(DATA_SEGS_OUT)),
                 info.getInt(TOTAL_RETRANS) - info.getInt(DSACK_DUPS),
                 info.get(RETRANSMITS) == 0 && info.get(PROBES) == 0);
+    }
+
+    static OptionalLong deliveredIfBacklogged(Channel channel) {
+        ByteBuffer info = read(channel);
+        return info == null || info.getInt(NOTSENT_BYTES) == 0
+                ? OptionalLong.empty()
+                : OptionalLong.of(info.getLong(BYTES_ACKED));
+    }
+
+    private static @Nullable ByteBuffer read(Channel channel) {
+        ByteBuffer info = channel.isOpen() ? channel.config().getOption(OPTION) : null;
+        return info == null ? null : info.order(ByteOrder.nativeOrder());
     }
 }

@@ -15,6 +15,7 @@ import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Sends and receives encoded frames on a socket. */
 final class TcpTransport implements Transport {
@@ -111,6 +112,11 @@ final class TcpTransport implements Transport {
 
     @Override
     public Segments segments() {
-        return TcpInfo.of(pipeline().channel());
+        return TcpInfo.segments(pipeline().channel());
+    }
+
+    @Override
+    public OptionalLong deliveredIfBacklogged() {
+        return TcpInfo.deliveredIfBacklogged(pipeline().channel());
     }
 }

@@ -5,6 +5,7 @@ import io.quorate.server.peer.frame.Frame;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Carries the frames of one connection, in order and without gaps while it is open. Confined to one event loop. */
 interface Transport {
@@ -39,5 +40,10 @@ interface Transport {
 
     default Segments segments() {
         return Segments.UNKNOWN;
+    }
+
+    /** Returns the total bytes that have been delivered, if the network is holding back further ones. */
+    default OptionalLong deliveredIfBacklogged() {
+        return OptionalLong.empty();
     }
 }

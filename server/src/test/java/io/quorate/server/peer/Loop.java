@@ -20,7 +20,8 @@ import java.util.function.BooleanSupplier;
 final class Loop implements AutoCloseable {
     private static final long BOUND_SECONDS = 20;
 
-    private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+    private final Vertx vertx =
+            Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setPreferNativeTransport(true));
     private final List<Runnable> first = new ArrayList<>();
     private final Context context = ((VertxInternal) vertx).createEventLoopContext();
 

@@ -80,6 +80,16 @@ final class RawPeer implements AutoCloseable {
         }
     }
 
+    /** Returns false if the other end has closed the connection. */
+    boolean trySend(byte[] bytes) {
+        try {
+            send(bytes);
+            return true;
+        } catch (UncheckedIOException closed) {
+            return false;
+        }
+    }
+
     /** The next frame that arrives. */
     Frame next() {
         while (true) {

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.api.Bytes;
 import io.quorate.server.peer.TestPeer.Change;
 import io.quorate.server.peer.TestPeer.Received;
+import io.quorate.server.peer.frame.Frame;
+import io.quorate.server.peer.frame.FrameCodecTest;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -20,6 +22,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -177,6 +181,26 @@ class TcpPeerLinksTest {
                 assertThat(w1.changes)
                         .contains(new Change("gone", new LinkState.Disconnected("no data received for 100 ms")));
                 gone.awaitClosed();
+            }
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aConnectionThatIsAliveButDeliversAlmostNothingIsReplaced() throws IOException {
+        Bytes payload = Bytes.wrap(new byte[1 << 20]);
+        byte[] ping = FrameCodecTest.encoded(new Frame(Frame.Kind.PING, Bytes.EMPTY), 1);
+        TestPeer w1 = peer("w1", 10 * SHORT_TICK_MILLIS);
+        try (ServerSocket server = RawPeer.listen()) {
+            loop.run(() -> w1.links().addresses(Map.of("slow", RawPeer.addressOf(server))));
+            try (RawPeer slow = RawPeer.welcome(server, worker("slow"))) {
+                Loop.eventually("the connection is closed", () -> {
+                    loop.run(() -> w1.links().request("slow", payload));
+                    return !slow.trySend(ping);
+                });
+                w1.await(LinkState.Disconnected.class, "slow", 1);
+                assertThat(w1.changes)
+                        .contains(new Change("slow", new LinkState.Disconnected("sent less than 32 KB/s for 1000 ms")));
             }
         }
     }
