@@ -48,14 +48,19 @@ public record PartitionHealth(Map<Integer, String> leaders, Map<Integer, Set<Str
     }
 
     private static String describeProblems(JsonNode document) {
-        StringBuilder text = new StringBuilder(document.path("summary").toString());
+        StringBuilder text = new StringBuilder();
         for (JsonNode each : document.path("partitions")) {
             if (!each.path("detail").asString("").isEmpty()) {
-                text.append("; partition ").append(each.path("partition").asInt(-1));
-                text.append(": ").append(each.path("detail").asString(""));
+                text.append("partition %s (leader %s, lags %s, snapshots %s): %s; "
+                        .formatted(
+                                each.path("partition"),
+                                each.path("leader"),
+                                each.path("replicas").findValues("lag"),
+                                each.path("replicas").findValues("snapshotPercent"),
+                                each.path("detail").asString("")));
             }
         }
-        return text.toString();
+        return text.append(document.path("summary")).toString();
     }
 
     /** Whether every partition has a leader and all its replicas, and no replica is moving. */
