@@ -26,6 +26,9 @@ final class SimulatedStore {
     private static final double SLOW_TASKS = 0.3;
     private static final long MAX_SLOW_TASK_NANOS = 150_000_000;
 
+    /** Long enough for a crash between the steps of {@link InjectedBug#SNAPSHOT_NOT_ATOMIC}. */
+    private static final long SECOND_STEP_NANOS = 500_000_000;
+
     private final SimulatedWorker worker;
     private final SimulatedCluster cluster;
     private final Timeline time;
@@ -179,7 +182,7 @@ final class SimulatedStore {
                     .limit(records.size() / 2)
                     .forEach(each -> half.put(each.getKey(), each.getValue()));
             worker.disk().install(install.meta(), half);
-            enqueue(() -> installed(install, records));
+            worker.whileAlive(SECOND_STEP_NANOS, () -> enqueue(() -> installed(install, records)));
         } else {
             installed(install, records);
         }
