@@ -21,9 +21,8 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -185,8 +184,9 @@ class TcpPeerLinksTest {
         }
     }
 
+    /** It needs Linux, like the rest of the slow tier. */
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @Tag("slow")
     void aConnectionThatIsAliveButDeliversAlmostNothingIsReplaced() throws IOException {
         Bytes payload = Bytes.wrap(new byte[1 << 20]);
         byte[] ping = FrameCodecTest.encoded(new Frame(Frame.Kind.PING, Bytes.EMPTY), 1);
