@@ -3,13 +3,14 @@ package io.quorate.server.redis.execution;
 import io.quorate.core.redis.RedisBatchMerger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Lets the writes of many lightly used connections wait briefly for each other, so that they share a log entry and a sync
  * (ADR 78). It resembles PostgreSQL's {@code commit_delay}. Confined to the event loop.
  *
  * <p>A client that sends one command after another would lose throughput, so its write never waits, and ends the wait of
- * the others.
+ * the others. Nothing waits while writes are so fast that the delay would be most of their latency (ADR 100).
  */
 public final class CommitDelay {
     /** A connection is lightly used if it was idle for this long before its write. */
@@ -23,6 +24,9 @@ public final class CommitDelay {
 
     static final long SUSPENSION_NANOS = 2_000_000_000;
 
+    /** The lead of slow or of fast writes that is remembered. It is about a second's worth, so a pause changes nothing. */
+    static final int MAX_LEAD = 1_000;
+
     private final RedisBatchMerger.Scheduler scheduler;
     private final long delayMillis;
 
@@ -32,6 +36,9 @@ public final class CommitDelay {
     private long lastWriteNanos;
     private long suspendedUntilNanos;
     private int futileWaits;
+
+    /** By how many the recent writes that took less than half of the delay outnumber the others. */
+    private int fastLead;
 
     /** @param delayMillis 0 to send every write at once */
     public CommitDelay(RedisBatchMerger.Scheduler scheduler, long delayMillis, long nowNanos) {
@@ -45,7 +52,7 @@ public final class CommitDelay {
     void submit(Runnable send, long idleNanos, long nowNanos) {
         boolean expectsMore = nowNanos - lastWriteNanos < MAX_GAP_NANOS && nowNanos - suspendedUntilNanos >= 0;
         lastWriteNanos = nowNanos;
-        if (delayMillis == 0 || idleNanos < MIN_IDLE_NANOS || !expectsMore) {
+        if (delayMillis == 0 || fastLead > 0 || idleNanos < MIN_IDLE_NANOS || !expectsMore) {
             release();
             send.run();
             return;
@@ -55,6 +62,12 @@ public final class CommitDelay {
         if (group.size() == 1) {
             scheduler.after(delayMillis, () -> expired(group));
         }
+    }
+
+    /** @param nanos the time from sending a write until its reply, without its wait */
+    void committed(long nanos) {
+        boolean isFast = 2 * nanos < TimeUnit.MILLISECONDS.toNanos(delayMillis);
+        fastLead = Math.clamp(fastLead + (isFast ? 1 : -1), -MAX_LEAD, MAX_LEAD);
     }
 
     private void expired(List<Runnable> group) {

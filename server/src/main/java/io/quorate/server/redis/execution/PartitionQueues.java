@@ -265,6 +265,7 @@ public final class PartitionQueues {
         private int started;
         private long units;
         private long startNanos;
+        private long mergeNanos;
         private long timeoutMillis;
         private boolean writes;
         private boolean wasSent;
@@ -314,13 +315,14 @@ public final class PartitionQueues {
             long idleNanos = wasIdle ? startNanos - idleSinceNanos : 0;
             wasIdle = false;
             if (writes) {
-                commitDelay.submit(this::merge, idleNanos, startNanos);
+                commitDelay.submit(this::mergeWrite, idleNanos, startNanos);
             } else {
-                merge();
+                merger.add(this, started, kind);
             }
         }
 
-        private void merge() {
+        private void mergeWrite() {
+            mergeNanos = System.nanoTime();
             merger.add(this, started, kind);
         }
 
@@ -406,7 +408,7 @@ public final class PartitionQueues {
                 if (!Cluster.isOverloaded(outcome)
                         || !cluster.retryLater(startNanos, cluster.settings().commandTimeoutMillis(), this::retry)) {
                     if (outcome instanceof RedisOutcome.Done) {
-                        window.answered(units, partition(), writes, System.nanoTime() - startNanos);
+                        answered(System.nanoTime());
                     } else {
                         window.failed(units);
                     }
@@ -415,6 +417,13 @@ public final class PartitionQueues {
                 }
             } catch (RuntimeException failure) {
                 cluster.fail(failure);
+            }
+        }
+
+        private void answered(long nowNanos) {
+            window.answered(units, partition(), writes, nowNanos - startNanos);
+            if (writes) {
+                commitDelay.committed(nowNanos - mergeNanos);
             }
         }
 

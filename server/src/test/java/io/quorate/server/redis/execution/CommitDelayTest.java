@@ -2,6 +2,7 @@ package io.quorate.server.redis.execution;
 
 import static io.quorate.server.redis.execution.CommitDelay.MAX_FUTILE_WAITS;
 import static io.quorate.server.redis.execution.CommitDelay.MAX_GAP_NANOS;
+import static io.quorate.server.redis.execution.CommitDelay.MAX_LEAD;
 import static io.quorate.server.redis.execution.CommitDelay.MIN_IDLE_NANOS;
 import static io.quorate.server.redis.execution.CommitDelay.SUSPENSION_NANOS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -63,6 +64,34 @@ class CommitDelayTest {
         write(MIN_IDLE_NANOS, "b", "c");
 
         assertThat(sent).endsWith("a", "b");
+    }
+
+    private void commit(int writes, long micros) {
+        for (int write = 0; write < writes; write++) {
+            delay.committed(micros * 1_000);
+        }
+    }
+
+    @Test
+    void nothingWaitsWhileMostWritesTakeLessThanHalfOfTheDelay() {
+        commit(MAX_LEAD, 499);
+        commit(MAX_LEAD - 1, 50_000);
+        write(MIN_IDLE_NANOS, "a", "b", "c");
+
+        assertThat(sent).containsExactly("a", "b", "c");
+    }
+
+    @Test
+    void theDelayFollowsTheLatencyHoweverLongThatWasDifferent() {
+        commit(100 * MAX_LEAD, 300);
+        commit(MAX_LEAD, 500);
+        write(MIN_IDLE_NANOS, "a", "b");
+        assertThat(sent).containsExactly("a");
+
+        commit(100 * MAX_LEAD, 500);
+        commit(MAX_LEAD + 1, 300);
+        write(MIN_IDLE_NANOS, "c");
+        assertThat(sent).containsExactly("a", "b", "c");
     }
 
     @Test
