@@ -37,8 +37,9 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- Flags for every JVM: RocksDB, zstd and Netty load native code, Netty and Ratis use Unsafe; an AOT
-         cache fits only one object header layout, and a mismatch needs no warning. -->
-    <quorate.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseCompactObjectHeaders -XX:+UnlockDiagnosticVMOptions -XX:AsyncDeflationInterval=5000 -XX:ArchiveRelocationMode=0 -Xlog:aot*=off -Xlog:cds*=off</quorate.jvm.flags>
+         cache fits only one object header layout, and a mismatch needs no warning. The JVM would run machine code from
+         the cache on a processor that lacks its instructions. -->
+    <quorate.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseCompactObjectHeaders -XX:+UnlockDiagnosticVMOptions -XX:AsyncDeflationInterval=5000 -XX:ArchiveRelocationMode=0 -XX:-AOTAdapterCaching -XX:-AOTStubCaching -Xlog:aot*=off -Xlog:cds*=off</quorate.jvm.flags>
     <!-- The timestamp of all files in jars and archives, for reproducible builds. -->
     <project.build.outputTimestamp>2026-12-31T00:00:00Z</project.build.outputTimestamp>
     <!-- Most tests finish before the C2 compiler pays off. -->

@@ -101,6 +101,38 @@ class LauncherTest {
         assertThat(command.contains("+UseSerialGC")).as(command).isEqualTo(isSerial);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "get, JAVA_TOOL_OPTIONS, -XX:+UseG1GC",
+        "get, JDK_JAVA_OPTIONS, -XX:+UseParallelGC",
+        "get, _JAVA_OPTIONS, -XX:+UseG1GC",
+        "worker, QUORATE_JAVA_OPTS, -Xshare:off",
+        "worker, JAVA_TOOL_OPTIONS, -XX:SharedArchiveFile=absent.jsa",
+        "worker, QUORATE_JAVA_OPTS, -XX:MinHeapFreeRatio=65",
+        "worker, QUORATE_JAVA_OPTS, -XX:+UnlockExperimentalVMOptions -XX:G1NewSizePercent=40"
+    })
+    void theLaunchersOptionsYieldToTheUsers(String name, String variable, String options)
+            throws IOException, InterruptedException {
+        install(Echo.class);
+        Files.createDirectory(directory.resolve("lib"));
+        Files.createFile(directory.resolve("lib/quorate.aot"));
+
+        assertThat(run(name, Map.of(variable, options))).endsWith("false true\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"25.0.3, Unrecognized VM option", "27, false true"})
+    void anOptionThatALaterJavaHasRemovedIsIgnored(String version, String printed)
+            throws IOException, InterruptedException {
+        install(Echo.class);
+        executable(
+                directory.resolve("bin/java"),
+                "#!/bin/sh\nexec '%s/bin/java' -XX:+Removed \"$@\"\n".formatted(System.getProperty("java.home")));
+        Files.writeString(directory.resolve("release"), "JAVA_VERSION=\"" + version + "\"\n");
+
+        assertThat(run("worker", Map.of("JAVA_HOME", directory.toString()))).contains(printed);
+    }
+
     /**
      * Runs the launcher with one argument.
      *

@@ -3,10 +3,13 @@ package io.quorate.acceptance.integration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.cluster.PortBlock;
+import io.quorate.acceptance.cluster.Prerequisites;
+import io.quorate.acceptance.cluster.Quorate;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +59,29 @@ class AotCacheIT {
 
             assertThat(home.resolve("lib")).isDirectoryNotContaining("glob:**/rehearsal.*");
             assertThat(startupLog(programs, home, "after")).doesNotContain(NO_CACHE);
+        }
+    }
+
+    /** An image is built on one machine and runs on others. */
+    @Test
+    void theCacheWorksOnAnOlderProcessor() throws IOException {
+        Prerequisites.require(
+                System.getProperty("os.arch").equals("amd64") && Files.exists(Path.of("/usr/bin/qemu-x86_64")),
+                "An older processor is emulated on x86-64 with qemu-user.");
+        try (Programs programs = new Programs()) {
+            Path java =
+                    Files.createDirectories(programs.directory.resolve("bin")).resolve("java");
+            Files.writeString(
+                    java,
+                    "#!/bin/sh\nexec qemu-x86_64 -cpu Nehalem '%s/bin/java' \"$@\"\n"
+                            .formatted(System.getProperty("java.home")));
+            Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
+
+            Quorate.Ended ended = Quorate.run(
+                    Map.of("JAVA_HOME", programs.directory.toString(), "QUORATE_JAVA_OPTS", "-XX:AOTMode=on"),
+                    List.of("--version"));
+
+            assertThat(ended.output()).startsWith("quorate ");
         }
     }
 

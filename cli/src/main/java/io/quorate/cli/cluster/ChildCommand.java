@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,12 +25,13 @@ public final class ChildCommand {
     private static final List<String> JVM_FLAGS = List.of(
             "--enable-native-access=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow",
-            "-XX:+UseSerialGC",
             "-XX:+UseCompactObjectHeaders",
             "-XX:-UsePerfData",
             "-XX:+UnlockDiagnosticVMOptions",
             "-XX:AsyncDeflationInterval=5000",
             "-XX:ArchiveRelocationMode=0",
+            "-XX:-AOTAdapterCaching",
+            "-XX:-AOTStubCaching",
             "-Xlog:aot*=off",
             "-Xlog:cds*=off");
 
@@ -53,6 +55,16 @@ public final class ChildCommand {
 
     private static final long CONTROLLER_HEAP_BYTES = 256L << 20;
 
+    /** A later JVM may have removed some of these options. */
+    private static final int TESTED_JAVA = 25;
+
+    /**
+     * The JVM exits at startup if the initial old generation is too small for the objects in the AOT cache, or if an option of
+     * class data sharing accompanies the cache.
+     */
+    private static final Pattern EXCLUDES_AOT_CACHE =
+            Pattern.compile("-Xm[ns]|NewSize|-Xshare|SharedArchive|ClassList|ArchiveClasses");
+
     private ChildCommand() {}
 
     /**
@@ -64,7 +76,9 @@ public final class ChildCommand {
         List<String> command = new ArrayList<>(IGNORE_TERMINAL_SIGNALS);
         command.add(java());
         command.addAll(JVM_FLAGS);
-        List<String> extraOptions = userOptions();
+        List<String> extraOptions =
+                options("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "QUORATE_JAVA_OPTS", "_JAVA_OPTIONS");
+        command.addAll(optionalFeatures(extraOptions, Runtime.version().feature(), aotCache()));
         if (node.isWorker()) {
             command.addAll(HugePages.options());
             command.addAll(LIMITED_INLINING);
@@ -78,10 +92,8 @@ public final class ChildCommand {
             command.add(C1_ONLY);
             command.addAll(memory(CONTROLLER_HEAP_BYTES, CONTROLLER_YOUNG_BYTES, CONTROLLER_HEAP_BYTES, extraOptions));
         }
-        if (extraOptions.stream().noneMatch(ChildCommand::sizesGenerations)) {
-            aotCache().ifPresent(cache -> command.add("-XX:AOTCache=" + cache));
-        }
-        command.addAll(extraOptions);
+        // The JVM reads the other variables itself.
+        command.addAll(options("QUORATE_JAVA_OPTS"));
         command.add("-cp");
         command.add(classPath());
         command.add("io.quorate.cli.Main");
@@ -111,9 +123,19 @@ public final class ChildCommand {
         return MemoryBudget.heapOfProcess(workers, MemoryBudget.requestedOfProcess(workers, memory));
     }
 
-    /** The JVM exits at startup if the initial old generation is too small for the objects in the AOT cache. */
-    private static boolean sizesGenerations(String option) {
-        return option.startsWith("-Xmn") || option.startsWith("-Xms") || option.contains("NewSize");
+    /** Returns the options for the collector and the AOT cache, except those with which the JVM would not start. */
+    static List<String> optionalFeatures(List<String> extraOptions, int javaVersion, Optional<Path> aotCache) {
+        List<String> options = new ArrayList<>();
+        if (javaVersion != TESTED_JAVA) {
+            options.add("-XX:+IgnoreUnrecognizedVMOptions");
+        }
+        if (extraOptions.stream().noneMatch(option -> option.matches("-XX:\\+Use.*GC"))) {
+            options.add("-XX:+UseSerialGC");
+        }
+        if (extraOptions.stream().noneMatch(EXCLUDES_AOT_CACHE.asPredicate())) {
+            aotCache.ifPresent(cache -> options.add("-XX:AOTCache=" + cache));
+        }
+        return options;
     }
 
     private static String java() {
@@ -124,13 +146,12 @@ public final class ChildCommand {
                         Path.of(System.getProperty("java.home"), "bin", "java").toString());
     }
 
-    private static List<String> userOptions() {
-        String options = System.getenv("QUORATE_JAVA_OPTS");
-        return options == null
-                ? List.of()
-                : Stream.of(options.split("\\s+"))
-                        .filter(option -> !option.isEmpty())
-                        .toList();
+    private static List<String> options(String... variables) {
+        return Stream.of(variables)
+                .flatMap(
+                        name -> Stream.of(System.getenv().getOrDefault(name, "").split("\\s+")))
+                .filter(option -> !option.isEmpty())
+                .toList();
     }
 
     /** Returns the AOT cache next to the jars, if a training run has created one. */

@@ -1,9 +1,11 @@
 package io.quorate.cli.node;
 
-import com.sun.management.HotSpotDiagnosticMXBean;
+import io.quorate.server.config.JvmOptions;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
+import java.util.Optional;
+import java.util.function.Function;
 import javax.management.NotificationEmitter;
 import javax.management.NotificationListener;
 
@@ -20,33 +22,46 @@ final class HeapSizer {
 
     private final int crowdedPercent;
     private final int usualFreePercent;
+    private final int maxFreePercent;
     private boolean isCrowded;
 
-    HeapSizer(int markingPercent, int usualFreePercent) {
+    private HeapSizer(int markingPercent, int usualFreePercent, int maxFreePercent) {
         this.crowdedPercent = markingPercent - MARGIN_PERCENT;
         this.usualFreePercent = usualFreePercent;
+        this.maxFreePercent = maxFreePercent;
     }
 
-    /** Does nothing unless G1 has a fixed threshold, as the launcher gives it. */
     static void start() {
-        var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-        if (isOn(jvm, "UseG1GC") && !isOn(jvm, "G1UseAdaptiveIHOP")) {
-            HeapSizer sizer = new HeapSizer(number(jvm, "InitiatingHeapOccupancyPercent"), number(jvm, FREE_RATIO));
-            ManagementFactory.getMemoryPoolMXBeans().stream()
-                    .filter(pool -> pool.getName().equals("G1 Old Gen"))
-                    .forEach(old -> sizer.listen(jvm, old));
-        }
+        of(JvmOptions::value)
+                .ifPresent(sizer -> ManagementFactory.getMemoryPoolMXBeans().stream()
+                        .filter(pool -> pool.getName().equals("G1 Old Gen"))
+                        .forEach(sizer::listen));
     }
 
-    private void listen(HotSpotDiagnosticMXBean jvm, MemoryPoolMXBean old) {
-        int maxFreePercent = number(jvm, "MaxHeapFreeRatio");
+    /** Returns empty unless the JVM has the options, and G1 has a fixed threshold, as the launcher gives it. */
+    static Optional<HeapSizer> of(Function<String, Optional<String>> options) {
+        // JDK 27 has renamed it, and accepts the earlier name only on the command line.
+        Optional<String> marking = options.apply("G1IHOP").or(() -> options.apply("InitiatingHeapOccupancyPercent"));
+        Optional<String> minFree = options.apply(FREE_RATIO);
+        Optional<String> maxFree = options.apply("MaxHeapFreeRatio");
+        boolean isFixed = options.apply("UseG1GC").equals(Optional.of("true"))
+                && options.apply("G1UseAdaptiveIHOP").equals(Optional.of("false"));
+        return isFixed && marking.isPresent() && minFree.isPresent() && maxFree.isPresent()
+                ? Optional.of(new HeapSizer(
+                        Integer.parseInt(marking.get()),
+                        Integer.parseInt(minFree.get()),
+                        Integer.parseInt(maxFree.get())))
+                : Optional.empty();
+    }
+
+    private void listen(MemoryPoolMXBean old) {
         for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
             boolean marks = collector.getName().equals("G1 Concurrent GC");
             NotificationListener listener = (_, _) -> {
                 int free = freePercent(
                         marks,
                         100 * old.getUsage().getUsed() / Runtime.getRuntime().totalMemory());
-                jvm.setVMOption(FREE_RATIO, String.valueOf(Math.min(free, maxFreePercent)));
+                JvmOptions.change(FREE_RATIO, String.valueOf(free));
             };
             ((NotificationEmitter) collector).addNotificationListener(listener, null, null);
         }
@@ -55,14 +70,6 @@ final class HeapSizer {
     /** Notes a collection, and returns how much of the heap the next marking must leave free. */
     int freePercent(boolean hasMarked, long oldPercent) {
         isCrowded = (isCrowded || hasMarked) && oldPercent >= crowdedPercent;
-        return Math.max(usualFreePercent, isCrowded ? 100 - crowdedPercent : 0);
-    }
-
-    private static boolean isOn(HotSpotDiagnosticMXBean jvm, String option) {
-        return Boolean.parseBoolean(jvm.getVMOption(option).getValue());
-    }
-
-    private static int number(HotSpotDiagnosticMXBean jvm, String option) {
-        return Integer.parseInt(jvm.getVMOption(option).getValue());
+        return Math.clamp(isCrowded ? 100 - crowdedPercent : 0, usualFreePercent, maxFreePercent);
     }
 }

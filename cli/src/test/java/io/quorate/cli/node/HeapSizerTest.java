@@ -2,10 +2,37 @@ package io.quorate.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.server.config.JvmOptions;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class HeapSizerTest {
-    private final HeapSizer sizer = new HeapSizer(55, 35);
+    private final HeapSizer sizer =
+            withThresholdAs("InitiatingHeapOccupancyPercent").orElseThrow();
+
+    private static Optional<HeapSizer> withThresholdAs(String name) {
+        Map<String, String> options = Map.of(
+                name,
+                "55",
+                "UseG1GC",
+                "true",
+                "G1UseAdaptiveIHOP",
+                "false",
+                "MinHeapFreeRatio",
+                "35",
+                "MaxHeapFreeRatio",
+                "60");
+        return HeapSizer.of(
+                option -> Optional.ofNullable(options.get(option)).or(() -> JvmOptions.value("No" + option)));
+    }
+
+    @Test
+    void aRenamedOptionIsFoundAndAnUnknownOneDisablesTheSizer() {
+        assertThat(withThresholdAs("G1IHOP").orElseThrow().freePercent(true, 56))
+                .isEqualTo(50);
+        assertThat(withThresholdAs("AnotherName")).isEmpty();
+    }
 
     @Test
     void garbageDoesNotEnlargeTheHeap() {

@@ -1,6 +1,5 @@
 package io.quorate.server.config;
 
-import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.OperatingSystemMXBean;
 import io.quorate.core.replica.rules.WorkerSettings;
 import java.lang.management.ManagementFactory;
@@ -116,9 +115,8 @@ public record MemoryBudget(
     /** The record cache counts against the JVM's limit on direct memory, which defaults to that on the heap. */
     private static MemoryBudget ofHeap(long heapBytes, int workers, long requestedBytes)
             throws InvalidSettingsException {
-        long directBytes = Long.parseLong(ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
-                .getVMOption("MaxDirectMemorySize")
-                .getValue());
+        long directBytes =
+                Long.parseLong(JvmOptions.value("MaxDirectMemorySize").orElse("0"));
         return of(heapBytes, directBytes > 0 ? directBytes : heapBytes, machineBytes(), workers, requestedBytes);
     }
 
