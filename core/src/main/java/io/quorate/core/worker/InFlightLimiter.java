@@ -2,6 +2,8 @@ package io.quorate.core.worker;
 
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Budget;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.delivery.DeliveryCommands;
 import java.util.Optional;
 
 /**
@@ -29,15 +31,24 @@ final class InFlightLimiter {
     Optional<String> acquire(GatewayRequest request) {
         int count = request.isLightweight() ? watches : requests - Math.max(0, refused - MAX_REQUESTS / 2);
         int limit = request.isLightweight() ? MAX_WATCHES : MAX_REQUESTS;
-        if (count >= limit) {
+        if (count >= limit && !isHousekeeping(request)) {
             return Optional.of("this worker has " + limit + " requests in flight");
         }
         long counted = bytes - Math.max(0, refusedBytes - maxBytes / 2);
-        if (request.isWrite() && counted > 0 && counted + countedBytes(request) > maxBytes) {
+        if (request.isWrite()
+                && counted > 0
+                && counted + countedBytes(request) > maxBytes
+                && !isHousekeeping(request)) {
             return Optional.of("this worker has " + bytes + " bytes of writes in flight");
         }
         change(request, 1);
         return Optional.empty();
+    }
+
+    /** These are few. If clients could keep them out, the other gateways would redeliver this one's running jobs. */
+    private static boolean isHousekeeping(GatewayRequest request) {
+        return request.request instanceof ClientRequest.Redis(RedisBatch batch)
+                && DeliveryCommands.isHousekeeping(batch);
     }
 
     /** Notes whether a request waits for a long one. */

@@ -11,8 +11,10 @@ import io.quorate.server.redis.execution.Redelivery;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DeliveriesTest {
     private final Deque<Runnable> sweeps = new ArrayDeque<>();
@@ -56,6 +58,36 @@ class DeliveriesTest {
         deliveries.closed();
 
         assertThat(redelivery.isConfirming()).isEqualTo(confirms);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStallCastsNoDoubtOnAJobThatHasLongBeenRunning(boolean isPause) {
+        deliveries.buffered(deliveries.begin(9, true).replied(Reply.bulk("job")));
+        write();
+        run(3_000);
+        hasLeader = false;
+        nanos += isPause ? 3_000 * Now.NANOS_PER_MILLI : 0;
+        run(isPause ? 0 : 3_000);
+
+        deliveries.closed();
+
+        assertThat(redelivery.isConfirming()).isTrue();
+    }
+
+    @Test
+    void aClientThatHasWaitedForALockedPartitionMayCloseAtOnce() {
+        Deliveries.Delivery delivery = deliveries.begin(9, false);
+        hasLeader = false;
+        run(3_000);
+        hasLeader = true;
+        run(Redelivery.POLL_MILLIS);
+        deliveries.buffered(delivery.replied(Reply.bulk("job")));
+        write();
+
+        deliveries.closed();
+
+        assertThat(redelivery.isConfirming()).isTrue();
     }
 
     @ParameterizedTest

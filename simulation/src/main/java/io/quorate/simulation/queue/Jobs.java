@@ -88,13 +88,15 @@ final class Jobs {
         }
 
         void poll() {
-            tracker.next(time.nanos() / Now.NANOS_PER_MILLI)
-                    .ifPresent(command -> clients.send(
-                            worker,
-                            command,
-                            true,
-                            outcome -> tracker.ended(outcome, time.nanos() / Now.NANOS_PER_MILLI)));
+            for (var next = tracker.next(nowMillis()); next.isPresent(); next = tracker.next(nowMillis())) {
+                DeliveryTracker.Request request = next.get();
+                clients.send(worker, request.command(), true, outcome -> tracker.ended(request, outcome, nowMillis()));
+            }
             time.after(POLL_NANOS, whileAlive(this::poll));
+        }
+
+        private long nowMillis() {
+            return time.nanos() / Now.NANOS_PER_MILLI;
         }
 
         void pop() {

@@ -130,17 +130,20 @@ public final class DeliveryCommands {
         return reply;
     }
 
+    /** Removes these deliveries, if any, and renews the gateway's others. */
     private static Reply confirm(Arguments arguments, Keyspace keyspace) throws CommandException {
         long gateway = arguments.integer(1);
         PendingDeliveries pending = new PendingDeliveries(keyspace);
         PageUnavailable.forEach(numbers(arguments, 2), number -> pending.remove(gateway, number));
+        pending.renewSharedLease(gateway);
         pending.save();
         return Reply.OK;
     }
 
     /**
-     * Renews the gateway's open deliveries. Undoes its others up to the last number, and those of other gateways that were
-     * last renewed by that sequence number. Replies with the number of pops undone, and the last sequence number.
+     * Undoes the gateway's deliveries up to the last number that are not open, and those of other gateways that were last
+     * renewed by that sequence number. Renews the open ones unless they share a lease. Replies with the number of pops
+     * undone, and the last sequence number.
      */
     private Reply sweep(Arguments arguments, Keyspace keyspace) throws CommandException {
         Set<Long> open = numbers(arguments, 4);
@@ -148,7 +151,8 @@ public final class DeliveryCommands {
         keyspace.budget().retain(-BOOKKEEPING_BYTES);
         long undone = 0;
         boolean isFull = false;
-        for (PendingDeliveries.Lease lease : pending.newestFirst()) {
+        boolean renews = !pending.hasSharedLease(arguments.integer(1));
+        for (PendingDeliveries.Lease lease : pending.collect()) {
             boolean isOwn = lease.gateway() == arguments.integer(1);
             boolean isLost = isOwn
                     ? lease.number() <= arguments.integer(2) && !open.contains(lease.number())
@@ -162,12 +166,12 @@ public final class DeliveryCommands {
                     undone++;
                     isFull = keyspace.budget().changedBytes() > MAX_SWEPT_BYTES;
                 }
-            } else if (isOwn && !isLost) {
+            } else if (isOwn && !isLost && renews) {
                 pending.renew(lease);
             }
         }
         pending.save();
-        return new Reply.Array(List.of(new Reply.Int(undone), new Reply.Int(pending.sequence())));
+        return new Reply.Array(List.of(new Reply.Int(undone), new Reply.Int(pending.lastSequence())));
     }
 
     /** Returns false if the key cannot take the elements at present, such as when it has another type. */

@@ -9,15 +9,16 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * One gateway's deliveries from one database. The caller sends the {@link #next} command whenever there is one, and
- * looks for it after every other call and at least every {@link #SWEEP_MILLIS}.
+ * One gateway's deliveries from one database. The caller sends every {@link #next} request, and looks for more after every
+ * other call and at least every {@link #SWEEP_MILLIS}.
+ *
+ * <p>Renewals, confirmations and sweeps do not wait for each other. The last two can wait for a locked key, for memory or
+ * for their turn as long requests. A renewal uses only what every sweep uses too, so while it waits, no lease runs out.
  */
 public final class DeliveryTracker {
 
@@ -30,10 +31,30 @@ public final class DeliveryTracker {
      */
     public static final int LEASE_SWEEPS = 5;
 
+    /** A longer wait is a stall, during which clients may time out. */
+    public static final long STALL_MILLIS = 750;
+
     private static final int MAX_CONFIRMED = 512;
+
+    /** The renewals in flight. There are several, so that one whose reply is delayed does not hold up the next. */
+    private static final int MAX_RENEWALS = LEASE_SWEEPS;
 
     /** Far more than a lease, so that one command is enough to undo the deliveries of a failed gateway. */
     static final int IDLE_SWEEPS = 60;
+
+    /** A command to send. Its outcome goes to {@link #ended}. */
+    public sealed interface Request {
+        Arguments command();
+    }
+
+    /** A period of more than {@link #STALL_MILLIS} without progress. */
+    public record Stall(long startMillis, long endMillis) {}
+
+    private record Renewal(Arguments command) implements Request {}
+
+    private record Confirmation(Arguments command, List<Long> numbers) implements Request {}
+
+    private record Sweep(Arguments command) implements Request {}
 
     private final long gateway;
     private final int leaseSweeps;
@@ -46,12 +67,19 @@ public final class DeliveryTracker {
 
     private final Set<Long> confirmed = new LinkedHashSet<>();
 
-    /** The confirmations in flight: none for a sweep, and null if no command is. */
-    private @Nullable List<Long> sent;
-
     private long lastNumber;
+
+    // When each request is due. That is never while a sweep, or a confirmation, is in flight.
     private long sweepAtMillis = Long.MIN_VALUE;
-    private boolean hasFailed;
+    private long confirmAtMillis = Long.MIN_VALUE;
+    private long renewAtMillis = Long.MIN_VALUE;
+
+    private int renewals;
+
+    /** When the first renewal after the last successful one was sent. */
+    private long awaitedSinceMillis = Long.MAX_VALUE;
+
+    private Optional<Stall> lastStall = Optional.empty();
     private int idleSweeps;
 
     private long redelivered;
@@ -113,41 +141,69 @@ public final class DeliveryTracker {
         open.remove(number);
     }
 
-    /** Returns a command that is due at this monotonic time, unless one is in flight. Its outcome goes to {@link #ended}. */
-    public Optional<Arguments> next(long nowMillis) {
-        if (sent == null && nowMillis >= sweepAtMillis) {
-            sent = List.of();
+    /** Returns a request that is due at this monotonic time. */
+    public Optional<Request> next(long nowMillis) {
+        if (open.isEmpty()) {
+            awaitedSinceMillis = Long.MAX_VALUE;
+        } else if (nowMillis >= renewAtMillis && renewals < MAX_RENEWALS) {
+            renewals++;
+            renewAtMillis = nowMillis + SWEEP_MILLIS;
+            awaitedSinceMillis = Math.min(awaitedSinceMillis, nowMillis);
+            return Optional.of(new Renewal(command(DeliveryCommands.CONFIRM, Stream.empty())));
+        }
+        if (nowMillis >= confirmAtMillis && !confirmed.isEmpty()) {
+            confirmAtMillis = Long.MAX_VALUE;
+            List<Long> numbers = confirmed.stream().limit(MAX_CONFIRMED).toList();
+            return Optional.of(new Confirmation(command(DeliveryCommands.CONFIRM, numbers.stream()), numbers));
+        }
+        if (nowMillis >= sweepAtMillis) {
             sweepAtMillis = Long.MAX_VALUE;
             long expired = sequences.size() < leaseSweeps ? 0 : sequences.removeFirst();
-            return Optional.of(
-                    command(DeliveryCommands.SWEEP, Stream.concat(Stream.of(lastNumber, expired), open.stream())));
-        }
-        if (sent == null && !confirmed.isEmpty() && !hasFailed) {
-            sent = confirmed.stream().limit(MAX_CONFIRMED).toList();
-            return Optional.of(command(DeliveryCommands.CONFIRM, sent.stream()));
+            return Optional.of(new Sweep(
+                    command(DeliveryCommands.SWEEP, Stream.concat(Stream.of(lastNumber, expired), open.stream()))));
         }
         return Optional.empty();
     }
 
-    public void ended(RedisOutcome outcome, long nowMillis) {
-        List<Long> numbers = Objects.requireNonNull(sent);
-        sent = null;
-        sweepAtMillis = Math.min(sweepAtMillis, nowMillis + SWEEP_MILLIS);
-        hasFailed = false;
-        switch (outcome instanceof RedisOutcome.Done done ? done.replies().getFirst() : Reply.NULL) {
-            case Reply.Simple _ -> {
+    public void ended(Request request, RedisOutcome outcome, long nowMillis) {
+        Reply reply = outcome instanceof RedisOutcome.Done done ? done.replies().getFirst() : Reply.NULL;
+        switch (request) {
+            case Renewal _ -> {
+                renewals--;
+                if (outcome instanceof RedisOutcome.Done) {
+                    lastStall = stall(nowMillis);
+                    awaitedSinceMillis = Long.MAX_VALUE;
+                }
+            }
+            case Confirmation(Arguments _, List<Long> numbers)
+            when reply instanceof Reply.Simple -> {
                 numbers.forEach(confirmed::remove);
                 numbers.forEach(open::remove);
+                confirmAtMillis = nowMillis;
             }
-            case Reply.Array(List<Reply> swept) -> {
-                long undone = ((Reply.Int) swept.getFirst()).number();
-                redelivered += undone;
-                idleSweeps = undone == 0 && open.isEmpty() ? Math.min(IDLE_SWEEPS, idleSweeps + 1) : 0;
-                sequences.add(((Reply.Int) swept.getLast()).number());
+            case Confirmation _ -> confirmAtMillis = nowMillis + SWEEP_MILLIS;
+            case Sweep _ -> {
+                sweepAtMillis = nowMillis + SWEEP_MILLIS;
+                if (reply instanceof Reply.Array(List<Reply> items)) {
+                    swept(((Reply.Int) items.getFirst()).number(), ((Reply.Int) items.getLast()).number());
+                }
             }
-            // Confirmations need not wait for a sweep that the leader has refused, such as for lack of memory.
-            default -> hasFailed = !(numbers.isEmpty() && outcome instanceof RedisOutcome.Done);
         }
+    }
+
+    private void swept(long undone, long sequence) {
+        redelivered += undone;
+        idleSweeps = undone == 0 && open.isEmpty() ? Math.min(IDLE_SWEEPS, idleSweeps + 1) : 0;
+        // The numbers have begun again, as after a flush. The higher ones would end leases that are being renewed.
+        sequences.removeIf(earlier -> earlier > sequence);
+        sequences.add(sequence);
+    }
+
+    /** Returns the latest period in which the database did not answer renewals. It may last until now. */
+    public Optional<Stall> stall(long nowMillis) {
+        return awaitedSinceMillis < nowMillis - STALL_MILLIS
+                ? Optional.of(new Stall(awaitedSinceMillis, nowMillis))
+                : lastStall;
     }
 
     /** The number of pops that this gateway has undone. */

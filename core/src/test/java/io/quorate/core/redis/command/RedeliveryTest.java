@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Databases;
@@ -13,6 +14,9 @@ import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.redis.delivery.DeliveryTracker;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -23,6 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two gateways that pop from one database. */
 class RedeliveryTest {
+    private static final String GATEWAY = "0000000000000001";
+
     private final PartitionFixture partition = new PartitionFixture();
     private final DeliveryTracker gateway = new DeliveryTracker(1, DeliveryTracker.LEASE_SWEEPS);
     private final DeliveryTracker other = new DeliveryTracker(-2, DeliveryTracker.LEASE_SWEEPS);
@@ -58,8 +64,10 @@ class RedeliveryTest {
         assertThat(gateway.redelivered()).isEqualTo(2);
     }
 
-    @Test
-    void onlyTheUnconfirmedPopsOfASilentGatewayAreUndone() {
+    @ParameterizedTest
+    @ValueSource(ints = {FeatureLevel.V0_5, FeatureLevel.V0_6})
+    void onlyTheUnconfirmedPopsOfASilentGatewayAreUndone(int level) {
+        partition.level = level;
         calls("RPUSH l a b");
         gateway.confirm(pop("LPOP l"));
         pop("LPOP l");
@@ -71,11 +79,49 @@ class RedeliveryTest {
     }
 
     @Test
+    void aPopFromBeforeAnUpgradeIsRenewedAfterIt() {
+        calls("RPUSH l a b");
+        partition.level = FeatureLevel.V0_5;
+        pop("LPOP l");
+        assertThat(field(ReservedKeys.LEASES, GATEWAY)).isEmpty();
+        partition.level = FeatureLevel.V0_6;
+        sweep(20, gateway, other);
+        gateway.confirm(pop("LPOP l"));
+        sweep(20, gateway, other);
+        assertThat(calls("LLEN l")).containsExactly(Reply.ZERO);
+    }
+
+    @Test
+    void aRenewalIsSmallHoweverManyJobsRun() {
+        calls("RPUSH l" + " job".repeat(3_000) + " " + "e".repeat(8 << 20));
+        IntStream.rangeClosed(0, 3_000).forEach(_ -> pop("LPOP l"));
+
+        partition.run(gateway.next(0).orElseThrow().command());
+
+        assertThat(partition.wasLong).isFalse();
+        assertThat(partition.loggedBytes).isBetween(1L, 8_192L);
+    }
+
+    @Test
+    void aGatewayWithoutDeliveriesWritesNothing() {
+        calls("RPUSH l a");
+        gateway.confirm(pop("LPOP l"));
+        gateway.begin();
+        sweep(1, gateway);
+        var before = new TreeMap<>(partition.keys);
+
+        sweep(3, gateway, other);
+
+        assertThat(partition.keys).isEqualTo(before);
+        assertThat(field(ReservedKeys.LEASES, GATEWAY)).isEmpty();
+    }
+
+    @Test
     void aDelayedSweepLeavesLaterPopsAndADelayedPopIsUndone() {
         calls("RPUSH l a b");
         long late = gateway.begin();
         gateway.abandon(late);
-        Arguments delayed = gateway.next(0).orElseThrow();
+        Arguments delayed = gateway.next(0).orElseThrow().command();
         pop("LPOP l");
         partition.run(gateway.wrap(late, parse("LPOP l")));
         partition.run(delayed);
@@ -170,16 +216,20 @@ class RedeliveryTest {
     void aPendingDeliveryHasAFixedFormat() {
         calls("RPUSH l a");
         pop("RPOP l");
-        Bytes field = hex("00000000000000010000000000000001");
+        assertThat(field(ReservedKeys.LEASES, GATEWAY)).contains(hex("0000000000000001"));
         assertThat(Stream.of(ReservedKeys.LEASES, ReservedKeys.ELEMENTS)
-                        .map(key ->
-                                partition.unexpired(Databases.stored(1, key)).orElseThrow())
-                        .flatMap(record ->
-                                StoredCollection.open(record.value(), (_, _) -> null).dictionary().get(field).stream()))
+                        .flatMap(key -> field(key, GATEWAY + "0000000000000001").stream()))
                 .containsExactly(
                         hex("00000000000000000000000000000001"),
                         hex("017fffffffffffffff000000055250555348000000016c0000000161"));
         assertThat(partition.call("DEL", ReservedKeys.LEASES)).isEqualTo(Reply.ZERO);
+    }
+
+    private Optional<Bytes> field(Bytes key, String digits) {
+        Record stored = partition.unexpired(Databases.stored(1, key)).orElseThrow();
+        return StoredCollection.open(stored.value(), (_, _) -> null)
+                .dictionary()
+                .get(hex(digits));
     }
 
     private static Bytes hex(String digits) {
@@ -198,7 +248,9 @@ class RedeliveryTest {
             nowMillis += DeliveryTracker.SWEEP_MILLIS;
             for (DeliveryTracker tracker : trackers) {
                 for (var next = tracker.next(nowMillis); next.isPresent(); next = tracker.next(nowMillis)) {
-                    tracker.ended(new RedisOutcome.Done(List.of(partition.run(next.get())), 0, 0, false), nowMillis);
+                    var request = next.get();
+                    var outcome = new RedisOutcome.Done(List.of(partition.run(request.command())), 0, 0, false);
+                    tracker.ended(request, outcome, nowMillis);
                 }
             }
         }

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.delivery.DeliveryTracker;
+import io.quorate.core.redis.delivery.DeliveryTracker.Stall;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,6 +23,9 @@ public final class Deliveries {
 
     /** A client may have timed out if a pop takes longer. Jedis waits for two seconds. */
     private static final long LATE_MILLIS = 1_000;
+
+    /** A client has taken over a job that was written this long before a stall was noticed, which takes up to a renewal. */
+    private static final long SETTLED_MILLIS = 2 * DeliveryTracker.SWEEP_MILLIS;
 
     /** A reply of this size may always take that long, so its client must allow for it. */
     private static final long SLOW_REPLY_BYTES = 1 << 20;
@@ -72,8 +76,27 @@ public final class Deliveries {
             stage = next;
             if (next == Stage.WRITTEN) {
                 writtenMillis = redelivery.nowMillis();
-                isLate = writtenMillis > lateAtMillis || redelivery.wasStalled();
+                isLate = writtenMillis > lateAtMillis
+                        || redelivery.pause().filter(this::isDisturbedBy).isPresent();
             }
+        }
+
+        /**
+         * Whether a close may be that of a client that has timed out. A paused worker cannot tell whether the close preceded
+         * its reply. Celery also drops a job that it has read if it then times out on another connection, while it records
+         * the job as unacknowledged.
+         */
+        private boolean mayHaveTimedOut() {
+            return redelivery.pause().filter(this::isDisturbedBy).isPresent()
+                    || tracker.stall(redelivery.nowMillis())
+                            .filter(stall -> stall.endMillis() - writtenMillis > DeliveryTracker.STALL_MILLIS)
+                            .filter(this::isDisturbedBy)
+                            .isPresent();
+        }
+
+        private boolean isDisturbedBy(Stall stall) {
+            return stall.startMillis() - writtenMillis < SETTLED_MILLIS
+                    && redelivery.nowMillis() - stall.endMillis() < DeliveryTracker.STALL_MILLIS;
         }
 
         private boolean wasWrittenBefore(long millis) {
@@ -132,7 +155,7 @@ public final class Deliveries {
         }
     }
 
-    /** Confirms the written replies, because the client has sent more or the connection has ended in order. */
+    /** Confirms the written replies, because the client has sent more. */
     public void confirm() {
         confirmIf(each -> each.stage == Stage.WRITTEN);
     }
@@ -149,8 +172,8 @@ public final class Deliveries {
     public void reset(Bytes library) {
         if (RESETTING_LIBRARIES.stream().anyMatch(library::startsWith)) {
             confirmIf(each -> each.stage == Stage.WRITTEN && !each.isLate);
-        } else if (library.isEmpty() && !redelivery.wasStalled()) {
-            confirmIf(each -> each.wasWrittenBefore(READ_MILLIS) && !each.isLate);
+        } else if (library.isEmpty()) {
+            confirmIf(each -> each.wasWrittenBefore(READ_MILLIS) && !each.isLate && !each.mayHaveTimedOut());
         }
     }
 
@@ -164,14 +187,9 @@ public final class Deliveries {
         }
     }
 
-    /**
-     * During a stall, the client may have timed out and closed the connection before a reply was written. Celery also drops a
-     * job that it has read if it then times out on another connection, while it records the job as unacknowledged.
-     */
+    /** The connection has ended in order. */
     public void closed() {
-        if (!open.isEmpty() && !redelivery.wasStalled()) {
-            confirm();
-        }
+        confirmIf(each -> each.stage == Stage.WRITTEN && !each.mayHaveTimedOut());
         abandon();
     }
 

@@ -3,10 +3,10 @@ package io.quorate.server.redis.execution;
 import io.quorate.api.Partitioning;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.port.WorkerService;
-import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.delivery.DeliveryTracker;
+import io.quorate.core.redis.delivery.DeliveryTracker.Stall;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
@@ -25,26 +25,19 @@ public final class Redelivery {
 
     public static final long POLL_MILLIS = DeliveryTracker.SWEEP_MILLIS / 4;
 
-    /** A longer time between two polls, or until the reply to a sweep, is a stall. */
-    private static final long STALL_MILLIS = 3 * POLL_MILLIS;
-
     private final WorkerService service;
     private final RedisSettings settings;
     private final Map<Integer, DeliveryTracker> trackers = new TreeMap<>();
 
-    /** When the command in flight of each database was sent. */
-    private final Map<Integer, Long> sentMillis = new TreeMap<>();
-
     private final LongSupplier nanos;
     private final LongAdder redelivered = new LongAdder();
     private long polledMillis;
-    private long resumedMillis;
+    private Optional<Stall> lastPause = Optional.empty();
     private Runnable whenActive = () -> {};
 
     public Redelivery(WorkerService service, RedisSettings settings, LongSupplier nanos) {
         this.nanos = nanos;
         this.polledMillis = nowMillis();
-        this.resumedMillis = polledMillis - STALL_MILLIS;
         this.service = service;
         this.settings = settings;
         settings.redeliver().forEach(database -> trackers.put(database, newTracker()));
@@ -60,7 +53,8 @@ public final class Redelivery {
     }
 
     /** Notes a command in the database. Returns null if pops from it are final. */
-    @Nullable DeliveryTracker tracker(int database) {
+    @Nullable
+    DeliveryTracker tracker(int database) {
         if (database == 0 || !settings.config().get().redeliver()) {
             return isOn() && settings.redeliver().contains(database) ? trackers.get(database) : null;
         }
@@ -84,47 +78,46 @@ public final class Redelivery {
                 && service.map().partitions() > 0;
     }
 
-    /** Whether this worker or the partition of a queue is stalled, or has just resumed, so that clients may have timed out. */
-    boolean wasStalled() {
+    /** Returns the latest period in which this worker was paused. It may last until now. */
+    Optional<Stall> pause() {
         long now = nowMillis();
-        return now - polledMillis > STALL_MILLIS
-                || now - resumedMillis < STALL_MILLIS
-                || sentMillis.values().stream().anyMatch(sent -> now - sent > STALL_MILLIS);
+        return now - polledMillis > DeliveryTracker.STALL_MILLIS
+                ? Optional.of(new Stall(polledMillis, now))
+                : lastPause;
     }
 
-    /** Sends the sweeps and confirmations that are due. Must be called at least every {@link #POLL_MILLIS}. */
+    /** Sends the requests that are due. Must be called at least every {@link #POLL_MILLIS}. */
     public void poll() {
+        lastPause = pause();
         long now = nowMillis();
-        resumedMillis = now - polledMillis > STALL_MILLIS ? now : resumedMillis;
         polledMillis = now;
         if (isOn()) {
-            trackers.forEach((database, tracker) ->
-                    tracker.next(nowMillis()).ifPresent(command -> send(database, tracker, command)));
+            trackers.forEach((database, tracker) -> {
+                for (var next = tracker.next(now); next.isPresent(); next = tracker.next(now)) {
+                    send(database, tracker, next.get());
+                }
+            });
         }
     }
 
-    private void send(int database, DeliveryTracker tracker, Arguments command) {
+    private void send(int database, DeliveryTracker tracker, DeliveryTracker.Request request) {
         Partitioning partitioning = service.map().partitioning();
-        var request = new RedisBatch(
+        var batch = new RedisBatch(
                 partitioning.of(Databases.prefix(database)),
                 partitioning.partitions(),
                 database,
                 settings.maxValueBytes(),
                 true,
-                List.of(command),
+                List.of(request.command()),
                 List.of(),
                 Optional.empty(),
                 Optional.empty());
-        long startMillis = nowMillis();
-        sentMillis.put(database, startMillis);
-        service.run(request, settings.commandTimeoutMillis(), outcome -> {
-            sentMillis.remove(database);
-            resumedMillis = nowMillis() - startMillis > STALL_MILLIS ? nowMillis() : resumedMillis;
+        service.run(batch, settings.commandTimeoutMillis(), outcome -> {
             long before = tracker.redelivered();
-            tracker.ended(outcome, nowMillis());
+            tracker.ended(request, outcome, nowMillis());
             redelivered.add(tracker.redelivered() - before);
             if (tracker.isIdle() && !settings.redeliver().contains(database)) {
-                trackers.remove(database);
+                trackers.remove(database, tracker);
             }
             poll();
         });
