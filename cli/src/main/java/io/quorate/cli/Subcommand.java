@@ -5,6 +5,7 @@ import io.quorate.cli.command.access.RoleCommands;
 import io.quorate.cli.command.access.TokenCommands;
 import io.quorate.cli.command.access.UserCommands;
 import io.quorate.cli.command.access.WhoAmICommand;
+import io.quorate.cli.command.admin.CompactCommand;
 import io.quorate.cli.command.admin.ConfigCommand;
 import io.quorate.cli.command.admin.DatabaseCommands;
 import io.quorate.cli.command.admin.DemoCommand;
@@ -81,6 +82,7 @@ enum Subcommand {
     TOP(TopCommand.class),
     CONFIG(ConfigCommand.class),
     DATABASE(DatabaseCommands.class),
+    COMPACT(CompactCommand.class),
     DRAIN(DrainCommand.class),
     FORGET(ForgetCommand.class),
     SALVAGE(SalvageCommand.class),

@@ -49,6 +49,14 @@ public interface KeyValueStore extends AutoCloseable {
      */
     default void diskSpace(long freeBytes, boolean reclaims) {}
 
+    /** Frees the space of deleted records once, from the next {@link #diskSpace} on. Runs on any thread, and must not block. */
+    default void compact() {}
+
+    /** Whether that is in progress, on request or because the data has shrunk. Runs on any thread, and must not block. */
+    default boolean isCompacting() {
+        return false;
+    }
+
     /**
      * Reports whether writes are so light that {@link #write}, {@link #sync} and background work may take their time.
      * Called about once a second, and with false as soon as anything might wait for them. Runs on any thread, and must

@@ -80,6 +80,11 @@ public interface WorkerService {
     /** Compares every local follower with its leader, and repairs those that differ. */
     void pull(Consumer<PullReport> callback);
 
+    /** Returns whether the space of deleted data is being freed, after starting that if asked to. */
+    default boolean compact(boolean starts) {
+        return false;
+    }
+
     /** Returns this worker's copy of the partition map. */
     ClusterMap map();
 

@@ -15,6 +15,9 @@ import io.quorate.core.replica.state.WorkerMemory;
  * them because of uncommitted entries could deadlock two workers.
  */
 final class MemoryLimiter {
+    /** Fewer deleted records free too little disk space to be worth a checkpoint. */
+    private static final int MANY_DELETIONS = 256;
+
     private final WorkerSettings settings;
     private final WorkerMemory memory;
     private final Backpressure backpressure;
@@ -38,6 +41,7 @@ final class MemoryLimiter {
         long idempotencyRecords = 0;
         boolean awaitsClearing = false;
         boolean awaitsDrop = false;
+        long deletions = 0;
         for (ReplicaRoles roles : replicas.all()) {
             Replica replica = roles.replica();
             led += roles.leads() ? 1 : 0;
@@ -50,6 +54,7 @@ final class MemoryLimiter {
             idempotencyRecords += replica.table().idempotencyRecords();
             awaitsClearing |= replica.table().awaitsClearing();
             awaitsDrop |= replica.table().awaitsDrop();
+            deletions += replica.table().deletions();
         }
         return new ReplicaTotals(
                 replicas.all().size(),
@@ -65,7 +70,7 @@ final class MemoryLimiter {
                 backpressure.throttledWrites(),
                 backpressure.backlogPercent(),
                 awaitsClearing,
-                awaitsDrop);
+                awaitsDrop || deletions >= MANY_DELETIONS);
     }
 
     /** Frees memory if the tables or logs exceed their limits; returns the totals afterwards. */

@@ -15,7 +15,7 @@ package io.quorate.core.worker;
  * @param throttledWrites writes since startup whose response was delayed, because a store was behind
  * @param backlogPercent how far the store is behind: 0 while it keeps up, and 100 when writes have to stop
  * @param awaitsClearing whether a cleared partition has not been flushed; a checkpoint frees its space
- * @param awaitsDrop the same for the pages of a removed collection
+ * @param awaitsDrop the same for the pages of a removed collection, or for many deleted keys
  */
 public record ReplicaTotals(
         int replicas,

@@ -303,6 +303,11 @@ public final class KeyTable {
         return active.dropsCollection();
     }
 
+    /** The keys and pages that were deleted since the last {@link #freeze}. */
+    public int deletions() {
+        return active.deletions();
+    }
+
     /** Whether a clear has not been flushed yet. */
     public boolean awaitsClearing() {
         return !active.cleared().isEmpty()

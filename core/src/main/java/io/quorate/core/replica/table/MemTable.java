@@ -50,6 +50,7 @@ final class MemTable {
     private KeyRanges cleared = KeyRanges.NONE;
     private long bytes;
     private boolean dropsCollection;
+    private int deletions;
 
     /** @param seed see {@link Bytes#hash(long)} */
     MemTable(long seed, ChunkPool pool) {
@@ -69,7 +70,8 @@ final class MemTable {
     }
 
     /** Returns the key's state, or null if older tables or the store must be consulted. */
-    @Nullable Lookup get(Space space, Bytes key) {
+    @Nullable
+    Lookup get(Space space, Bytes key) {
         Bytes state = of(space).get(key);
         if (state == null) {
             return space.isClientData() && cleared.contains(key) ? Lookup.Absent.ABSENT : null;
@@ -137,6 +139,7 @@ final class MemTable {
         forgetLarge(space, key);
         of(space).put(key, NO_RECORD);
         dropsCollection |= PageKeys.isId(space, key);
+        deletions += space.isClientData() ? 1 : 0;
         bytes += sizeBytes;
     }
 
@@ -200,6 +203,10 @@ final class MemTable {
 
     boolean dropsCollection() {
         return dropsCollection;
+    }
+
+    int deletions() {
+        return deletions;
     }
 
     int size(Space space) {

@@ -56,7 +56,7 @@ import tools.jackson.core.JsonGenerator;
 public final class WorkerHttp {
     private static final String PATHS =
             "/kv, /kv/{key}, /collections/{key}, /batch, /sessions, /watch, /keys, /replicate/{key}, /scan-position,"
-                    + " /pull, /stats, /counts, /activity, /map, /health, /livez, /readyz, /rolloutz, /trafficz, /metrics, /openapi.json";
+                    + " /pull, /compact, /stats, /counts, /activity, /map, /health, /livez, /readyz, /rolloutz, /trafficz, /metrics, /openapi.json";
 
     private final WorkerService service;
     private final AccessService access;
@@ -162,6 +162,7 @@ public final class WorkerHttp {
             case "/keys" -> Routes.get(exchange, this::keys);
             case "/scan-position" -> Routes.get(exchange, this::scanPosition);
             case "/pull" -> Routes.post(exchange, path, this::pull);
+            case "/compact" -> compact(exchange);
             case "/stats" -> Routes.get(exchange, this::stats);
             case "/counts" -> Routes.get(exchange, get -> DatabaseCounts.respond(get, service));
             case "/activity" -> Routes.get(exchange, this::activity);
@@ -304,6 +305,19 @@ public final class WorkerHttp {
                 200,
                 json -> json.writeStringProperty(
                         "position", Base64.getUrlEncoder().encodeToString(position.toArray())));
+    }
+
+    private void compact(Exchange exchange) {
+        exchange.route(exchange.path());
+        if (!List.of("GET", "HEAD", "POST").contains(exchange.method())) {
+            Routes.methodNotAllowed(exchange, "GET, HEAD, POST");
+            return;
+        }
+        boolean starts = exchange.method().equals("POST");
+        readLoops(
+                exchange,
+                loop -> loop.service().compact(starts),
+                running -> exchange.json(200, json -> json.writeBooleanProperty("running", running.contains(true))));
     }
 
     private void pull(Exchange exchange) {

@@ -69,8 +69,9 @@ final class DatabaseStore implements KeyValueStore {
         this.database = database;
         this.replicas = replicas;
         this.expiries = new RocksExpiries(database);
-        this.counts = new RocksCounts(database, replicas);
-        this.reclaimer = new RocksReclaimer(database, replicas, expiries);
+        Shrinkage shrinkage = new Shrinkage();
+        this.counts = new RocksCounts(database, replicas, shrinkage);
+        this.reclaimer = new RocksReclaimer(database, replicas, expiries, shrinkage);
     }
 
     /**
@@ -398,6 +399,16 @@ final class DatabaseStore implements KeyValueStore {
     public void diskSpace(long freeBytes, boolean reclaims) {
         reclaimer.diskSpace(freeBytes, reclaims);
         database.compactor().resume();
+    }
+
+    @Override
+    public void compact() {
+        reclaimer.compact();
+    }
+
+    @Override
+    public boolean isCompacting() {
+        return reclaimer.isCompacting();
     }
 
     @Override

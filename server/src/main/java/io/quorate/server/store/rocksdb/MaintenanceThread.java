@@ -86,7 +86,7 @@ final class MaintenanceThread {
     }
 
     /** Also rewrites the last level, to which RocksDB may move a file with all its tombstones. For tasks only. */
-    void rewrite(ColumnFamilyHandle family, byte[] from, byte[] end) throws RocksDBException {
+    void rewrite(ColumnFamilyHandle family, byte @Nullable [] from, byte @Nullable [] end) throws RocksDBException {
         compact(family, from, end, rewriting);
     }
 

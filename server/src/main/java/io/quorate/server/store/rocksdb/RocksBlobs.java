@@ -24,6 +24,8 @@ final class RocksBlobs {
     /** One compaction collects a quarter of the files, up to this number, which limits its duration and disk space. */
     private static final int MAX_COLLECTED_FILES = 32;
 
+    private static final int MAX_MOVED_PER_FREED = 8;
+
     /** The pause after a search for garbage, as a multiple of its duration. */
     private static final int SEARCH_PAUSE_FACTOR = 50;
 
@@ -98,11 +100,15 @@ final class RocksBlobs {
         return db.getLongProperty(family, "rocksdb.live-blob-file-size");
     }
 
+    private long garbageBytes() throws RocksDBException {
+        return db.getLongProperty(family, "rocksdb.live-blob-file-garbage-size");
+    }
+
     /** Starts or stops the garbage collection. For maintenance tasks only. */
     void adjust() throws RocksDBException {
         long files = Math.max(1, files());
         long bytes = bytes();
-        long garbageBytes = db.getLongProperty(family, "rocksdb.live-blob-file-garbage-size");
+        long garbageBytes = garbageBytes();
         long toleratedBytes = reclaims ? MIN_RECLAIMED_BYTES : Math.max(MIN_GARBAGE_BYTES, bytes / 2);
         // A file is deleted only after its live values have been copied.
         boolean oneFileFits = (bytes - garbageBytes) / files < freeBytes / 2;
@@ -110,18 +116,34 @@ final class RocksBlobs {
             long fittingFiles = freeBytes / RocksReclaimer.FREE_SPACE_DIVISOR / Math.max(1, bytes / files);
             int collectedFiles = Math.clamp(Math.min(files / 4, fittingFiles), 1, MAX_COLLECTED_FILES);
             // RocksDB rounds the number of files down.
-            collect(Math.min(1, (collectedFiles + 0.5) / files));
+            collect(Math.min(1, (collectedFiles + 0.5) / files), true);
         } else {
+            stopCollecting();
+        }
+    }
+
+    /**
+     * Moves all live values to new files, if that frees enough and the disk has room for them. Follows a full compaction,
+     * which has found the garbage. For maintenance tasks only.
+     */
+    void collectAll() throws RocksDBException {
+        long garbageBytes = garbageBytes();
+        long liveBytes = bytes() - garbageBytes;
+        if (garbageBytes > liveBytes / MAX_MOVED_PER_FREED
+                && liveBytes < freeBytes / RocksReclaimer.FREE_SPACE_DIVISOR) {
+            collect(1, false);
+            maintenance.rewrite(family, null, null);
             stopCollecting();
         }
     }
 
     /** Precedes a manual compaction, because the collection does not end by itself. For maintenance tasks only. */
     void stopCollecting() throws RocksDBException {
-        collect(0);
+        collect(0, true);
     }
 
-    private void collect(double share) throws RocksDBException {
+    /** @param startsCompactions even without new writes, and if all the garbage is in newer files */
+    private void collect(double share, boolean startsCompactions) throws RocksDBException {
         if (enabled && share != collectedShare) {
             db.setOptions(
                     family,
@@ -129,8 +151,7 @@ final class RocksBlobs {
                             .setEnableBlobFiles(true)
                             .setEnableBlobGarbageCollection(share > 0)
                             .setBlobGarbageCollectionAgeCutoff(share)
-                            // Starts compactions without new writes, and even if all the garbage is in newer files.
-                            .setBlobGarbageCollectionForceThreshold(0)
+                            .setBlobGarbageCollectionForceThreshold(startsCompactions ? 0 : 1)
                             .build());
             collectedShare = share;
         }

@@ -71,6 +71,7 @@ final class RocksCounts implements AutoCloseable {
 
     private final RocksDatabase database;
     private final RocksReplicas replicas;
+    private final Shrinkage shrinkage;
     private final Map<Integer, Counted> byPartition = new ConcurrentHashMap<>();
     private final AtomicInteger backgroundWalks = new AtomicInteger();
     private final ExecutorService background =
@@ -78,7 +79,8 @@ final class RocksCounts implements AutoCloseable {
 
     private volatile boolean storesCounts;
 
-    RocksCounts(RocksDatabase database, RocksReplicas replicas) {
+    RocksCounts(RocksDatabase database, RocksReplicas replicas, Shrinkage shrinkage) {
+        this.shrinkage = shrinkage;
         this.database = database;
         this.replicas = replicas;
     }
@@ -160,10 +162,19 @@ final class RocksCounts implements AutoCloseable {
         }
     }
 
-    private static void store(RocksBatch batch, Counted counted) {
+    private void store(RocksBatch batch, Counted counted) {
+        weigh(counted);
         Bytes encoded = KeyCountsV1.encode(counted.state, counted.sums.counts());
         batch.put(RocksFamily.META, MetaKeys.counts(counted.state.meta().partition()), encoded.toArray());
         counted.isStored = true;
+    }
+
+    private void weigh(Counted counted) {
+        ReplicaState state = counted.state;
+        shrinkage.counted(
+                state.meta().partition(),
+                state.meta().present() ? state.keyGeneration() : -1,
+                counted.sums.counts().stream().mapToLong(KeyCounts::bytes).sum());
     }
 
     /** Returns the counts of the current state, which it loads or recounts if necessary; null if a recount must wait. */
@@ -183,6 +194,8 @@ final class RocksCounts implements AutoCloseable {
         byPartition.put(partition, counted);
         if (stored.isEmpty()) {
             start(counted, new CountWalk(database, state, CountChange.COUNTED_SPACES, KeyRanges.ALL, 1), true);
+        } else {
+            weigh(counted);
         }
         return counted;
     }

@@ -1,20 +1,27 @@
 package io.quorate.server.store.rocksdb;
 
 import io.quorate.server.store.ReplicaState;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.rocksdb.RocksDBException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the compactions of a database within the free disk space, and frees the space of deleted records on request.
+ * Keeps the compactions of a database within the free disk space, and frees the space of deleted records: once on request or
+ * after a {@link Shrinkage}, and continually on a nearly full disk.
  *
  * <p>RocksDB drops a deleted or overwritten record only in a compaction, and starts one only after enough writes, which a
- * nearly full disk rejects. While space is being reclaimed, all tables are therefore compacted whenever the database has
+ * nearly full disk rejects. On such a disk, all tables are therefore compacted whenever the database has
  * changed. A compaction deletes its input only when its output is complete, so its size is limited as the disk fills up.
  *
  * <p>Thread-safe. The work runs on the {@link MaintenanceThread}.
  */
 final class RocksReclaimer {
+    private static final Logger LOG = LoggerFactory.getLogger(RocksReclaimer.class);
+
     /** A compaction may read this fraction of the free space: four workers that share a disk run two each. */
     static final int FREE_SPACE_DIVISOR = 8;
 
@@ -27,16 +34,27 @@ final class RocksReclaimer {
     private final RocksDatabase database;
     private final RocksReplicas replicas;
     private final RocksExpiries expiries;
+    private final Shrinkage shrinkage;
+    private final AtomicInteger pendingRequests = new AtomicInteger();
     private volatile boolean reclaims;
     private volatile long wantedLimitBytes = RocksOptions.MAX_COMPACTION_BYTES;
     private volatile long limitBytes = RocksOptions.MAX_COMPACTION_BYTES;
     private long compactedSequence = -1;
     private long nextRunNanos = System.nanoTime();
 
-    RocksReclaimer(RocksDatabase database, RocksReplicas replicas, RocksExpiries expiries) {
+    RocksReclaimer(RocksDatabase database, RocksReplicas replicas, RocksExpiries expiries, Shrinkage shrinkage) {
+        this.shrinkage = shrinkage;
         this.database = database;
         this.replicas = replicas;
         this.expiries = expiries;
+    }
+
+    void compact() {
+        pendingRequests.incrementAndGet();
+    }
+
+    boolean isCompacting() {
+        return pendingRequests.get() > 0 && database.maintenance().isActive();
     }
 
     /** Implements {@link io.quorate.core.port.KeyValueStore#diskSpace}. */
@@ -49,7 +67,10 @@ final class RocksReclaimer {
                 MIN_COMPACTION_BYTES,
                 RocksOptions.MAX_COMPACTION_BYTES);
         database.blobs().diskSpace(usableBytes, reclaims);
-        if (reclaims || wantedLimitBytes != limitBytes) {
+        if (shrinkage.isWorthCompacting()) {
+            pendingRequests.compareAndSet(0, 1);
+        }
+        if (reclaims || isCompacting() || wantedLimitBytes != limitBytes) {
             database.maintenance().submit(this::run);
         }
     }
@@ -67,8 +88,19 @@ final class RocksReclaimer {
             database.limitCompactions(wantedBytes);
             limitBytes = wantedBytes;
         }
-        if (reclaims && database.lastSequence() != compactedSequence) {
+        int requests = pendingRequests.get();
+        if (requests > 0 || (reclaims && database.lastSequence() != compactedSequence)) {
             compactAll();
+        }
+        if (requests > 0) {
+            replicas.flush();
+            database.maintenance().compact(database.handle(RocksFamily.EXPIRY), null, null);
+            database.blobs().collectAll();
+            pendingRequests.addAndGet(-requests);
+            LOG.info(
+                    "Compacted {} in {} s.",
+                    database.directory(),
+                    TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos));
         }
         database.blobs().adjust();
         long endNanos = System.nanoTime();
@@ -76,6 +108,7 @@ final class RocksReclaimer {
     }
 
     private void compactAll() throws RocksDBException, InterruptedException {
+        shrinkage.reset();
         // Deletes the keys of dropped replicas.
         replicas.flush();
         long sequence = database.lastSequence();
@@ -89,7 +122,7 @@ final class RocksReclaimer {
             FULL_COMPACTION.unlock();
         }
         compactedSequence = sequence;
-        // These deletions change the database, so the next run compacts them.
+        // These deletions change the database, so they need another compaction.
         replicas.all().keySet().forEach(this::purgeExpiries);
     }
 

@@ -274,6 +274,16 @@ public final class RocksStore implements KeyValueStore {
     }
 
     @Override
+    public void compact() {
+        stores().forEach(DatabaseStore::compact);
+    }
+
+    @Override
+    public boolean isCompacting() {
+        return stores().anyMatch(DatabaseStore::isCompacting);
+    }
+
+    @Override
     public int compactionBacklog() {
         return stores().mapToInt(DatabaseStore::compactionBacklog).max().orElse(0);
     }

@@ -62,6 +62,7 @@ final class LocalWorkerService implements WorkerService {
     private final SecureLinks secure;
     private final AccessService access;
     private final WorkerActivity activity;
+    private final ResourceMonitor monitor;
     private final Caller caller;
 
     LocalWorkerService(
@@ -72,6 +73,7 @@ final class LocalWorkerService implements WorkerService {
             SecureLinks secure,
             AccessService access,
             WorkerActivity activity,
+            ResourceMonitor monitor,
             Caller caller) {
         this.loop = loop;
         this.store = store;
@@ -80,6 +82,7 @@ final class LocalWorkerService implements WorkerService {
         this.secure = secure;
         this.access = access;
         this.activity = activity;
+        this.monitor = monitor;
         this.caller = caller;
     }
 
@@ -87,7 +90,7 @@ final class LocalWorkerService implements WorkerService {
     public WorkerService as(Caller other) {
         return other.equals(caller)
                 ? this
-                : new LocalWorkerService(loop, store, identity, health, secure, access, activity, other);
+                : new LocalWorkerService(loop, store, identity, health, secure, access, activity, monitor, other);
     }
 
     @Override
@@ -219,6 +222,14 @@ final class LocalWorkerService implements WorkerService {
                 loop.post(_ -> callback.accept(page));
             });
         });
+    }
+
+    @Override
+    public boolean compact(boolean starts) {
+        if (starts) {
+            monitor.compact();
+        }
+        return monitor.isCompacting();
     }
 
     @Override

@@ -46,6 +46,13 @@ final class ResourceMonitor {
     /** A checkpoint cannot always truncate the log to fewer segments. */
     private static final int MIN_SEGMENTS = 2;
 
+    /** A requested compaction follows a checkpoint, so that it covers the deletions in memory. */
+    private enum Compaction {
+        NONE,
+        REQUESTED,
+        FLUSHING
+    }
+
     private final Vertx vertx;
     private final WorkerLoop loop;
     private final WorkerDisk disk;
@@ -62,6 +69,7 @@ final class ResourceMonitor {
     private boolean isWritten;
     private long freeBytes;
     private int reclaimChecksLeft;
+    private Compaction compaction = Compaction.NONE;
     private long checkpointNanos = System.nanoTime();
     private volatile WorkerStats stats = WorkerStats.NONE;
 
@@ -148,7 +156,7 @@ final class ResourceMonitor {
         health.updateDiskLow(low);
         reclaimChecksLeft = low ? RECLAIM_CHECKS : Math.max(0, reclaimChecksLeft - 1);
         disk.store().diskSpace(freeBytes, reclaimChecksLeft > 0);
-        disk.log().retainSpares(reclaimChecksLeft > 0 ? 0 : checkpointLogBytes());
+        disk.log().retainSpares(reclaimChecksLeft > 0 || disk.store().isCompacting() ? 0 : checkpointLogBytes());
         boolean full =
                 !disk.log().hasCapacity() || logBytes() > options.settings().bytes(Setting.LOG_MAX_BYTES);
         loop.input(core -> {
@@ -192,7 +200,13 @@ final class ResourceMonitor {
         if (!loop.core().canStartCheckpoint()) {
             return;
         }
-        if (shouldFlush(totals.unflushedBytes()) || logBytes() > checkpointLogBytes()) {
+        if (compaction == Compaction.FLUSHING) {
+            disk.store().compact();
+        }
+        compaction = compaction == Compaction.REQUESTED ? Compaction.FLUSHING : Compaction.NONE;
+        if (compaction == Compaction.FLUSHING
+                || shouldFlush(totals.unflushedBytes())
+                || logBytes() > checkpointLogBytes()) {
             checkpointNanos = System.nanoTime();
             loop.input(core -> core.checkpoint(loop.now()));
         }
@@ -216,6 +230,15 @@ final class ResourceMonitor {
 
     private long flushBytes() {
         return Math.min(MAX_BYTES_BEFORE_FLUSH, options.memory().tableBytes() / MEMORY_SHARE_BEFORE_FLUSH);
+    }
+
+    /** Starts to free the space of deleted data. */
+    void compact() {
+        compaction = Compaction.REQUESTED;
+    }
+
+    boolean isCompacting() {
+        return compaction != Compaction.NONE || disk.store().isCompacting();
     }
 
     /** The statistics from the last check. Thread-safe. */

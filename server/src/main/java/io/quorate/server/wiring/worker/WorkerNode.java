@@ -224,7 +224,7 @@ public final class WorkerNode {
 
     private Future<ClientServers.Bound> startServers(WorkerInstrumentation instrumentation, PeerLinks opened) {
         LocalWorkerService service = new LocalWorkerService(
-                loop, store, disk::identity, health, secure, authenticator, activity, Caller.ANONYMOUS);
+                loop, store, disk::identity, health, secure, authenticator, activity, monitor, Caller.ANONYMOUS);
         SharedState shared = new RedisPeers(context, loop, opened)
                 .createState(id(), scripts, ClientServers.clientMemoryBytes(options) / 2);
         events.attach(shared.peers());

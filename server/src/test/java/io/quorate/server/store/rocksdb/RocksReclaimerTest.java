@@ -10,6 +10,7 @@ import static io.quorate.server.store.StoreSamples.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.port.SnapshotSource;
 import io.quorate.core.port.StoredChange;
 import io.quorate.server.store.StoreOpenException;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The RocksDB store on a nearly full disk, with too few flushes to start an automatic compaction. */
+/** The RocksDB store on a nearly full disk, after many deletions and on request, with too few flushes to start an automatic compaction. */
 class RocksReclaimerTest {
     private static final long FREE_BYTES = 200L << 20;
     private static final int BLOB_BYTES = 100_000;
@@ -113,6 +114,55 @@ class RocksReclaimerTest {
 
             reclaimTo(EMPTY_BYTES, FREE_BYTES);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10_000, BLOB_BYTES})
+    void aStoreThatHasShrunkReturnsItsSpaceUnasked(int valueBytes) {
+        int keys = (int) (Shrinkage.MIN_BYTES / 4 * 5 / valueBytes);
+        store.featureLevel(FeatureLevel.CURRENT);
+        write(IntStream.range(0, keys), valueBytes);
+        long fullBytes = storedBytes();
+        delete(IntStream.range(0, keys).filter(number -> number % 10 != 0));
+
+        Rocks.await(() -> {
+            store.diskSpace(-1, false);
+            return storedBytes() < fullBytes / 8 && !store.isCompacting();
+        });
+
+        assertThat(StoreSamples.everything(store, 0).size()).isEqualTo((keys + 9) / 10);
+        store.diskSpace(-1, false);
+        assertThat(store.isCompacting()).as("compacts again").isFalse();
+    }
+
+    @Test
+    void overwritesAndDroppedReplicasStartNoFullCompaction() {
+        int keys = (int) (Shrinkage.MIN_BYTES / 4 * 5 / BLOB_BYTES);
+        store.featureLevel(FeatureLevel.CURRENT);
+        write(IntStream.range(0, keys), BLOB_BYTES);
+        write(IntStream.range(0, keys), BLOB_BYTES);
+        store.write(StoreSamples.deleted(0, 0, 9), List.of());
+
+        store.diskSpace(-1, false);
+
+        assertThat(store.isCompacting()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1_000, BLOB_BYTES})
+    void aRequestedCompactionFreesAMinorityOfTheData(int valueBytes) {
+        int keys = 1_000_000 / valueBytes;
+        write(IntStream.range(0, keys), valueBytes);
+        long fullBytes = storedBytes();
+        delete(IntStream.range(0, keys).filter(number -> number % 10 < 3));
+
+        store.compact();
+        Rocks.await(() -> {
+            store.diskSpace(-1, false);
+            return !store.isCompacting();
+        });
+
+        assertThat(storedBytes()).isLessThan(fullBytes / 4 * 3);
     }
 
     @Test

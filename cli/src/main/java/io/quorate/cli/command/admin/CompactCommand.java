@@ -1,0 +1,79 @@
+package io.quorate.cli.command.admin;
+
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.Pause;
+import io.quorate.cli.client.AdminClient;
+import io.quorate.cli.client.Http;
+import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.command.AdminCommand;
+import io.quorate.cli.command.Output;
+import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.cluster.LoopId;
+import io.quorate.server.http.controller.AdminApi;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate compact}. */
+@Command(
+        name = "compact",
+        description = {
+            "Frees the disk space of deleted and overwritten data, on one worker after another.",
+            "Ctrl-C stops waiting; the current worker continues."
+        })
+public final class CompactCommand extends AdminCommand {
+    private static final Duration POLL = Duration.ofMillis(250);
+    private static final Duration MAX_WAIT = Duration.ofHours(12);
+
+    @Parameters(paramLabel = "ID", description = "The workers. Default: all.")
+    private List<String> ids = List.of();
+
+    @Override
+    protected void run(AdminClient admin, Output out) throws RequestFailedException, CommandFailedException {
+        List<AdminApi.Worker> workers = selected(admin.workers(), ids);
+        for (AdminApi.Worker worker : workers) {
+            out.note("compacting " + worker.id() + "…");
+            compact(admin, worker);
+        }
+        List<String> compacted = workers.stream().map(AdminApi.Worker::id).toList();
+        out.print("compacted: " + String.join(", ", compacted), Map.of("workers", compacted));
+    }
+
+    /** Returns the first loop of each worker, which answers for the others. */
+    static List<AdminApi.Worker> selected(List<AdminApi.Worker> all, List<String> ids) throws CommandFailedException {
+        List<AdminApi.Worker> workers = all.stream()
+                .filter(worker -> LoopId.of(worker.id()).isFirst() && (ids.isEmpty() || ids.contains(worker.id())))
+                .toList();
+        for (String id : ids) {
+            if (workers.stream().noneMatch(worker -> worker.id().equals(id))) {
+                throw CommandFailedException.usage("There is no worker '" + id + "'. 'quorate status' lists them.");
+            }
+        }
+        for (AdminApi.Worker worker : workers) {
+            if (!worker.up() || worker.level().orElse(FeatureLevel.FIRST) < FeatureLevel.V0_6) {
+                throw new CommandFailedException("Worker " + worker.id()
+                        + (worker.up() ? " runs a release before 0.6.0" : " is " + worker.status())
+                        + ". Nothing was compacted; name the other workers to compact those.");
+            }
+        }
+        return workers;
+    }
+
+    private static void compact(AdminClient admin, AdminApi.Worker worker)
+            throws RequestFailedException, CommandFailedException {
+        for (long polls = 0; polls < MAX_WAIT.dividedBy(POLL); polls++) {
+            Http.Request request = new Http.Request(polls == 0 ? "POST" : "GET", "/compact", Optional.empty());
+            if (!admin.worker(List.of(worker.address()), request)
+                    .json()
+                    .path("running")
+                    .asBoolean()) {
+                return;
+            }
+            Pause.millis(POLL.toMillis());
+        }
+        throw new CommandFailedException("Worker " + worker.id() + " is still compacting. See its log.");
+    }
+}
