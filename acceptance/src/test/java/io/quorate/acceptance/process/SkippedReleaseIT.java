@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 @Tag("recovery")
 class SkippedReleaseIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
-    private static final String ADVICE = "install 0.4.0 on every node first";
+    private static final String ADVICE = "install 0.5.0 on every node first";
     private static final List<String> KEYS =
             IntStream.range(0, 32).mapToObj(number -> "k" + number).toList();
 
@@ -66,7 +66,7 @@ class SkippedReleaseIT {
                     .untilAsserted(() -> assertThat(cluster.get("w2", "/map").findValues("standalone"))
                             .hasSize(3)
                             .allMatch(JsonNode::isString));
-            assertThat(cluster.endOfStart("w1", earlier)).contains("has format 4");
+            assertThat(cluster.endOfStart("w1", earlier)).contains("has format 5");
         }
     }
 

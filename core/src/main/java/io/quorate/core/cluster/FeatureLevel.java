@@ -40,7 +40,7 @@ public final class FeatureLevel {
     public static final int CURRENT = V0_6;
 
     /** The feature level before the current one, the oldest that may run in one cluster with this one. */
-    public static final int OLDEST_PEER = V0_4;
+    public static final int OLDEST_PEER = V0_5;
 
     private FeatureLevel() {}
 }

@@ -340,6 +340,6 @@ class HeartbeatHttpTest {
                         .orElseThrow())
                 .isInstanceOfSatisfying(
                         Rejected.class,
-                        rejected -> assertThat(rejected.detail()).contains("install 0.4.0"));
+                        rejected -> assertThat(rejected.detail()).contains("install 0.5.0"));
     }
 }
