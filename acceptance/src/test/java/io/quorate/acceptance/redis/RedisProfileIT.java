@@ -139,6 +139,8 @@ class RedisProfileIT {
             assertThat(subscriber.read()).contains("cached:large");
         }
         assertThat(redis.dbSize()).isBetween(94L, 115L);
+        assertThat(Long.parseLong(redis.info("memory").replaceAll("(?s).*?used_memory:(\\d+).*", "$1")))
+                .isBetween(900_000L, 1_200_000L);
         assertThat(cluster.workers())
                 .anySatisfy(worker -> assertThat(cluster.get(worker, "/metrics").body())
                         .containsPattern("quorate_redis_evicted_keys_total [1-9]"));

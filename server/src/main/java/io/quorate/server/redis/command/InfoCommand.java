@@ -27,6 +27,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -44,6 +45,7 @@ final class InfoCommand {
 
     private final List<String> wanted;
     private final StringBuilder text = new StringBuilder();
+    private OptionalLong databaseBytes = OptionalLong.empty();
 
     /** @param wanted the sections in lower case; empty for all */
     private InfoCommand(List<String> wanted) {
@@ -56,8 +58,8 @@ final class InfoCommand {
                 .toList();
         Cluster cluster = client.cluster();
         cluster.requirePartitioning();
-        return Prepared.deferredReply(callback -> {
-            InfoCommand info = new InfoCommand(wanted);
+        InfoCommand info = new InfoCommand(wanted);
+        return Prepared.deferredReply(callback -> info.measureDatabase(client, () -> {
             info.process(client, cluster.status());
             info.clients(client);
             info.resources(client, cluster.status());
@@ -68,7 +70,20 @@ final class InfoCommand {
                     client,
                     counts -> callback.accept(info.keyspace(client.settings(), counts)),
                     () -> callback.accept(info.reply()));
-        });
+        }));
+    }
+
+    /** Operators divide used_memory by maxmemory, so both describe the selected database if it has a limit. */
+    private void measureDatabase(ClientState client, Runnable next) {
+        if (isWanted("memory")
+                && client.settings().config().get().limitOf(client.database()).maxBytes() > 0) {
+            client.registry().keyCount(client.settings().mode()).bytes(client.cluster(), client.database(), bytes -> {
+                databaseBytes = OptionalLong.of(bytes);
+                next.run();
+            });
+        } else {
+            next.run();
+        }
     }
 
     /** Only an explicit INFO keyspace bypasses the cache. The cached counts are for users who may read all keys. */
@@ -181,7 +196,7 @@ final class InfoCommand {
         SizeLimit limit = client.settings().config().get().limitOf(client.database());
         section(
                 "Memory",
-                client.registry().usage().memory()
+                client.registry().usage().memory(databaseBytes)
                         + ProcessUsage.size("maxmemory", limit.maxBytes()) + "maxmemory_policy:"
                         + limit.policy().label() + "\nmem_clients_normal:"
                         + client.settings().memory().usage().bytes() + "\n");

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
@@ -33,6 +34,9 @@ import java.util.stream.IntStream;
 public final class KeyCount {
     public static final long SLOW_THRESHOLD_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final int IDLE_FACTOR = 10;
+
+    /** INFO is a health check, and must not wait long for a partition without a leader. */
+    private static final long SIZE_TIMEOUT_MILLIS = 500;
 
     /** @param expiring the number of keys with a TTL */
     public record Count(int database, long keys, long expiring) {
@@ -49,6 +53,7 @@ public final class KeyCount {
     private final LongSupplier nanos;
     private final List<Consumer<Optional<List<Count>>>> waiting = new ArrayList<>();
     private Optional<List<Count>> known = Optional.empty();
+    private final long[] knownBytes = new long[Databases.COUNT];
     private boolean isCounting;
     private long tookNanos;
     private long endedNanos;
@@ -194,6 +199,27 @@ public final class KeyCount {
                     : databases.subList(1, databases.size());
             scanEach(cluster, others, counted, callback);
         });
+    }
+
+    /** Returns the size that counts toward a database's limit, or the last known one if its leader does not answer. */
+    void bytes(Cluster cluster, int database, LongConsumer callback) {
+        boolean[] isAnswered = {false};
+        Runnable answer = () -> {
+            if (!isAnswered[0]) {
+                isAnswered[0] = true;
+                callback.accept(knownBytes[database]);
+            }
+        };
+        cluster.after(SIZE_TIMEOUT_MILLIS, answer);
+        requests(cluster, List.of(database), false)
+                .ifPresent(requests -> CountRequests.send(requests, cluster::send, replies -> {
+                    replies.counts()
+                            .ifPresent(counts -> knownBytes[database] = counts.stream()
+                                    .filter(KeyCounts::isMarked)
+                                    .mapToLong(KeyCounts::bytes)
+                                    .sum());
+                    answer.run();
+                }));
     }
 
     /** Returns a possibly stale count; empty if none is available within the request timeout. */

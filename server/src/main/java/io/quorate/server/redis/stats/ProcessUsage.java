@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
 /** The memory and CPU time of the whole process, which under {@code quorate up} includes other nodes. */
@@ -38,10 +39,10 @@ public final class ProcessUsage {
         return bytes;
     }
 
-    /** Returns the fields of INFO. */
-    public String memory() {
+    /** Returns the fields of INFO. The size of a database with a limit takes the place of used_memory. */
+    public String memory(OptionalLong databaseBytes) {
         long used = sample();
-        return size("used_memory", used)
+        return size("used_memory", databaseBytes.orElse(used))
                 + size("used_memory_peak", peakBytes)
                 + "used_memory_peak_perc:" + ratio(100 * used, peakBytes) + "%\n"
                 + size("total_system_memory", MACHINE_BYTES)
