@@ -26,6 +26,21 @@ tests:
       - {eval_time: 20m, expr: ALERTS, exp_samples: []}
       - {eval_time: 21m, expr: 'ALERTS{alertstate="firing"}', exp_samples: []}
       - {eval_time: 40m, expr: 'count(ALERTS{alertstate="firing"})', exp_samples: [{value: 16}]}
+  - name: only a database that cannot evict is too full
+    interval: 1m
+    input_series:
+      - {series: 'quorate_redis_database_bytes{database="0"}', values: 500+0x20}
+      - {series: 'quorate_redis_database_bytes{database="1"}', values: 80+0x10 95+0x10}
+      - {series: 'quorate_redis_database_limit_bytes{database="1",policy="noeviction"}', values: 100+0x20}
+      - {series: 'quorate_redis_database_bytes{database="2"}', values: 102+0x20}
+      - {series: 'quorate_redis_database_limit_bytes{database="2",policy="allkeys-lru"}', values: 100+0x20}
+      - {series: 'quorate_redis_database_bytes{database="3"}', values: 98+0x10 102+0x10}
+      - {series: 'quorate_redis_database_limit_bytes{database="3",policy="volatile-ttl"}', values: 100+0x20}
+    promql_expr_test:
+      - {eval_time: 10m, expr: 'ALERTS{alertname="QuorateDatabaseFull"}', exp_samples: []}
+      - eval_time: 20m
+        expr: count by (database) (ALERTS{alertname="QuorateDatabaseFull",alertstate="firing"})
+        exp_samples: [{labels: '{database="1"}', value: 1}, {labels: '{database="3"}', value: 1}]
   - name: one of several clusters loses all controllers
     interval: 1m
     input_series:

@@ -47,6 +47,14 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations: {summary: "A disk is nearly full, and its worker rejects new values."}
+      # A database that evicts is meant to be full. It exceeds its limit for long only if no key with a TTL is left.
+      - alert: QuorateDatabaseFull
+        expr: >-
+          quorate_redis_database_bytes / ignoring (policy) quorate_redis_database_limit_bytes{policy="noeviction"} > 0.9
+          or quorate_redis_database_bytes / ignoring (policy) quorate_redis_database_limit_bytes{policy=~"volatile-.*"} > 1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "Redis database {{ $labels.database }} is near its size limit, and has no keys that it may evict."}
       - alert: QuorateStoreBehind
         expr: avg_over_time(quorate_store_backlog_ratio[5m]) > 0.25
         for: 10m

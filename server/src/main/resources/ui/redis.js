@@ -65,7 +65,7 @@ export function RedisDatabases() {
   const polled = usePoll(() => getJson("/admin/databases"), DATABASE_POLL_MILLIS);
   return html`<${Card} title="Databases" name="databases" aside=${html`<p class="hint">By the numbers that Redis clients use</p>`}>
     <${PollStatus} polled=${polled} />
-    <${Table} label="Sizes of the databases" columns=${["Database", "Partition", "Keys", "Size", "Limit", "Policy"]}>
+    <${Table} label="Sizes of the databases" columns=${["Database", "Partition", "Keys", "Size", "Limit", "Policy", "Used"]}>
       ${polled.value?.databases.map(({ database, partition, keys, bytes, maxBytes, policy }) => html`<tr key=${database}>
         <th scope="row">${database}</th>
         <td class="numbers">${partition ?? "all"}</td>
@@ -73,6 +73,7 @@ export function RedisDatabases() {
         <td class="numbers">${bytes === undefined ? "–" : byteSize(bytes)}</td>
         <td class="numbers">${maxBytes ? byteSize(maxBytes) : "none"}</td>
         <td class="nowrap">${maxBytes ? policy : "–"}</td>
+        <td class="numbers">${maxBytes && bytes !== undefined ? `${Math.floor((100 * bytes) / maxBytes)}%` : "–"}</td>
       </tr>`)}
     <//>
   <//>`;

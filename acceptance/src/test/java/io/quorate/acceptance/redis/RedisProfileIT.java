@@ -141,6 +141,10 @@ class RedisProfileIT {
         assertThat(redis.dbSize()).isBetween(94L, 115L);
         assertThat(Long.parseLong(redis.info("memory").replaceAll("(?s).*?used_memory:(\\d+).*", "$1")))
                 .isBetween(900_000L, 1_200_000L);
+        assertThat(cluster.get("c1", "/metrics").body())
+                .contains("quorate_redis_database_limit_bytes{database=\"5\",policy=\"allkeys-lru\"} 1048576")
+                .containsPattern("quorate_redis_database_bytes\\{database=\"5\"} (9\\d{5}|1[01]\\d{5})\\.");
+        assertThat(run(cluster, 0, "database list")).containsPattern("allkeys-lru +(9\\d|10\\d)%");
         assertThat(cluster.workers())
                 .anySatisfy(worker -> assertThat(cluster.get(worker, "/metrics").body())
                         .containsPattern("quorate_redis_evicted_keys_total [1-9]"));

@@ -43,7 +43,7 @@ public final class DatabaseCommands extends CommandGroup {
 
     private static void list(AdminClient admin, Output out) throws RequestFailedException {
         AdminApi.DatabaseList list = admin.get(ROUTE, AdminApi.DatabaseList.class);
-        Table table = new Table("DATABASE", "PARTITION", "KEYS", "SIZE", "LIMIT", "POLICY");
+        Table table = new Table("DATABASE", "PARTITION", "KEYS", "SIZE", "LIMIT", "POLICY", "USED");
         for (AdminApi.Database each : list.databases()) {
             table.row(
                     Integer.toString(each.database()),
@@ -51,7 +51,12 @@ public final class DatabaseCommands extends CommandGroup {
                     each.keys().map(Object::toString).orElse("?"),
                     each.bytes().map(DatabaseCommands::size).orElse("?"),
                     each.maxBytes() == 0 ? "-" : size(each.maxBytes()),
-                    each.maxBytes() == 0 ? "-" : each.policy());
+                    each.maxBytes() == 0 ? "-" : each.policy(),
+                    each.maxBytes() == 0
+                            ? "-"
+                            : each.bytes()
+                                    .map(bytes -> 100 * bytes / each.maxBytes() + "%")
+                                    .orElse("?"));
         }
         out.print(table.toString(), list);
         if (list.databases().getFirst().keys().isEmpty()) {

@@ -163,8 +163,13 @@ public final class ControllerHttp {
                         NONE,
                         exchange -> probes.ready(exchange, service.status().checks())),
                 get("/rolloutz", NONE, this::rollout),
-                get("/metrics", MONITOR, probes::metrics),
+                get("/metrics", MONITOR, exchange -> redis.beforeScrape(exchange, () -> probes.metrics(exchange))),
                 get("/openapi.json", NONE, new OpenApi("controller")::handle));
+    }
+
+    /** The Redis databases as they were counted for the scrape in progress. */
+    public List<AdminApi.Database> scrapedDatabases() {
+        return redis.scraped();
     }
 
     private List<Route> consoleRoutes() {

@@ -29,6 +29,7 @@ final class RedisHandler {
     private final ControllerService service;
     private final NodeHttpClient upstream;
     private final RedisConfigChanges changes;
+    private List<AdminApi.Database> scraped = List.of();
 
     RedisHandler(ControllerService service, NodeHttpClient upstream, RedisConfigChanges changes) {
         this.service = service;
@@ -85,7 +86,28 @@ final class RedisHandler {
         DatabaseCounts.fetch(service, upstream, exchange.guarded(counts -> respond(exchange, counts)));
     }
 
+    /** Counts the databases for the metrics. A count involves every leader, so a cluster without limits has none. */
+    void beforeScrape(Exchange exchange, Runnable scrape) {
+        if (!service.status().active() || service.redisConfig().limits().isEmpty()) {
+            scraped = List.of();
+            scrape.run();
+            return;
+        }
+        DatabaseCounts.fetch(service, upstream, exchange.guarded(counts -> {
+            scraped = list(counts);
+            scrape.run();
+        }));
+    }
+
+    List<AdminApi.Database> scraped() {
+        return scraped;
+    }
+
     private void respond(Exchange exchange, DatabaseCounts counts) {
+        JsonBody.respond(exchange, new AdminApi.DatabaseList(list(counts)));
+    }
+
+    private List<AdminApi.Database> list(DatabaseCounts counts) {
         int mapping = service.redisDatabase();
         List<AdminApi.Database> databases = new ArrayList<>();
         for (int number = 0; number < Databases.COUNT; number++) {
@@ -105,6 +127,6 @@ final class RedisHandler {
                         limit.policy().label()));
             }
         }
-        JsonBody.respond(exchange, new AdminApi.DatabaseList(databases));
+        return databases;
     }
 }

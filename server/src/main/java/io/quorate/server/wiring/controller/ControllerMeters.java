@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.quorate.core.cluster.LoopId;
+import io.quorate.server.http.controller.AdminApi;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -18,12 +19,20 @@ public final class ControllerMeters {
     private final MeterRegistry registry;
     private final List<Meter> clusterMeters = new ArrayList<>();
     private final MultiGauge degraded;
+    private final MultiGauge databaseBytes;
+    private final MultiGauge databaseLimits;
     private ControllerMetrics latest = ControllerMetrics.STANDBY;
 
     public ControllerMeters(MeterRegistry registry) {
         this.registry = registry;
         this.degraded = MultiGauge.builder("quorate.worker.degraded")
                 .description("1 for each degraded worker; the cause is its disk or its network.")
+                .register(registry);
+        this.databaseBytes = MultiGauge.builder("quorate.redis.database.bytes")
+                .description("Size of each Redis database, by its clients' number. Reported while any has a limit.")
+                .register(registry);
+        this.databaseLimits = MultiGauge.builder("quorate.redis.database.limit.bytes")
+                .description("Size limit of each Redis database that has one.")
                 .register(registry);
         gauge("quorate.controller.active", "1 if this controller is the active one.", now -> now.active() ? 1 : 0);
     }
@@ -37,6 +46,7 @@ public final class ControllerMeters {
                 .map(worker -> MultiGauge.Row.of(
                         Tags.of("worker", worker.worker(), "cause", worker.diskIsSlow() ? "disk" : "network"), 1))
                 .toList());
+        updateDatabases(metrics.databases());
         if (!metrics.active()) {
             clusterMeters.forEach(registry::remove);
             clusterMeters.clear();
@@ -44,6 +54,20 @@ public final class ControllerMeters {
             addClusterMeters();
             addMaintenanceMeters();
         }
+    }
+
+    private void updateDatabases(List<AdminApi.Database> databases) {
+        List<MultiGauge.Row<?>> sizes = new ArrayList<>();
+        List<MultiGauge.Row<?>> limits = new ArrayList<>();
+        for (AdminApi.Database each : databases) {
+            Tags tags = Tags.of("database", Integer.toString(each.database()));
+            each.bytes().ifPresent(bytes -> sizes.add(MultiGauge.Row.of(tags, bytes)));
+            if (each.maxBytes() > 0) {
+                limits.add(MultiGauge.Row.of(tags.and("policy", each.policy()), each.maxBytes()));
+            }
+        }
+        databaseBytes.register(sizes, true);
+        databaseLimits.register(limits, true);
     }
 
     private void addClusterMeters() {

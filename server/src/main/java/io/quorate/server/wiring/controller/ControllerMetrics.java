@@ -5,6 +5,7 @@ import io.quorate.core.port.BackupService;
 import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.ControllerService.ClusterView;
 import io.quorate.core.port.ControllerService.ControllerStatus;
+import io.quorate.server.http.controller.AdminApi;
 import java.util.Collections;
 import java.util.List;
 
@@ -28,12 +29,27 @@ public record ControllerMetrics(
         long clockSkewMillis,
         ControllerService.Maintenance maintenance,
         BackupService.Status backup,
-        List<ControllerService.WorkerView> workers) {
+        List<ControllerService.WorkerView> workers,
+        List<AdminApi.Database> databases) {
     public static final ControllerMetrics STANDBY = new ControllerMetrics(
-            false, 0, 0, 0, 0, 0, 0, 0, 0, 0, ControllerService.Maintenance.NONE, BackupService.Status.NONE, List.of());
+            false,
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
+            ControllerService.Maintenance.NONE,
+            BackupService.Status.NONE,
+            List.of(),
+            List.of());
 
     /** Must be called on the controller's event loop. */
-    static ControllerMetrics of(ControllerService controller, BackupService backups) {
+    static ControllerMetrics of(
+            ControllerService controller, BackupService backups, List<AdminApi.Database> databases) {
         ControllerStatus status = controller.status();
         if (!status.active()) {
             return STANDBY;
@@ -58,6 +74,7 @@ public record ControllerMetrics(
                         .orElse(0),
                 controller.maintenance(),
                 backups.status(),
-                workers);
+                workers,
+                databases);
     }
 }

@@ -213,7 +213,8 @@ public final class ControllerNode {
                 secure.nodes(),
                 secure::mayReport,
                 settings,
-                () -> metrics.apply(ControllerMetrics.of(opened, coordinator)),
+                () -> metrics.apply(ControllerMetrics.of(
+                        opened, coordinator, Objects.requireNonNull(http).scrapedDatabases())),
                 meter);
         return http.start();
     }

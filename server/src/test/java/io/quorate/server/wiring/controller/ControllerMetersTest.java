@@ -32,6 +32,7 @@ class ControllerMetersTest {
                     new ControllerService.Maintenance(
                             List.of("w1", "w2"), List.of(), true, List.of(), List.of(), List.of("a warning")),
                     BackupService.Status.NONE,
+                    List.of(),
                     List.of()));
             assertThat(telemetry.scrape())
                     .contains(
