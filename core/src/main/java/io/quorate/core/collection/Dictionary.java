@@ -159,6 +159,11 @@ public final class Dictionary {
      * @param cursor unsigned; 0 at the start
      */
     public Scanned scan(long cursor, long count) {
+        return scan(cursor, count, 1);
+    }
+
+    /** @param step the next cursor is a multiple of this */
+    public Scanned scan(long cursor, long count, long step) {
         if (!isHashed) {
             return new Scanned(0, range(0, size()));
         }
@@ -166,7 +171,8 @@ public final class Dictionary {
         if (count >= size() - from) {
             return new Scanned(0, range(from, size()));
         }
-        long next = new ByteUnpacker(tree.get(from + count - 1).key()).bigEndian(HASH_BYTES) + 1;
+        long last = new ByteUnpacker(tree.get(from + count - 1).key()).bigEndian(HASH_BYTES);
+        long next = (last / step + 1) * step;
         long to = rankOfHash(next);
         return new Scanned(to == size() ? 0 : next, range(from, to));
     }

@@ -32,7 +32,11 @@ public record PeerQuery(Kind kind, List<Bytes> arguments) {
         /** Closes the connections that match the filters of CLIENT KILL, and returns their number. */
         KILL_CLIENTS,
         /** Returns the lines of MONITOR since the sender's previous query. */
-        MONITOR
+        MONITOR,
+        /** From feature level 7, like the kinds after it. Stores the positions of SCAN cursors. */
+        STORE_CURSORS,
+        /** Returns the position of a SCAN cursor, given the database and the cursor, or null. */
+        FETCH_CURSOR
     }
 
     public PeerQuery {

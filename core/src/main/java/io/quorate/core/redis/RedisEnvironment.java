@@ -59,6 +59,16 @@ public interface RedisEnvironment {
         return Optional.empty();
     }
 
+    /** Returns the key at which a SCAN cursor continues, if this worker knows it. */
+    default Optional<Bytes> scanPosition(int database, long cursor) {
+        return Optional.empty();
+    }
+
+    /** Returns the SCAN cursor that follows {@code previous}, 0 if {@code next} is empty, or empty if the worker keeps none. */
+    default Optional<Long> scanCursor(int database, long previous, Optional<Bytes> next) {
+        return Optional.empty();
+    }
+
     /** Audits a command that the user's roles do not allow. */
     default void denied(String user, String command) {}
 

@@ -203,7 +203,7 @@ class DatabaseBatchesTest extends RedisScenario {
         } while (!cursor.equals("0"));
         assertThat(found).isEqualTo(keys);
         assertThat(calls).isEqualTo(3);
-        assertThat(call(1, "SCAN 17")).isEqualTo("ERR invalid cursor");
+        assertThat(call(1, "SCAN x")).isEqualTo("ERR invalid cursor");
         assertThat(call(0, "SCAN 0")).startsWith("ERR a script cannot list the keys of database 0");
     }
 

@@ -130,6 +130,7 @@ class ClusterPortTest {
         String cursor = call("SCAN 0 COUNT 1").replace(" {b}1", "");
         workers.lead(_ -> "w1");
         assertThat(call("SCAN " + cursor)).startsWith("-ERR slots have moved");
+        assertThat(call("SCAN " + cursor)).as("a stored cursor starts again").contains("{b}1 {b}2");
     }
 
     /** Subscribes to {@code a} in all three ways, at two loops of w1, at w2, and at a worker without a cluster port. */

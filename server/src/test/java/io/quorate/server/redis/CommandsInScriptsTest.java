@@ -67,14 +67,11 @@ class CommandsInScriptsTest {
     }
 
     @Test
-    void aRoundedCursorThatIsAmbiguousOrOfAnotherRunIsAnError() {
+    void aRoundedCursorThatIsAmbiguousIsAnError() {
         store("k", 2_500);
         assertThat(eval("local c = redis.call('SCAN', 0)[1] redis.call('SCAN', redis.call('SCAN', 0)[1])"
                         + " return redis.call('SCAN', tonumber(c))"))
                 .startsWith("-ERR the rounded cursor stands for several positions");
-        String rounded =
-                eval("return tostring(tonumber(redis.call('SCAN', 0)[1]))").split(" ", 2)[1];
-        assertThat(eval("return redis.call('SCAN', '" + rounded + "')")).startsWith("-ERR invalid cursor");
     }
 
     @Test

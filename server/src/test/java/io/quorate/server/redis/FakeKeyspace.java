@@ -106,6 +106,7 @@ final class FakeKeyspace implements WorkerService {
 
     int acks = 2;
     int level = FeatureLevel.CURRENT;
+    RedisEnvironment environment = RedisEnvironment.NONE;
     boolean knowsCounts = true;
     int partitions = PARTITIONS;
     Optional<ClusterMap> map = Optional.empty();
@@ -276,7 +277,7 @@ final class FakeKeyspace implements WorkerService {
                     System.currentTimeMillis(),
                     request.maxValueBytes(),
                     current,
-                    RedisEnvironment.NONE);
+                    environment);
             Keyspace keyspace = new Keyspace(context, new Stored());
             replies.add(new Interpreter(keyspace).run(atomicCommand, scope));
             if (!keyspace.budget().isExceeded()) {

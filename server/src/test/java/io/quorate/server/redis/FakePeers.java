@@ -1,5 +1,6 @@
 package io.quorate.server.redis;
 
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.ClusterMap;
@@ -40,6 +41,11 @@ final class FakePeers implements Scheduler {
     final Set<String> frozen = new HashSet<>();
 
     boolean dropsQueries;
+    int level = FeatureLevel.CURRENT;
+
+    /** Replaces the map that has only {@link #leader}. */
+    Optional<ClusterMap> map = Optional.empty();
+
     Optional<String> leader = Optional.empty();
     int queries;
     int feedRequests;
@@ -147,7 +153,12 @@ final class FakePeers implements Scheduler {
                             0,
                             new PartitionRoute(
                                     0, 1, Optional.of(member), 1, new Configuration(List.of(member), 1), List.of())));
-            return new ClusterMap(1, Optional.empty(), 1, 1, 1, routes, addresses);
+            return map.orElse(new ClusterMap(1, Optional.empty(), 1, 1, 1, routes, addresses));
+        }
+
+        @Override
+        public int level() {
+            return level;
         }
 
         @Override

@@ -186,14 +186,6 @@ class KeyCommandsTest {
     }
 
     @Test
-    void anExpiredCursorIsAnError() {
-        long own = new ScanPositions(System::nanoTime, (_, _, _) -> {})
-                .store("w1", new ScanPositions.Position(0, Bytes.EMPTY, (short) 0));
-        assertThat(connection.call("SCAN " + own)).startsWith("-ERR this SCAN cursor is not kept any more");
-        assertThat(connection.call("SCAN 17")).startsWith("-ERR this SCAN cursor is not kept any more");
-    }
-
-    @Test
     void aCursorOfAnotherWorkerIsFetchedFromThatWorker() {
         cluster.store("{t}a", "v");
         cluster.store("{t}b", "v");

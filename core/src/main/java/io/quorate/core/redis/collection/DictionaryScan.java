@@ -1,5 +1,6 @@
 package io.quorate.core.redis.collection;
 
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.Dictionary;
 import io.quorate.core.collection.Item;
@@ -28,6 +29,14 @@ final class DictionaryScan {
     private static final int COMPACT_MEMBERS = 128;
     private static final int COMPACT_ELEMENT_BYTES = 64;
 
+    /**
+     * From feature level 7, a cursor is the upper 21 bits of a hash, at the top of the positive 32-bit integers. Any other
+     * number comes from Redis or from an earlier release, and starts the iteration again.
+     */
+    private static final long FIRST_CURSOR = (1L << 31) - (1L << 21);
+
+    private static final long HASHES_PER_CURSOR = 1L << 11;
+
     private record Options(Predicate<Item> filter, long count, boolean omitsValues) {}
 
     private DictionaryScan() {}
@@ -41,8 +50,10 @@ final class DictionaryScan {
             Options options = dictionary.size() == 0
                     ? new Options(_ -> true, DEFAULT_COUNT, false)
                     : options(type, arguments, keyspace.budget());
-            Dictionary.Scanned found =
-                    dictionary.scan(cursor, cursor == 0 && isCompact(type, dictionary) ? MAX_COUNT : options.count());
+            long count = cursor == 0 && isCompact(type, dictionary) ? MAX_COUNT : options.count();
+            Dictionary.Scanned found = keyspace.partition().level() >= FeatureLevel.V0_6
+                    ? scan(dictionary, cursor, count)
+                    : dictionary.scan(cursor, count);
             List<Item> items = found.items().stream().filter(options.filter()).toList();
             if (type == CollectionType.HASH) {
                 items = StoredHash.open(keyspace, arguments.at(1)).unexpired(items);
@@ -56,6 +67,14 @@ final class DictionaryScan {
                     Reply.bulk(Long.toString(found.cursor())),
                     new Reply.Array(options.omitsValues() ? Elements.bulks(items, Item::key) : format.apply(items))));
         };
+    }
+
+    private static Dictionary.Scanned scan(Dictionary dictionary, long cursor, long count) {
+        long hash = cursor < FIRST_CURSOR || cursor > Integer.MAX_VALUE ? 0 : (cursor - FIRST_CURSOR) * HASHES_PER_CURSOR;
+        Dictionary.Scanned found = dictionary.scan(hash, count, HASHES_PER_CURSOR);
+        return found.cursor() == 0
+                ? found
+                : new Dictionary.Scanned(FIRST_CURSOR + found.cursor() / HASHES_PER_CURSOR, found.items());
     }
 
     /** Whether Redis would have a listpack or intset, which it returns in one page. Applications rely on that. */

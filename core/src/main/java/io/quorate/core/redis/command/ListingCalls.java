@@ -1,5 +1,7 @@
 package io.quorate.core.redis.command;
 
+import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
 import io.quorate.api.ScanRequest;
@@ -29,7 +31,7 @@ public final class ListingCalls {
     /** SCAN examines at least this many keys, because each page makes the atomic command run again. */
     private static final int MIN_SCAN_KEYS = 1_000;
 
-    /** A cursor is these bytes and the next key, as a decimal number. It therefore needs no state. */
+    /** Unless the worker keeps positions, a cursor is these bytes and the next key, as a decimal number. */
     private static final Bytes CURSOR_PREFIX = Bytes.utf8("position");
 
     static final int MAX_CURSOR_DIGITS = 3 * Limits.MAX_KEY_BYTES;
@@ -88,7 +90,15 @@ public final class ListingCalls {
     }
 
     private static Reply scan(Arguments arguments, Keyspace keyspace) throws CommandException {
-        Bytes from = position(arguments.at(1)).orElseThrow(() -> new CommandException("ERR invalid cursor"));
+        RedisEnvironment environment = keyspace.context().environment();
+        int database = keyspace.context().database();
+        Optional<Bytes> spelled = position(arguments.at(1));
+        long cursor = spelled.isPresent()
+                ? 0
+                : ScanOptions.cursor(arguments.at(1), keyspace.partition().level() >= FeatureLevel.V0_6);
+        // An unknown cursor starts again, which may repeat keys but misses none.
+        Bytes from =
+                spelled.or(() -> environment.scanPosition(database, cursor)).orElse(Bytes.EMPTY);
         ScanOptions options = ScanOptions.of(arguments);
         List<Reply.Bulk> found = new ArrayList<>();
         Optional<Bytes> next = addPage(found, options.glob(), from, Math.max(MIN_SCAN_KEYS, options.count()), keyspace);
@@ -96,8 +106,13 @@ public final class ListingCalls {
             found.removeIf(
                     key -> keyspace.stored(key.bytes()).filter(options::admits).isEmpty());
         }
+        String nextCursor = environment
+                .scanCursor(database, cursor, next)
+                .map(String::valueOf)
+                .or(() -> next.map(ListingCalls::cursor))
+                .orElse("0");
         return new Reply.Array(
-                List.of(Reply.bulk(next.map(ListingCalls::cursor).orElse("0")), new Reply.Array(List.copyOf(found))));
+                List.of(Reply.bulk(nextCursor), new Reply.Array(List.copyOf(found))));
     }
 
     /** Adds the matching keys of a page; returns the start of the next page. */
@@ -123,7 +138,7 @@ public final class ListingCalls {
         return new BigInteger(bytes).toString();
     }
 
-    /** Returns empty for an invalid cursor. */
+    /** Returns the key that a cursor spells out, if it does. */
     static Optional<Bytes> position(Bytes cursor) {
         String text = new String(cursor.toArray(), StandardCharsets.ISO_8859_1);
         if (text.equals("0")) {

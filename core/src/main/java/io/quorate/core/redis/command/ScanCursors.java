@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * SCAN for one run of a script, which may convert a cursor to a Lua number. That keeps little more than the cursor's
- * length, so a rounded cursor stands for the one that a call with the same filter has returned and that is still unused.
+ * SCAN for one run of a script, which may round a cursor: with {@code %g}, or with {@code tonumber} if the cursor spells
+ * out its key. A rounded cursor stands for the one that a call with the same filter has returned and that is still unused.
  */
 final class ScanCursors implements LeaderCommand {
 
@@ -60,7 +60,8 @@ final class ScanCursors implements LeaderCommand {
     }
 
     private Bytes use(Bytes given, List<Bytes> filter) throws CommandException {
-        boolean isExact = ListingCalls.position(given).isPresent();
+        boolean isExact = Arguments.number(given).filter(cursor -> cursor >= 0).isPresent()
+                || ListingCalls.position(given).isPresent();
         double number = isExact ? Double.NaN : number(given);
         List<Issued> matches = unused.stream()
                 .filter(issued -> issued.filter().equals(filter))

@@ -1,5 +1,7 @@
 package io.quorate.core.redis.command;
 
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
 import io.quorate.api.Bytes;
 import io.quorate.api.ScanRequest;
 import io.quorate.api.Value;
@@ -17,6 +19,34 @@ import java.util.Optional;
  */
 public record ScanOptions(Glob glob, int count, Optional<String> type) {
     private static final int DEFAULT_COUNT = 10;
+
+    /** What {@link #cursor} returns for a number that no worker keeps a position for. */
+    public static final long FOREIGN_CURSOR = -1;
+
+    private static final Pattern INTEGER = Pattern.compile("-?\\d+");
+
+    /** How a double prints a number of more than 10 digits. */
+    private static final Pattern ROUNDED = Pattern.compile("\\d(\\.\\d+)?E\\+?[1-9]\\d{1,2}|INF(INITY)?");
+
+    private static final int MAX_EXACT_DIGITS = 18;
+
+    /**
+     * Parses the cursor of SCAN. A program may have stored one of Redis or of an earlier release, and may have rounded it.
+     *
+     * @param isSmall whether the next cursor will be a 32-bit integer. If not, it would be rounded too, without end.
+     */
+    public static long cursor(Bytes given, boolean isSmall) throws CommandException {
+        String text = given.length() > ListingCalls.MAX_CURSOR_DIGITS
+                ? ""
+                : new String(given.toArray(), StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT);
+        if (INTEGER.matcher(text).matches() && text.length() <= MAX_EXACT_DIGITS) {
+            return Math.max(FOREIGN_CURSOR, Long.parseLong(text));
+        }
+        if (isSmall && (INTEGER.matcher(text).matches() || ROUNDED.matcher(text).matches())) {
+            return FOREIGN_CURSOR;
+        }
+        throw new CommandException("ERR invalid cursor");
+    }
 
     public static ScanOptions of(Arguments arguments) throws CommandException {
         Glob glob = new Glob(Bytes.utf8("*"));

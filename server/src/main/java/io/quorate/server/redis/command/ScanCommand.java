@@ -1,5 +1,6 @@
 package io.quorate.server.redis.command;
 
+import io.quorate.server.redis.peers.SharedCursors;
 import io.quorate.api.Bytes;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
@@ -25,18 +26,12 @@ import java.util.function.Consumer;
 
 /**
  * SCAN: iterates over the partitions in sequence, and over each partition in key order. A key that exists throughout
- * the iteration is returned exactly once.
+ * the iteration is returned exactly once, unless a cursor is unknown. The iteration then starts again.
  */
 final class ScanCommand {
 
     /** Limits the partitions per call, so that a scan of empty partitions returns promptly. */
     private static final int MAX_PARTITIONS = 64;
-
-    private static final Reply.ErrorReply CURSOR_EXPIRED =
-            Errors.failure("ERR this SCAN cursor is not kept any more (a worker keeps "
-                    + ScanPositions.SLOTS + " of them, for " + ScanPositions.TTL_MINUTES
-                    + " minutes, and none over a restart):"
-                    + " begin again with 0");
 
     private static final Reply.ErrorReply SLOTS_MOVED = Errors.failure(
             "ERR slots have moved between the masters, so this SCAN could miss keys: begin again with 0 at every master, or use CLUSTERSCAN");
@@ -45,6 +40,9 @@ final class ScanCommand {
     private final short layout;
     private final DatabaseScans scans;
     private final ScanPositions positions;
+    private final SharedCursors cursors;
+    private final int database;
+    private final long cursor;
     private final ScanOptions options;
     private final Consumer<Reply> callback;
     private final List<Reply> found = new ArrayList<>();
@@ -52,7 +50,10 @@ final class ScanCommand {
     private int partitionsLeft = MAX_PARTITIONS;
 
     private ScanCommand(
-            ClientState client, DatabaseScans scans, ScanOptions options, short layout, Consumer<Reply> callback) {
+            ClientState client, DatabaseScans scans, long cursor, ScanOptions options, short layout, Consumer<Reply> callback) {
+        this.cursors = client.shared().cursors();
+        this.database = client.database();
+        this.cursor = cursor;
         this.layout = layout;
         this.scans = scans;
         this.cluster = client.cluster();
@@ -73,29 +74,22 @@ final class ScanCommand {
     /** @param layout see {@link ScanPositions.Position} */
     static Prepared of(Arguments arguments, ClientState client, DatabaseScans scans, short layout)
             throws CommandException {
-        long cursor = cursor(arguments.at(1));
+        long cursor = ScanOptions.cursor(arguments.at(1), client.shared().cursors().isEnabled());
         ScanOptions options = ScanOptions.of(arguments);
         if (!scans.isPossible(options.glob().prefix())) {
             return Prepared.ofReply(reply(0, List.of()));
         }
-        Prepared.Work scan = callback -> new ScanCommand(client, scans, options, layout, callback).find(cursor);
+        Prepared.Work scan = callback -> new ScanCommand(client, scans, cursor, options, layout, callback).find();
         return Prepared.inTurn(client.registry().pages, client, scan);
     }
 
-    private static long cursor(Bytes given) throws CommandException {
-        String text = new String(given.toArray(), StandardCharsets.ISO_8859_1);
-        if (!text.matches("\\d{1,18}")) {
-            throw new CommandException("ERR invalid cursor");
-        }
-        return Long.parseLong(text);
-    }
-
-    private void find(long cursor) {
-        String self = cluster.status().worker();
-        if (cursor == 0) {
-            start();
-        } else if (ScanPositions.belongsTo(self, cursor)) {
-            positions.find(cursor).ifPresentOrElse(this::scanPartition, () -> callback.accept(CURSOR_EXPIRED));
+    private void find() {
+        if (cursor <= 0) {
+            resume(Optional.empty());
+        } else if (SharedCursors.isInRange(cursor)) {
+            cursors.fetch(database, cursor, this::resume);
+        } else if (ScanPositions.belongsTo(cluster.status().worker(), cursor)) {
+            resume(positions.find(cursor));
         } else {
             Deque<String> addresses = new ArrayDeque<>();
             cluster.map().workers().forEach((worker, address) -> {
@@ -103,39 +97,41 @@ final class ScanCommand {
                     addresses.add(address.http());
                 }
             });
-            fetchPosition(addresses, cursor);
+            fetchPosition(addresses);
         }
     }
 
-    private void fetchPosition(Deque<String> addresses, long cursor) {
+    private void fetchPosition(Deque<String> addresses) {
         if (addresses.isEmpty()) {
-            callback.accept(CURSOR_EXPIRED);
+            resume(Optional.empty());
             return;
         }
         positions.source().fetch(addresses.removeFirst(), cursor, response -> {
-            switch (response) {
-                case PositionSource.Result.Unreachable _ ->
-                    callback.accept(Errors.failure(
-                            "TRYAGAIN the worker that keeps this SCAN cursor does not answer: if it stays away, begin"
-                                    + " again with 0"));
-                case PositionSource.Result.Known(Optional<Bytes> position) ->
-                    position.map(ScanPositions.Position::decoded)
-                            .ifPresentOrElse(this::scanPartition, () -> fetchPosition(addresses, cursor));
+            if (response instanceof PositionSource.Result.Known(Optional<Bytes> position) && position.isPresent()) {
+                resume(position.map(ScanPositions.Position::decoded));
+            } else {
+                fetchPosition(addresses);
             }
         });
     }
 
-    /** Starts at the first partition, or at the only matching one if the prefix contains a complete hash tag. */
-    private void start() {
-        var only = scans.partitionOf(options.glob().prefix());
-        scanPartition(new ScanPositions.Position(only.orElse(0), Bytes.EMPTY, layout));
+    /** Without a position, it starts at the first partition, or at the only one that a hash tag in the prefix allows. */
+    private void resume(Optional<ScanPositions.Position> known) {
+        var start = new ScanPositions.Position(
+                scans.partitionOf(options.glob().prefix()).orElse(0), Bytes.EMPTY, layout);
+        ScanPositions.Position position = known.orElse(start);
+        if (position.layout() == layout) {
+            scanPartition(position);
+            return;
+        }
+        if (SharedCursors.isInRange(cursor)) {
+            // A program that has stored the cursor will send it again.
+            cursors.move(database, cursor, start);
+        }
+        callback.accept(SLOTS_MOVED);
     }
 
     private void scanPartition(ScanPositions.Position position) {
-        if (position.layout() != layout) {
-            callback.accept(SLOTS_MOVED);
-            return;
-        }
         ScanRequest request = new ScanRequest(
                 position.partition(),
                 options.glob().prefix(),
@@ -199,8 +195,10 @@ final class ScanCommand {
 
     private void reply(Optional<ScanPositions.Position> next) {
         String self = cluster.status().worker();
-        callback.accept(
-                reply(next.map(position -> positions.store(self, position)).orElse(0L), found));
+        long nextCursor = cursors.isEnabled()
+                ? cursors.advance(database, cursor, next)
+                : next.map(position -> positions.store(self, position)).orElse(0L);
+        callback.accept(reply(nextCursor, found));
     }
 
     private static Reply reply(long cursor, List<Reply> keys) {

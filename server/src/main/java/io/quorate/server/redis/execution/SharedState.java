@@ -1,5 +1,6 @@
 package io.quorate.server.redis.execution;
 
+import io.quorate.server.redis.peers.SharedCursors;
 import io.quorate.core.message.FeedOutcome;
 import io.quorate.core.message.FeedRequest;
 import io.quorate.core.redis.ScriptEngine;
@@ -22,6 +23,7 @@ import java.util.function.Consumer;
 public record SharedState(
         PeerQueries peers,
         SharedScripts scripts,
+        SharedCursors cursors,
         Subscriptions subscriptions,
         Tracking tracking,
         Monitors monitors,
@@ -37,6 +39,7 @@ public record SharedState(
         return new SharedState(
                 peers,
                 new SharedScripts(engine, peers),
+                new SharedCursors(peers),
                 new Subscriptions(
                         leaders,
                         new SubscriptionCounts(peers, scheduler, 2 * maxUnsentBytes),

@@ -43,6 +43,9 @@ public final class PeerQueries {
     public interface Network {
         ClusterMap map();
 
+        /** The cluster's feature level. */
+        int level();
+
         /** Returns false if the message was dropped. */
         boolean send(String worker, Message.Query query);
 
@@ -85,6 +88,14 @@ public final class PeerQueries {
         return self;
     }
 
+    public ClusterMap map() {
+        return network.map();
+    }
+
+    public int level() {
+        return network.level();
+    }
+
     /** A kind without a handler is answered with null. */
     public void serve(PeerQuery.Kind kind, Handler handler) {
         handlers.put(kind, handler);
@@ -92,7 +103,7 @@ public final class PeerQueries {
 
     /** Calls the listener for a worker that may have missed queries, once it can be reached again. */
     public void onMissed(Consumer<String> listener) {
-        onMissed = listener;
+        onMissed = onMissed.andThen(listener);
     }
 
     public boolean isConnected(String worker) {

@@ -12,16 +12,16 @@ import java.util.function.LongSupplier;
 import java.util.zip.CRC32C;
 
 /**
- * A fixed-size table that maps SCAN cursors to positions. Confined to the event loop.
+ * A fixed-size table that maps SCAN cursors to positions until {@link SharedCursors} is enabled. Confined to the event loop.
  *
  * <p>A cursor is below 2^53, so that every language represents it exactly. From the top, it has 24 bits of the worker
  * id's hash, a 16-bit nonce that detects a reused slot, and the 13-bit slot number.
  */
 public final class ScanPositions {
     /** When the table is full, the oldest position is evicted. */
-    public static final int SLOTS = 8_192;
+    private static final int SLOTS = 8_192;
 
-    public static final long TTL_MINUTES = 10;
+    private static final long TTL_MINUTES = 10;
 
     private static final int SLOT_BITS = 13;
     private static final int NONCE_BITS = 16;

@@ -287,6 +287,16 @@ public final class LongTaskRunner {
                     Optional.of(new ServerReply(Errors.failure("TRYAGAIN the worker is busy"), 0)));
         }
 
+        @Override
+        public Optional<Bytes> scanPosition(int database, long cursor) {
+            return askEventLoop(() -> onLoop.scanPosition(database, cursor), Optional.empty());
+        }
+
+        @Override
+        public Optional<Long> scanCursor(int database, long previous, Optional<Bytes> next) {
+            return askEventLoop(() -> onLoop.scanCursor(database, previous, next), Optional.empty());
+        }
+
         private <T> T askEventLoop(Supplier<T> question, T onTimeout) {
             CompletableFuture<T> answer = new CompletableFuture<>();
             core.post(_ -> answer.complete(question.get()));

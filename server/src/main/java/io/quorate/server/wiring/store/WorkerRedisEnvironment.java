@@ -1,5 +1,7 @@
 package io.quorate.server.wiring.store;
 
+import io.quorate.server.redis.peers.ScanPositions.Position;
+import io.quorate.server.redis.peers.SharedCursors;
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
 import io.quorate.core.access.Caller;
@@ -48,6 +50,7 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
     final SharedScripts sharedScripts;
 
     private final ScriptEngine scripts;
+    private final SharedCursors cursors;
     private final SubscriptionCounts counts;
     private final KeyspaceStats stats;
     private final Migrations migrations;
@@ -69,6 +72,7 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
         this.sharedScripts = shared.scripts();
         this.scripts = shared.scripts().engine();
         this.counts = shared.subscriptions().counts();
+        this.cursors = shared.cursors();
         this.stats = shared.keyspace();
         this.migrations = shared.migrations();
         this.store = store;
@@ -117,6 +121,18 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
     @Override
     public Optional<ServerReply> serve(Arguments command, Permissions permissions) {
         return serverCalls.serve(command, permissions);
+    }
+
+    @Override
+    public Optional<Bytes> scanPosition(int database, long cursor) {
+        return cursors.find(database, cursor).map(Position::from);
+    }
+
+    @Override
+    public Optional<Long> scanCursor(int database, long previous, Optional<Bytes> next) {
+        return cursors.isEnabled()
+                ? Optional.of(cursors.advance(database, previous, next.map(key -> new Position(0, key, (short) 0))))
+                : Optional.empty();
     }
 
     @Override

@@ -35,6 +35,11 @@ record RedisPeers(Context context, WorkerLoop loop, PeerLinks links) implements 
     }
 
     @Override
+    public int level() {
+        return loop.core().level();
+    }
+
+    @Override
     public boolean send(String worker, Message.Query query) {
         return links.request(worker, MessageCodecV1.encode(query));
     }
