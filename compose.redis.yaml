@@ -14,17 +14,17 @@ services:
       PARTITIONER: ${PARTITIONER:-}
 
   worker1:
-    environment: { <<: *redis, SENTINEL_PORT: "27001", CLUSTER_PORT: "28001" }
-    ports: ["27001:27001", "28001:28001"]
+    environment: { <<: *redis, SENTINEL_PORT: "27001", CLUSTER_PORT: "28001", REPLICA_PORT: "29001" }
+    ports: ["27001:27001", "28001:28001", "29001:29001"]
 
   worker2:
-    environment: { <<: *redis, SENTINEL_PORT: "27002", CLUSTER_PORT: "28002" }
-    ports: ["27002:27002", "28002:28002"]
+    environment: { <<: *redis, SENTINEL_PORT: "27002", CLUSTER_PORT: "28002", REPLICA_PORT: "29002" }
+    ports: ["27002:27002", "28002:28002", "29002:29002"]
 
   worker3:
-    environment: { <<: *redis, SENTINEL_PORT: "27003", CLUSTER_PORT: "28003" }
-    ports: ["27003:27003", "28003:28003"]
+    environment: { <<: *redis, SENTINEL_PORT: "27003", CLUSTER_PORT: "28003", REPLICA_PORT: "29003" }
+    ports: ["27003:27003", "28003:28003", "29003:29003"]
 
   worker4:
-    environment: { <<: *redis, SENTINEL_PORT: "27004", CLUSTER_PORT: "28004" }
-    ports: ["27004:27004", "28004:28004"]
+    environment: { <<: *redis, SENTINEL_PORT: "27004", CLUSTER_PORT: "28004", REPLICA_PORT: "29004" }
+    ports: ["27004:27004", "28004:28004", "29004:29004"]

@@ -82,13 +82,16 @@ public record ClusterPlan(
         return first.isPresent() ? OptionalInt.of(first.getAsInt() + worker - 1) : first;
     }
 
-    /** Returns the node's SENTINEL_PORT and CLUSTER_PORT, unless they are off. They are consecutive, as Redis ports are. */
+    /** Returns the node's SENTINEL_PORT, REPLICA_PORT and CLUSTER_PORT, if they are numbers. They are consecutive, as Redis ports are. */
     public Map<Setting, Integer> discoveryPorts(NodePlan node) {
         Map<Setting, Integer> ports = new EnumMap<>(Setting.class);
         if (node.isWorker()) {
             int offset = node.httpPort() - port - 1;
             WorkerOptions.sentinelPort(given(Setting.SENTINEL_PORT), hasProfile(), redisPort(1))
                     .ifPresent(first -> ports.put(Setting.SENTINEL_PORT, first + offset));
+            given(Setting.REPLICA_PORT)
+                    .filter(first -> first.matches("\\d+"))
+                    .ifPresent(first -> ports.put(Setting.REPLICA_PORT, Integer.parseInt(first) + offset));
             Settings.port(setting(Setting.CLUSTER_PORT))
                     .ifPresent(first -> ports.put(Setting.CLUSTER_PORT, first + offset));
         }

@@ -43,7 +43,8 @@ public final class NodeOptions {
     public static final String NO_REDIS = "off";
 
     /** The ports at which Redis clients discover the other workers. */
-    private static final List<Setting> DISCOVERY_PORTS = List.of(Setting.SENTINEL_PORT, Setting.CLUSTER_PORT);
+    private static final List<Setting> DISCOVERY_PORTS =
+            List.of(Setting.SENTINEL_PORT, Setting.CLUSTER_PORT, Setting.REPLICA_PORT);
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeOptions.class);
 
@@ -193,8 +194,10 @@ public final class NodeOptions {
         used.put(options.peerPort(), Setting.PEER_PORT);
         options.redisPort().ifPresent(port -> used.put(port, Setting.REDIS_PORT));
         for (Setting setting : DISCOVERY_PORTS) {
-            OptionalInt port = setting == Setting.SENTINEL_PORT ? options.sentinelPort() : options.clusterPort();
-            if (port.isEmpty()) {
+            OptionalInt port = setting == Setting.SENTINEL_PORT
+                    ? options.sentinelPort()
+                    : setting == Setting.CLUSTER_PORT ? options.clusterPort() : options.replicaPort();
+            if (port.orElse(0) == 0) {
                 continue;
             }
             if (options.redisPort().isEmpty()) {

@@ -36,7 +36,11 @@ public record PeerQuery(Kind kind, List<Bytes> arguments) {
         /** From feature level 7, like the kinds after it. Stores the positions of SCAN cursors. */
         STORE_CURSORS,
         /** Returns the position of a SCAN cursor, given the database and the cursor, or null. */
-        FETCH_CURSOR
+        FETCH_CURSOR,
+        /** Returns the worker's replica port, or 0. Only its first loop answers. */
+        REPLICA_PORT,
+        /** Returns 1 if a connection has the given host and library, and about the given age in milliseconds. */
+        HAS_CLIENT
     }
 
     public PeerQuery {

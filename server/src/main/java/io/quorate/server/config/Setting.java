@@ -120,6 +120,14 @@ public enum Setting {
             WORKER,
             CLUSTER),
 
+    REPLICA_PORT(
+            new Either(new IntRange(1, 65_535), new Choice(List.of("any", "off"))),
+            "any",
+            "Port at which Sentinel lists the worker as a replica, 'any' for a free one, or 'off' to list REDIS_PORT; for "
+                    + "'up', the port of the first worker.",
+            WORKER,
+            CLUSTER),
+
     CLUSTER_PORT(
             new Either(new IntRange(1, 65_535), new Choice(List.of("off"))),
             "off",

@@ -2,11 +2,13 @@ package io.quorate.server.redis;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.AlignedTicks;
+import io.quorate.core.cluster.LoopId;
 import io.quorate.core.port.WorkerService;
 import io.quorate.server.redis.command.ClientCommands;
 import io.quorate.server.redis.command.ClientRegistry;
 import io.quorate.server.redis.command.ClientState;
 import io.quorate.server.redis.discovery.Discovery;
+import io.quorate.server.redis.discovery.ServerMode;
 import io.quorate.server.redis.execution.Redelivery;
 import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.redis.execution.RedisSettings;
@@ -29,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentMap;
@@ -119,7 +122,20 @@ public final class WorkerRedis {
             discover();
             Future<Integer> port = listen(settings);
             List<Future<Integer>> all = new ArrayList<>(List.of(port));
-            discovery().settings().ports().forEach((mode, other) -> all.add(listen(settings.forPort(mode, other))));
+            Map<ServerMode, Integer> others = discovery().settings().ports();
+            others.forEach((mode, other) -> {
+                if (mode != ServerMode.REPLICA) {
+                    all.add(listen(settings.forPort(mode, other)));
+                }
+            });
+            // Each loop would get another free port.
+            if (LoopId.of(settings.shared().peers().self()).isFirst()) {
+                Integer wanted = others.get(ServerMode.REPLICA);
+                Future<Integer> replica = wanted == null
+                        ? Future.succeededFuture(0)
+                        : listen(settings.forPort(ServerMode.REPLICA, wanted));
+                all.add(replica.onSuccess(discovery()::replicaPort));
+            }
             Future.all(all)
                     .onSuccess(_ -> timer = vertx.setPeriodic(
                             AlignedTicks.untilNextMillis(System.nanoTime(), TICK_MILLIS), TICK_MILLIS, _ -> tick()))
@@ -130,8 +146,8 @@ public final class WorkerRedis {
     }
 
     private Future<Integer> listen(RedisSettings ofPort) {
-        NetServer server =
-                vertx.createNetServer(options(ofPort.port())).connectHandler(socket -> connected(ofPort, socket));
+        NetServer server = vertx.createNetServer(options(ofPort.port()));
+        server.connectHandler(socket -> connected(ofPort.forPort(ofPort.mode(), server.actualPort()), socket));
         servers.add(server);
         return server.listen()
                 .map(NetServer::actualPort)

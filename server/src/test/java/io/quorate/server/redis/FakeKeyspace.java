@@ -273,11 +273,7 @@ final class FakeKeyspace implements WorkerService {
                 continue;
             }
             var context = new Keyspace.Context(
-                    request.database(),
-                    System.currentTimeMillis(),
-                    request.maxValueBytes(),
-                    current,
-                    environment);
+                    request.database(), System.currentTimeMillis(), request.maxValueBytes(), current, environment);
             Keyspace keyspace = new Keyspace(context, new Stored());
             replies.add(new Interpreter(keyspace).run(atomicCommand, scope));
             if (!keyspace.budget().isExceeded()) {

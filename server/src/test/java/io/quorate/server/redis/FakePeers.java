@@ -1,10 +1,10 @@
 package io.quorate.server.redis;
 
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Configuration;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.PartitionRoute;

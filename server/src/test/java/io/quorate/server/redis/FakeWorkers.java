@@ -27,7 +27,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 
-/** The workers w1 to w3, on the hosts h1 to h3, with all three Redis ports and a partition map that tests change. */
+/** The workers w1 to w3, on the hosts h1 to h3, with all Redis ports and a partition map that tests change. */
 final class FakeWorkers {
     static final List<String> IDS = List.of("w1", "w2", "w3");
 
@@ -41,6 +41,9 @@ final class FakeWorkers {
     private final AccessService access;
     private final DiscoverySettings offered;
     private long version;
+
+    /** The port that the next worker binds. */
+    int replicaPort = 4;
 
     private record Worker(
             RedisSettings settings, ClientRegistry clients, List<Boolean> cutOffs, AtomicInteger demotions)
@@ -69,7 +72,7 @@ final class FakeWorkers {
         keyspace.partitioning = new Partitioning(FakeKeyspace.PARTITIONS, partitioner);
         this.access = access;
         offered = new DiscoverySettings(
-                Map.of(ServerMode.SENTINEL, 2, ServerMode.CLUSTER, 3),
+                Map.of(ServerMode.SENTINEL, 2, ServerMode.CLUSTER, 3, ServerMode.REPLICA, 0),
                 Map.of("mymaster", 0),
                 () -> 16,
                 sentinelAuth,
@@ -104,6 +107,9 @@ final class FakeWorkers {
                         shared.peers(),
                         process -> fitness.getOrDefault(process.id(), Discovery.Fitness.FIT)),
                 List.of(9));
+        if (IDS.contains(id)) {
+            settings.discovery().replicaPort(replicaPort);
+        }
         var clients = FakeConnection.newRegistry();
         ClientCommands.serve(shared.peers(), clients);
         workers.put(id, new Worker(settings, clients, cutOffs, demotions));

@@ -170,7 +170,8 @@ class ScanCursorTest {
         assertThat(workers.peers.queries).isZero();
 
         workers.peers.level = FeatureLevel.V0_6;
-        assertThat(iterate(cursor, (_, next) -> workers.call(connection, "SCAN " + next + " COUNT 1000"))).isEqualTo(KEYS.subList(1_000, KEYS.size()));
+        assertThat(iterate(cursor, (_, next) -> workers.call(connection, "SCAN " + next + " COUNT 1000")))
+                .isEqualTo(KEYS.subList(1_000, KEYS.size()));
     }
 
     @ParameterizedTest

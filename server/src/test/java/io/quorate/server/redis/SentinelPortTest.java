@@ -3,10 +3,15 @@ package io.quorate.server.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Partitioner;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.server.redis.discovery.Discovery;
 import io.quorate.server.redis.discovery.ServerMode;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SentinelPortTest {
     private static final String RESOLVE = "SENTINEL get-master-addr-by-name mymaster";
@@ -24,7 +29,9 @@ class SentinelPortTest {
         workers.lead(_ -> "w1");
         workers.run(1);
         assertThat(workers.demotions).hasValue(1);
-        assertThat(ServerMode.values()).filteredOn(degraded::accepts).containsExactly(ServerMode.STANDALONE);
+        assertThat(ServerMode.values())
+                .filteredOn(degraded::accepts)
+                .containsExactly(ServerMode.STANDALONE, ServerMode.REPLICA);
         assertThat(workers.call(sentinel, "SENTINEL replicas mymaster")).containsOnlyOnce("s_down");
 
         workers.fitness.clear();
@@ -40,21 +47,21 @@ class SentinelPortTest {
 
     @Test
     void everyWorkerResolvesANameToTheProcessThatLeadsItsDatabase() {
-        elect("w2~3", 0);
+        elect("w2~3", 1);
 
         assertThat(FakeWorkers.IDS)
                 .map(id -> workers.call(workers.connect(id, ServerMode.SENTINEL), RESOLVE))
                 .containsOnly("h2 1");
         assertThat(FakeWorkers.IDS)
-                .map(id -> workers.call(workers.connect(id, ServerMode.STANDALONE), "ROLE"))
-                .containsExactly("slave h2 :1 connected :0", "master :0 h1 1 0", "slave h2 :1 connected :0");
+                .map(id -> workers.call(workers.connect(id, ServerMode.REPLICA), "ROLE"))
+                .containsExactly("slave h2 :1 connected :0", "master :0 h1 4 0", "slave h2 :1 connected :0");
         assertThat(workers.call(sentinel, "SENTINEL masters"))
                 .contains("name mymaster ip h2 port 1", "flags master", "num-other-sentinels 2");
         assertThat(workers.call(sentinel, "SENTINEL sentinels mymaster"))
                 .contains("ip h2 port 2", "ip h3 port 2")
                 .doesNotContain("h1");
         assertThat(workers.call(sentinel, "SENTINEL slaves mymaster"))
-                .contains("ip h1 port 1", "ip h3 port 1", "master-host h2")
+                .contains("ip h1 port 4", "ip h3 port 4", "master-host h2")
                 .doesNotContain("ip h2");
         assertThat(workers.call(sentinel, "ROLE")).isEqualTo("sentinel mymaster");
         assertThat(sentinel.call(RESOLVE + "2")).isEqualTo("*-1");
@@ -66,12 +73,76 @@ class SentinelPortTest {
     }
 
     @Test
+    void theRedisPortOfEveryWorkerIsAMaster() {
+        elect("w2", 1);
+        for (String id : FakeWorkers.IDS) {
+            FakeConnection client = workers.connect(id, ServerMode.STANDALONE);
+            assertThat(workers.call(client, "INFO")).contains("role:master connected_slaves:1");
+            assertThat(workers.call(client, "ROLE")).startsWith("master");
+            assertThat(workers.call(client, "HELLO 2")).contains("role master");
+        }
+        assertThat(workers.call(workers.connect("w1", ServerMode.REPLICA), "HELLO 2"))
+                .contains("mode standalone role replica");
+    }
+
+    @Test
+    void theReplicaPortHasTheDatabasesOfTheRedisPort() {
+        workers.call(workers.connect("w1", ServerMode.STANDALONE), "SET a 1");
+        assertThat(workers.call(workers.connect("w3", ServerMode.REPLICA), "GET a"))
+                .isEqualTo("1");
+    }
+
+    @Test
+    void duringAnUpgradeTheRedisPortsAreTheReplicas() {
+        workers.peers.level = FeatureLevel.V0_5;
+        elect("w2", 1);
+        assertThat(workers.call(sentinel, "SENTINEL replicas mymaster")).contains("ip h1 port 1", "ip h3 port 1");
+        assertThat(replication("w1", ServerMode.STANDALONE)).contains("role:slave");
+    }
+
+    @Test
+    void aRestartedWorkerIsAnnouncedAtItsNewReplicaPort() {
+        elect("w2", 1);
+        workers.call(sentinel, "SUBSCRIBE +slave");
+        workers.peers.kill("w3");
+        workers.replicaPort = 5;
+        workers.add("w3");
+        workers.run(1);
+        assertThat(workers.output(sentinel)).isEqualTo("message +slave slave h3:5 h3 5 @ mymaster h2 1");
+    }
+
+    /** Connects to all these workers, and then asks each for its role. */
+    private List<Boolean> areMasters(String library, String command, List<String> ids) {
+        List<FakeConnection> connections = ids.stream()
+                .map(id -> workers.connect(id, ServerMode.STANDALONE))
+                .toList();
+        connections.forEach(each -> each.send("CLIENT SETINFO LIB-NAME " + library));
+        connections.forEach(each -> each.send(command));
+        return connections.stream()
+                .map(each -> IntStream.range(0, 10)
+                        .mapToObj(_ -> workers.output(each))
+                        .collect(Collectors.joining()))
+                .peek(reply -> assertThat(reply).containsPattern("master|slave"))
+                .map(reply -> reply.matches("(\\+OK ?master|.*role:master).*"))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"GlidePy, INFO REPLICATION", "Lettuce, ROLE"})
+    void aClientWithAllAddressesFindsOneMasterAndOneWithASingleAddressFindsItThere(String library, String command) {
+        elect("w2", 1);
+        assertThat(areMasters(library + "1", command, FakeWorkers.IDS)).containsExactly(false, true, false);
+        assertThat(areMasters(library + "2", command, List.of("w1"))).containsExactly(true);
+        assertThat(areMasters("other", command, FakeWorkers.IDS)).containsExactly(true, true, true);
+    }
+
+    @Test
     void aMasterListsAsManyLiveReplicasAsEveryWriteReaches() {
         elect("w1", 1);
         assertThat(replication("w1", ServerMode.STANDALONE))
-                .contains("role:master connected_slaves:1 slave0:ip=h2,port=1,state=online,offset=0,lag=0 ")
+                .contains("role:master connected_slaves:1 slave0:ip=h2,port=4,state=online,offset=0,lag=0 ")
                 .doesNotContain("slave1");
-        assertThat(List.of(replication("w2", ServerMode.STANDALONE), replication("w1", ServerMode.CLUSTER)))
+        assertThat(List.of(replication("w2", ServerMode.REPLICA), replication("w1", ServerMode.CLUSTER)))
                 .allMatch(text -> text.contains("connected_slaves:0") && !text.contains("slave0"));
 
         workers.peers.kill("w2");

@@ -70,7 +70,8 @@ final class DictionaryScan {
     }
 
     private static Dictionary.Scanned scan(Dictionary dictionary, long cursor, long count) {
-        long hash = cursor < FIRST_CURSOR || cursor > Integer.MAX_VALUE ? 0 : (cursor - FIRST_CURSOR) * HASHES_PER_CURSOR;
+        long hash =
+                cursor < FIRST_CURSOR || cursor > Integer.MAX_VALUE ? 0 : (cursor - FIRST_CURSOR) * HASHES_PER_CURSOR;
         Dictionary.Scanned found = dictionary.scan(hash, count, HASHES_PER_CURSOR);
         return found.cursor() == 0
                 ? found

@@ -1,10 +1,9 @@
 package io.quorate.core.redis.command;
 
-import io.quorate.core.cluster.FeatureLevel;
-import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
 import io.quorate.api.ScanRequest;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
@@ -15,6 +14,7 @@ import io.quorate.core.redis.Glob;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.PartitionView;
+import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.Reply;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -111,8 +111,7 @@ public final class ListingCalls {
                 .map(String::valueOf)
                 .or(() -> next.map(ListingCalls::cursor))
                 .orElse("0");
-        return new Reply.Array(
-                List.of(Reply.bulk(nextCursor), new Reply.Array(List.copyOf(found))));
+        return new Reply.Array(List.of(Reply.bulk(nextCursor), new Reply.Array(List.copyOf(found))));
     }
 
     /** Adds the matching keys of a page; returns the start of the next page. */

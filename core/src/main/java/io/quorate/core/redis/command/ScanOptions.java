@@ -1,7 +1,5 @@
 package io.quorate.core.redis.command;
 
-import java.nio.charset.StandardCharsets;
-import java.util.regex.Pattern;
 import io.quorate.api.Bytes;
 import io.quorate.api.ScanRequest;
 import io.quorate.api.Value;
@@ -9,8 +7,10 @@ import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Glob;
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The options of SCAN.

@@ -9,6 +9,7 @@ import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
+import io.quorate.server.redis.discovery.AddressLists;
 import io.quorate.server.redis.peers.PeerQueries;
 import java.util.Collection;
 import java.util.List;
@@ -142,6 +143,11 @@ public final class ClientCommands {
     public static void serve(PeerQueries peers, ClientRegistry registry) {
         peers.serve(PeerQuery.Kind.CLIENTS, (_, type) -> new Reply.Verbatim(lines(registry, ofType(type))));
         peers.serve(PeerQuery.Kind.FUNCTIONS_CHANGED, (_, _) -> registry.functions.invalidate());
+        peers.serve(
+                PeerQuery.Kind.HAS_CLIENT,
+                (_, words) -> Reply.flag(registry.all().stream()
+                        .map(ClientState::connection)
+                        .anyMatch(AddressLists.Connection.of(words)::isOfSameClient)));
         peers.serve(PeerQuery.Kind.KILL_CLIENTS, (_, words) -> {
             try {
                 return new Reply.Int(kill(registry, new ClientFilter(new Arguments(words))));

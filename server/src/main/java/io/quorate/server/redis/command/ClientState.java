@@ -9,6 +9,8 @@ import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
+import io.quorate.server.redis.discovery.AddressLists;
+import io.quorate.server.redis.discovery.Node;
 import io.quorate.server.redis.discovery.ServerMode;
 import io.quorate.server.redis.execution.AckTracker;
 import io.quorate.server.redis.execution.Cluster;
@@ -30,6 +32,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -428,6 +431,15 @@ public final class ClientState {
                 + " user=" + user() + " lib-name=" + Errors.abbreviate(library) + " lib-ver="
                 + Errors.abbreviate(libraryVersion)
                 + " resp=" + protocol + " worker=" + settings.shared().peers().self() + "\n";
+    }
+
+    AddressLists.Connection connection() {
+        return new AddressLists.Connection(address(), library, (System.nanoTime() - startNanos) / 1_000_000);
+    }
+
+    /** Calls back with the master whose replica this port is in the reply to INFO or ROLE, if any. */
+    void replicaOf(String command, Consumer<Optional<Node>> callback) {
+        settings.discovery().replicaOf(settings.mode(), command, connection(), cluster::after, callback);
     }
 
     long ageSeconds() {

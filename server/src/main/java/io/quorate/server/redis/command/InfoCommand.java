@@ -56,21 +56,23 @@ final class InfoCommand {
         List<String> wanted = arguments.from(1).stream()
                 .map(each -> Arguments.keyword(each).toLowerCase(Locale.ROOT))
                 .toList();
-        Cluster cluster = client.cluster();
-        cluster.requirePartitioning();
+        client.cluster().requirePartitioning();
         InfoCommand info = new InfoCommand(wanted);
-        return Prepared.deferredReply(callback -> info.measureDatabase(client, () -> {
-            info.process(client, cluster.status());
-            info.clients(client);
-            info.resources(client, cluster.status());
-            info.statistics(client);
-            info.replication(client.settings());
-            info.cluster(client.settings(), cluster.map(), cluster.status());
-            info.countKeys(
-                    client,
-                    counts -> callback.accept(info.keyspace(client.settings(), counts)),
-                    () -> callback.accept(info.reply()));
-        }));
+        String question = wanted.contains("replication") ? "INFO" : "";
+        return Prepared.deferredReply(callback -> client.replicaOf(
+                question, master -> info.measureDatabase(client, () -> info.collect(client, master, callback))));
+    }
+
+    private void collect(ClientState client, Optional<Node> replicaOf, Consumer<Reply> callback) {
+        Cluster cluster = client.cluster();
+        process(client, cluster.status());
+        clients(client);
+        resources(client, cluster.status());
+        statistics(client);
+        replication(client.settings(), replicaOf);
+        cluster(client.settings(), cluster.map(), cluster.status());
+        countKeys(
+                client, counts -> callback.accept(keyspace(client.settings(), counts)), () -> callback.accept(reply()));
     }
 
     /** Operators divide used_memory by maxmemory, so both describe the selected database if it has a limit. */
@@ -247,9 +249,8 @@ final class InfoCommand {
     }
 
     /** The offsets and lags are 0, because a read is never stale at any worker. */
-    private void replication(RedisSettings settings) {
-        StringBuilder lines = new StringBuilder(settings.discovery()
-                .replicaOf(settings.mode())
+    private void replication(RedisSettings settings, Optional<Node> replicaOf) {
+        StringBuilder lines = new StringBuilder(replicaOf
                 .map(master -> """
                         role:slave
                         master_host:%s
@@ -260,7 +261,8 @@ final class InfoCommand {
                         slave_read_only:0
                         """.formatted(master.host(), master.port()))
                 .orElse("role:master\n"));
-        List<Node> replicas = settings.discovery().connectedReplicas(settings.mode());
+        List<Node> replicas =
+                replicaOf.isPresent() ? List.of() : settings.discovery().connectedReplicas(settings.mode());
         lines.append("connected_slaves:").append(replicas.size()).append('\n');
         for (int index = 0; index < replicas.size(); index++) {
             Node replica = replicas.get(index);

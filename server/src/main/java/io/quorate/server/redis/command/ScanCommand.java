@@ -1,6 +1,5 @@
 package io.quorate.server.redis.command;
 
-import io.quorate.server.redis.peers.SharedCursors;
 import io.quorate.api.Bytes;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
@@ -15,7 +14,7 @@ import io.quorate.server.redis.execution.Cluster;
 import io.quorate.server.redis.execution.RedisSettings;
 import io.quorate.server.redis.peers.PositionSource;
 import io.quorate.server.redis.peers.ScanPositions;
-import java.nio.charset.StandardCharsets;
+import io.quorate.server.redis.peers.SharedCursors;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -50,7 +49,12 @@ final class ScanCommand {
     private int partitionsLeft = MAX_PARTITIONS;
 
     private ScanCommand(
-            ClientState client, DatabaseScans scans, long cursor, ScanOptions options, short layout, Consumer<Reply> callback) {
+            ClientState client,
+            DatabaseScans scans,
+            long cursor,
+            ScanOptions options,
+            short layout,
+            Consumer<Reply> callback) {
         this.cursors = client.shared().cursors();
         this.database = client.database();
         this.cursor = cursor;
@@ -74,7 +78,8 @@ final class ScanCommand {
     /** @param layout see {@link ScanPositions.Position} */
     static Prepared of(Arguments arguments, ClientState client, DatabaseScans scans, short layout)
             throws CommandException {
-        long cursor = ScanOptions.cursor(arguments.at(1), client.shared().cursors().isEnabled());
+        long cursor =
+                ScanOptions.cursor(arguments.at(1), client.shared().cursors().isEnabled());
         ScanOptions options = ScanOptions.of(arguments);
         if (!scans.isPossible(options.glob().prefix())) {
             return Prepared.ofReply(reply(0, List.of()));

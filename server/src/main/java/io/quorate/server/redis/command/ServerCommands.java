@@ -13,6 +13,7 @@ import io.quorate.core.redis.Glob;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.Reply;
 import io.quorate.server.redis.discovery.Discovery;
+import io.quorate.server.redis.discovery.Node;
 import io.quorate.server.redis.discovery.ServerMode;
 import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.redis.pubsub.Monitors;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -46,11 +48,12 @@ final class ServerCommands {
                 answer("READWRITE", 1, "Has no effect.", _ -> Reply.OK),
                 answer("SAVE", 1, "Has nothing to save.", _ -> Reply.OK),
                 answer("BGSAVE", -1, "Has nothing to save.", _ -> new Reply.Simple("Background saving started")),
-                answer(
+                SERVER.keyless(
                         "ROLE",
                         1,
-                        "Returns the role that Sentinel reports. Every worker accepts writes.",
-                        ServerCommands::role),
+                        "Returns the role of this port. Every port accepts writes.",
+                        (_, client) -> Prepared.deferredReply(
+                                callback -> client.replicaOf("ROLE", master -> callback.accept(role(client, master))))),
                 answer(
                         "LOLWUT",
                         -1,
@@ -68,14 +71,13 @@ final class ServerCommands {
         return SERVER.keyless(name, arity, summary, (_, client) -> Prepared.ofReply(reply.apply(client)));
     }
 
-    private static Reply role(ClientState client) {
+    private static Reply role(ClientState client, Optional<Node> replicaOf) {
         Discovery discovery = client.settings().discovery();
         List<Reply> replicas = discovery.connectedReplicas(client.settings().mode()).stream()
                 .<Reply>map(node -> new Reply.Array(
                         List.of(Reply.bulk(node.host()), Reply.bulk(Integer.toString(node.port())), Reply.bulk("0"))))
                 .toList();
-        return new Reply.Array(discovery
-                .replicaOf(client.settings().mode())
+        return new Reply.Array(replicaOf
                 .map(master -> List.of(
                         Reply.bulk("slave"),
                         Reply.bulk(master.host()),

@@ -23,8 +23,11 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** A worker's current {@link Topology} for each kind of port, and its changes. Confined to the event loop. */
 public final class Discovery {
@@ -62,9 +65,11 @@ public final class Discovery {
     private final ProcessId self;
     private final Function<ProcessId, Fitness> fitness;
     private final Reachability reachability;
+    private final ReplicaPorts replicaPorts;
     private final Map<ServerMode, Topology> topologies = new EnumMap<>(ServerMode.class);
     private final Deque<Topology> recentSlots = new ArrayDeque<>();
     private final Map<String, Node> announcedMasters = new HashMap<>();
+    private final Map<String, Node> announcedReplicas = new HashMap<>();
     private final Set<String> announcedDown = new HashSet<>();
     private final LongAdder forwarded = new LongAdder();
     private final LongAdder switches = new LongAdder();
@@ -84,6 +89,12 @@ public final class Discovery {
         this.peers = peers;
         this.self = LoopId.processOf(peers.self());
         this.reachability = new Reachability(peers);
+        this.replicaPorts = new ReplicaPorts(peers);
+    }
+
+    /** Announces the replica port that the worker's first loop has bound, or 0 if it has none. */
+    public void replicaPort(int port) {
+        replicaPorts.bound(port);
     }
 
     public DiscoverySettings settings() {
@@ -127,7 +138,7 @@ public final class Discovery {
 
     /** Whether a port takes connections. Clients try another worker after a closed connection, but not after an error. */
     public boolean accepts(ServerMode mode) {
-        return !isCutOff && (mode == ServerMode.STANDALONE || (self(mode).isPresent() && !isDemoted));
+        return !isCutOff && (mode.isStandalone() || (self(mode).isPresent() && !isDemoted));
     }
 
     /** Resolves a master name. That of the sharded database is hashed like a key. */
@@ -145,20 +156,52 @@ public final class Discovery {
         return masters;
     }
 
-    /** Returns the workers to which no master name resolves. */
+    /** Returns the replica ports of the workers to which no master name resolves. */
     public List<Node> replicas() {
         Collection<Node> masters = masters().values();
         return topology(ServerMode.STANDALONE).nodes().values().stream()
                 .filter(node -> !masters.contains(node))
+                .map(replicaPorts::asReplica)
                 .toList();
     }
 
     /** Returns a master if Sentinel lists this port as a replica. Clients check that the port has the role that they asked for. */
     public Optional<Node> replicaOf(ServerMode mode) {
+        boolean hasReplicaPort = replicaPorts.isEnabled() && settings.ports().containsKey(ServerMode.REPLICA);
+        return mode == ServerMode.REPLICA || (mode == ServerMode.STANDALONE && !hasReplicaPort)
+                ? otherMaster()
+                : Optional.empty();
+    }
+
+    /** Like {@link #replicaOf(ServerMode)}, but the Redis port is a replica too for the clients of {@link AddressLists}. */
+    public void replicaOf(
+            ServerMode mode,
+            String command,
+            AddressLists.Connection connection,
+            BiConsumer<Long, Runnable> timer,
+            Consumer<Optional<Node>> callback) {
+        if (mode != ServerMode.STANDALONE
+                || !AddressLists.mayHaveList(command, connection)
+                || replicaOf(mode).equals(otherMaster())) {
+            callback.accept(replicaOf(mode));
+            return;
+        }
+        Set<ProcessId> others = topology(mode).nodes().values().stream()
+                .filter(node -> !isSelf(node)
+                        && !isDown(node)
+                        && peers.isConnected(node.process().id()))
+                .map(Node::process)
+                .collect(Collectors.toSet());
+        new AddressLists(peers, others, timer)
+                .hasList(
+                        connection,
+                        hasList -> callback.accept(otherMaster().filter(_ -> hasList && !others.isEmpty())));
+    }
+
+    /** Returns a master of Sentinel, unless this worker is one. */
+    private Optional<Node> otherMaster() {
         Collection<Node> masters =
-                mode == ServerMode.STANDALONE && settings.ports().containsKey(ServerMode.SENTINEL)
-                        ? masters().values()
-                        : List.of();
+                settings.ports().containsKey(ServerMode.SENTINEL) ? masters().values() : List.of();
         return masters.stream().anyMatch(this::isSelf)
                 ? Optional.empty()
                 : masters.stream().findFirst();
@@ -169,19 +212,19 @@ public final class Discovery {
      * worker is down, so there are only as many as every write reaches. Leaders come first, because they are evidently alive.
      */
     public List<Node> connectedReplicas(ServerMode mode) {
-        if (mode != ServerMode.STANDALONE || replicaOf(mode).isPresent()) {
+        if (!mode.isStandalone()) {
             return List.of();
         }
-        Topology topology = topology(mode);
-        Set<Node> leaders = Set.copyOf(topology.owners());
+        Topology topology = topology(ServerMode.STANDALONE);
+        Set<ProcessId> leaders = topology.owners().stream().map(Node::process).collect(Collectors.toSet());
         Collection<Node> candidates = settings.ports().containsKey(ServerMode.SENTINEL)
                 ? replicas()
                 : topology.nodes().values();
         return candidates.stream()
                 .filter(node -> !isSelf(node) && !isDown(node))
-                .filter(node -> leaders.contains(node)
+                .filter(node -> leaders.contains(node.process())
                         || peers.isConnected(node.process().id()))
-                .sorted(Comparator.comparing(node -> !leaders.contains(node)))
+                .sorted(Comparator.comparing(node -> !leaders.contains(node.process())))
                 .limit(Math.max(0, map.writeQuorum() - 1))
                 .toList();
     }
@@ -223,6 +266,7 @@ public final class Discovery {
             listener.cutOff(isCutOff);
         }
         if (settings.ports().containsKey(ServerMode.SENTINEL)) {
+            replicaPorts.tick(topology(ServerMode.STANDALONE).nodes().keySet());
             masters().forEach((name, master) -> announce(name, master, listener));
         }
         boolean wasDemoted = isDemoted;
@@ -237,10 +281,14 @@ public final class Discovery {
         if (before != null && !before.equals(master)) {
             switches.increment();
             listener.announce("+switch-master", name + " " + words(before) + " " + words(master));
-            listener.announce("+slave", describe(before, name, master));
+            listener.announce("+slave", describe(replicaPorts.asReplica(before), name, master));
         }
         for (Node replica : replicas()) {
             String key = replica.process() + " " + name;
+            Node earlier = announcedReplicas.put(key, replica);
+            if (earlier != null && !earlier.equals(replica)) {
+                listener.announce("+slave", describe(replica, name, master));
+            }
             if (isDown(replica) ? announcedDown.add(key) : announcedDown.remove(key)) {
                 listener.announce(isDown(replica) ? "+sdown" : "-sdown", describe(replica, name, master));
             }

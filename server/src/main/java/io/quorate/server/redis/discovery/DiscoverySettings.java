@@ -7,7 +7,7 @@ import java.util.function.IntSupplier;
 /**
  * What a worker offers to clients that keep their configuration for Redis.
  *
- * @param ports the Sentinel port and the cluster port, if they are on
+ * @param ports the ports besides the Redis port that are on; 0 for any free one
  * @param masters the database of each master name, as clients number it
  * @param database the database that is number 0 on the Redis port
  * @param sentinelAuth whether the Sentinel port requires credentials while authentication is on
@@ -21,6 +21,6 @@ public record DiscoverySettings(
         String sentinelUser) {
     /** Turns a client's database number into the stored one, or the reverse. */
     public int swapped(ServerMode mode, int number) {
-        return mode == ServerMode.STANDALONE ? RedisConfig.swapped(number, database.getAsInt()) : number;
+        return mode.isStandalone() ? RedisConfig.swapped(number, database.getAsInt()) : number;
     }
 }

@@ -5,6 +5,8 @@ import java.util.Locale;
 /** The kind of Redis server that a port imitates. */
 public enum ServerMode {
     STANDALONE("REDIS_PORT"),
+    /** Like {@link #STANDALONE}, but it always has the role that Sentinel reports for its worker. */
+    REPLICA("REPLICA_PORT"),
     SENTINEL("SENTINEL_PORT"),
     CLUSTER("CLUSTER_PORT");
 
@@ -19,8 +21,12 @@ public enum ServerMode {
         return setting;
     }
 
+    public boolean isStandalone() {
+        return this == STANDALONE || this == REPLICA;
+    }
+
     /** The name in HELLO and INFO. */
     public String label() {
-        return name().toLowerCase(Locale.ROOT);
+        return (isStandalone() ? STANDALONE : this).name().toLowerCase(Locale.ROOT);
     }
 }

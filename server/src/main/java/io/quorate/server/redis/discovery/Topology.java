@@ -58,7 +58,7 @@ public record Topology(NavigableMap<ProcessId, Node> nodes, List<Node> owners) {
 
     private static Optional<String> address(RedisEndpoints endpoints, ServerMode mode) {
         return switch (mode) {
-            case STANDALONE -> endpoints.standalone();
+            case STANDALONE, REPLICA -> endpoints.standalone();
             case SENTINEL -> endpoints.sentinel();
             case CLUSTER -> endpoints.cluster();
         };

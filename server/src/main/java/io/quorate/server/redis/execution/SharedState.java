@@ -1,11 +1,11 @@
 package io.quorate.server.redis.execution;
 
-import io.quorate.server.redis.peers.SharedCursors;
 import io.quorate.core.message.FeedOutcome;
 import io.quorate.core.message.FeedRequest;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.server.redis.peers.PeerQueries;
 import io.quorate.server.redis.peers.Scheduler;
+import io.quorate.server.redis.peers.SharedCursors;
 import io.quorate.server.redis.peers.SharedScripts;
 import io.quorate.server.redis.pubsub.Monitors;
 import io.quorate.server.redis.pubsub.SubscriptionCounts;

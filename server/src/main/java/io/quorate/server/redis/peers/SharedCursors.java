@@ -112,7 +112,8 @@ public final class SharedCursors {
             return 0;
         }
         Entry entry = new Entry(database, previous, position.get());
-        long cursor = next.isEmpty() ? 0 : Optional.ofNullable(cursors.get(entry)).orElseGet(this::nextCursor);
+        long cursor =
+                next.isEmpty() ? 0 : Optional.ofNullable(cursors.get(entry)).orElseGet(this::nextCursor);
         store(cursor, entry);
         var query = new PeerQuery(PeerQuery.Kind.STORE_CURSORS, List.of(encoded(cursor, entry)));
         replicas(entry).stream().filter(peers::isConnected).forEach(worker -> peers.sendOneWay(worker, query));
@@ -128,7 +129,8 @@ public final class SharedCursors {
     private long nextCursor() {
         Set<String> workers = peers.map().workers().keySet();
         int count = Math.max(1, workers.size());
-        long turn = workers.stream().filter(id -> id.compareTo(peers.self()) < 0).count() % count;
+        long turn =
+                workers.stream().filter(id -> id.compareTo(peers.self()) < 0).count() % count;
         long cursor;
         do {
             cursor = FIRST + sequence++ % (SPAN / count) * count + turn;

@@ -1,7 +1,5 @@
 package io.quorate.server.wiring.store;
 
-import io.quorate.server.redis.peers.ScanPositions.Position;
-import io.quorate.server.redis.peers.SharedCursors;
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
 import io.quorate.core.access.Caller;
@@ -20,6 +18,8 @@ import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.server.redis.ServerCalls;
 import io.quorate.server.redis.execution.SharedState;
+import io.quorate.server.redis.peers.ScanPositions.Position;
+import io.quorate.server.redis.peers.SharedCursors;
 import io.quorate.server.redis.peers.SharedScripts;
 import io.quorate.server.redis.pubsub.SubscriptionCounts;
 import io.quorate.server.redis.stats.KeyspaceStats;

@@ -144,6 +144,7 @@ final class ClientServers {
     private static DiscoverySettings discovery(WorkerOptions options, LocalWorkerService service) {
         Map<ServerMode, Integer> ports = new EnumMap<>(ServerMode.class);
         options.sentinelPort().ifPresent(port -> ports.put(ServerMode.SENTINEL, port));
+        options.replicaPort().ifPresent(port -> ports.put(ServerMode.REPLICA, port));
         options.clusterPort().ifPresent(port -> ports.put(ServerMode.CLUSTER, port));
         return new DiscoverySettings(
                 ports,

@@ -99,6 +99,17 @@ public record WorkerOptions(
                         .findFirst());
     }
 
+    /** Present only together with {@link #sentinelPort}; 0 for any free port, which clients could not reach through a translation. */
+    public OptionalInt replicaPort() {
+        String port = sentinelPort().isEmpty() ? "off" : settings.text(Setting.REPLICA_PORT);
+        if (!port.equalsIgnoreCase("any")) {
+            return Settings.port(port);
+        }
+        return settings.given(Setting.ADVERTISE_REDIS).filter(Endpoint::hasPort).isPresent()
+                ? OptionalInt.empty()
+                : OptionalInt.of(0);
+    }
+
     /** Present only together with {@link #redisPort}. */
     public OptionalInt clusterPort() {
         return Settings.port(settings.text(Setting.CLUSTER_PORT));
