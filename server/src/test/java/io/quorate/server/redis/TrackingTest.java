@@ -83,6 +83,26 @@ class TrackingTest {
     }
 
     @Test
+    void prefixesAreLimitedOnlyByTheirMemory() {
+        FakeConnection client = tracking("BCAST PREFIX a");
+        IntStream.range(0, 30_000)
+                .forEach(user -> assertThat(client.call("CLIENT TRACKING ON BCAST PREFIX user:" + user + ":"))
+                        .isEqualTo("+OK"));
+        change("user:29999:name", "user:30000:name");
+        assertThat(client.replies()).isEqualTo(INVALIDATE + "*1 $15 user:29999:name");
+
+        assertThat(Stream.of("user:", "user:7:name", "x PREFIX xy"))
+                .allSatisfy(prefix -> assertThat(client.call("CLIENT TRACKING ON BCAST PREFIX " + prefix))
+                        .contains("overlaps"));
+        assertThat(IntStream.range(0, 2_000)
+                        .mapToObj(i -> client.call("CLIENT TRACKING ON BCAST PREFIX " + i + ":".repeat(4_000))))
+                .startsWith("+OK")
+                .last()
+                .asString()
+                .startsWith("-ERR a connection tracks at most");
+    }
+
+    @Test
     void aClientHearsOfItsOwnWriteBeforeTheReply() {
         FakeConnection client = tracking("");
         client.call("GET a");

@@ -28,7 +28,9 @@ import org.jspecify.annotations.Nullable;
 
 /** CLIENT TRACKING, CACHING, GETREDIR and TRACKINGINFO. */
 final class TrackingCommands {
-    private static final int MAX_PREFIXES = 1_024;
+    /** The memory of a connection's prefixes. */
+    private static final long MAX_PREFIX_BYTES = 8 << 20;
+
     private static final String NO_RECEIVER =
             "ERR The client ID you want redirect to does not exist: it must be a connection of the same user to the same worker";
 
@@ -98,7 +100,7 @@ final class TrackingCommands {
         Mode mode = mode(options, current);
         Set<Bytes> prefixes = mode == Mode.BCAST ? prefixes(options.prefixes(), current) : Set.of();
         Function<Tracker, Reply> configure = tracker -> {
-            tracker.prefixes.addAll(prefixes);
+            prefixes.forEach(tracker::addPrefix);
             tracker.redirect = options.redirect();
             tracker.hasNoLoop = options.flags().contains("NOLOOP");
             return Reply.OK;
@@ -173,22 +175,31 @@ final class TrackingCommands {
         return mode;
     }
 
+    /** Returns the new prefixes. Only their neighbors among the current ones are visited. */
     private static Set<Bytes> prefixes(List<Bytes> given, @Nullable Tracker current) throws CommandException {
-        NavigableSet<Bytes> all = new TreeSet<>(given.isEmpty() ? List.of(Bytes.EMPTY) : given);
-        all.addAll(current == null ? Set.of() : current.prefixes);
-        for (Bytes prefix : all) {
-            if (all.size() > MAX_PREFIXES || prefix.length() > Limits.MAX_KEY_BYTES) {
-                throw new CommandException(
-                        "ERR a connection tracks at most " + MAX_PREFIXES + " prefixes, each no longer than a key");
+        NavigableSet<Bytes> earlier = current == null ? new TreeSet<>() : current.prefixes;
+        NavigableSet<Bytes> added = new TreeSet<>(given.isEmpty() ? List.of(Bytes.EMPTY) : given);
+        added.removeIf(earlier::contains);
+        long bytes = current == null ? 0 : current.prefixBytes();
+        for (Bytes prefix : added) {
+            bytes += Tracker.PREFIX_OVERHEAD_BYTES + prefix.length();
+            if (bytes > MAX_PREFIX_BYTES || prefix.length() > Limits.MAX_KEY_BYTES) {
+                throw new CommandException("ERR a connection tracks at most " + MAX_PREFIX_BYTES
+                        + " bytes of prefixes, each no longer than a key");
             }
-            Bytes next = all.higher(prefix);
-            if (next != null && next.startsWith(prefix)) {
-                throw new CommandException(
-                        "ERR Prefix '" + Errors.abbreviate(prefix) + "' overlaps with another provided prefix '"
-                                + Errors.abbreviate(next) + "'. Prefixes for a single client must not overlap.");
-            }
+            requireDisjoint(earlier.lower(prefix), prefix);
+            requireDisjoint(prefix, earlier.higher(prefix));
+            requireDisjoint(prefix, added.higher(prefix));
         }
-        return all;
+        return added;
+    }
+
+    private static void requireDisjoint(@Nullable Bytes prefix, @Nullable Bytes next) throws CommandException {
+        if (prefix != null && next != null && next.startsWith(prefix)) {
+            throw new CommandException(
+                    "ERR Prefix '" + Errors.abbreviate(prefix) + "' overlaps with another provided prefix '"
+                            + Errors.abbreviate(next) + "'. Prefixes for a single client must not overlap.");
+        }
     }
 
     static Prepared caching(String choice, ClientState client) throws CommandException {

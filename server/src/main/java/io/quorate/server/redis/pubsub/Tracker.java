@@ -46,6 +46,9 @@ public final class Tracker {
     /** The stored keys that a command or transaction declares, and whether it may read others. */
     public record Use(Tracker tracker, List<Bytes> read, List<Bytes> written, boolean readsUndeclared) {}
 
+    /** The memory of a prefix, without its bytes. */
+    public static final int PREFIX_OVERHEAD_BYTES = 80;
+
     /** More keys in {@link #sorted} are invalidated at once. */
     private static final int MAX_SORTED = 1_024;
 
@@ -64,11 +67,13 @@ public final class Tracker {
     public boolean isReversed;
 
     /** Null once tracking is off. The table of keys may refer to this object for longer. */
-    @Nullable Target target;
+    @Nullable
+    Target target;
 
     private final Map<Bytes, ReadsInFlight> inFlight = new HashMap<>();
     private final UndeclaredReads undeclared;
     private final LongAdder flushes;
+    private long prefixBytes;
 
     /** The keys of SORT with patterns. A client caches the reply under that key alone, whichever others it came from. */
     private final Set<Bytes> sorted = new LinkedHashSet<>();
@@ -85,6 +90,15 @@ public final class Tracker {
         this.partitioning = partitioning;
         this.undeclared = new UndeclaredReads(partitioning);
         this.flushes = flushes;
+    }
+
+    public void addPrefix(Bytes prefix) {
+        prefixBytes += prefixes.add(prefix) ? PREFIX_OVERHEAD_BYTES + prefix.length() : 0;
+    }
+
+    /** The memory of the prefixes. */
+    public long prefixBytes() {
+        return prefixBytes;
     }
 
     /** Adds the keys of a command to the next {@link Use}. A script counts as reading all that it declares. */
