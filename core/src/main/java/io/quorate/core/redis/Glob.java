@@ -1,7 +1,10 @@
 package io.quorate.core.redis;
 
 import io.quorate.api.Bytes;
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * A Redis glob pattern: {@code *} matches any bytes, {@code ?} one byte, and {@code [abc]}, {@code [a-z]} and {@code
@@ -29,6 +32,7 @@ public final class Glob {
     private int end = NONE;
 
     private int parsedBytes;
+    private long steps;
 
     public Glob(Bytes pattern) {
         this.pattern = pattern;
@@ -47,6 +51,42 @@ public final class Glob {
         return pattern.slice(0, length);
     }
 
+    /** Returns the runs of literal bytes, each of which every matching key contains. */
+    public List<Bytes> literals() {
+        while (end == NONE) {
+            parseElement();
+        }
+        List<Bytes> literals = new ArrayList<>();
+        ByteArrayOutputStream run = new ByteArrayOutputStream();
+        for (int index = 0; index <= end; index++) {
+            int value = onlyValue(index);
+            if (value != NONE) {
+                run.write(value);
+            } else if (run.size() > 0) {
+                literals.add(Bytes.wrap(run.toByteArray()));
+                run.reset();
+            }
+        }
+        return literals;
+    }
+
+    /** Returns the byte that an element matches, or {@link #NONE} unless there is exactly one. */
+    private int onlyValue(int index) {
+        int values = 0;
+        int value = NONE;
+        for (int word = 0; word < WORDS; word++) {
+            long set = sets[index * WORDS + word];
+            values += Long.bitCount(set);
+            value = set == 0 ? value : word * Long.SIZE + Long.numberOfTrailingZeros(set);
+        }
+        return values == 1 ? value : NONE;
+    }
+
+    /** Returns the steps that all matches have taken. */
+    public long steps() {
+        return steps;
+    }
+
     /** Returns the most steps that matching this key can take. */
     public long maxSteps(Bytes key) {
         return (long) key.length() * Math.min(key.length() + 1, pattern.length());
@@ -63,6 +103,7 @@ public final class Glob {
         int star = NONE;
         int starAt = 0;
         while (true) {
+            steps++;
             if (index == elements) {
                 parseElement();
             }

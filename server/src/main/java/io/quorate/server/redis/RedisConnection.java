@@ -1,13 +1,13 @@
 package io.quorate.server.redis;
 
 import io.netty.buffer.ByteBuf;
-import io.quorate.api.Bytes;
 import io.quorate.core.port.ClientMemory;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
 import io.quorate.server.redis.command.ClientRegistry;
 import io.quorate.server.redis.command.ClientState;
+import io.quorate.server.redis.command.PubSubCommands;
 import io.quorate.server.redis.execution.Cluster;
 import io.quorate.server.redis.execution.Deliveries;
 import io.quorate.server.redis.execution.Redelivery;
@@ -21,10 +21,8 @@ import io.vertx.core.Context;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,11 +38,6 @@ final class RedisConnection implements ClientMemory.Holder, SocketWriter.Listene
     private static final int READ_AHEAD_BYTES = 1 << 10;
 
     private static final int MAX_UNAUTHENTICATED_BYTES = 16 << 10;
-
-    private static final int MAX_JOINED = 1_024;
-    private static final List<Bytes> JOINABLE = Stream.of("SUBSCRIBE", "subscribe", "UNSUBSCRIBE", "unsubscribe")
-            .map(Bytes::utf8)
-            .toList();
 
     /** Ends a blocked command, and is not sent: clients reconnect when a connection closes, but may give up on an error. */
     private static final Reply CLOSING = new Reply.ErrorReply("UNBLOCKED the connection is closing");
@@ -276,10 +269,15 @@ final class RedisConnection implements ClientMemory.Holder, SocketWriter.Listene
                     .ifPresent(client::authenticateByCertificate);
         }
         decoder.limit(client.permissions().allowsAnything() ? shared.limits().frameBytes() : MAX_UNAUTHENTICATED_BYTES);
+        int buffered = decoder.bufferedBytes();
         return switch (decoder.next()) {
-            case Decoded.Complete first -> {
-                Decoded.Complete joined = isJoinable(first.command()) ? decoder.joinRepeated(first, MAX_JOINED) : first;
-                dispatcher.dispatch(joined.command(), joined.bytes());
+            case Decoded.Complete(Arguments command, int bytes) -> {
+                if (PubSubCommands.changesSubscriptions(command.at(0))) {
+                    int rest = decoder.bufferedBytes();
+                    boolean isFollowed = PubSubCommands.changesSubscriptions(decoder.nextName());
+                    client.subscriber().received(buffered - rest, isFollowed ? rest : 0);
+                }
+                dispatcher.dispatch(command, bytes);
                 updatePermits();
                 closesWhenWritten = dispatcher.isEnded();
                 yield true;
@@ -299,19 +297,6 @@ final class RedisConnection implements ClientMemory.Holder, SocketWriter.Listene
                 yield false;
             }
         };
-    }
-
-    /**
-     * A SUBSCRIBE takes a round trip to every partition, and Celery sends one for each task. Consecutive ones have the same
-     * replies as one with all their channels, provided that none fails.
-     */
-    private boolean isJoinable(Arguments command) {
-        return client.subscriber().isSubscribed()
-                && command.count() == 2
-                && JOINABLE.contains(command.at(0))
-                && client.transaction().isEmpty()
-                && client.permissions().canRead(Bytes.EMPTY)
-                && client.shared().subscriptions().hasRoomFor(MAX_JOINED);
     }
 
     private void applyBackpressure() {

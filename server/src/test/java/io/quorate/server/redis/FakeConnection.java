@@ -55,7 +55,7 @@ final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
     long lastMeteredNanos;
     private boolean isHeld;
     private final ByteBuf out = Unpooled.buffer();
-    private final ClientState client;
+    final ClientState client;
     private final Pipeline pipeline;
     private final CommandDispatcher dispatcher;
 

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Subscribers at the workers w1 and w2. Bulk strings are shown without their lengths. */
@@ -237,15 +238,90 @@ class PubSubTest {
     }
 
     @Test
+    void tensOfThousandsOfPatternsReceiveTheirMessagesAndAreCounted() {
+        one.send(IntStream.range(0, 50_000)
+                .mapToObj(i -> " */" + i + "/command")
+                .collect(Collectors.joining("", "PSUBSCRIBE", "")));
+        peers.run(1_000);
+        assertThat(one.replies()).endsWith(":50000");
+
+        peers.publish("home/49999/command", "on", false);
+        assertThat(replies(one)).isEqualTo("*4 pmessage */49999/command home/49999/command on");
+        assertThat(IntStream.range(0, 1_000).mapToLong(i -> countReceivers(w2, "home/" + i + "/command")))
+                .containsOnly(1L);
+        assertThat(call(two, "PUBSUB NUMPAT")).isEqualTo(":50000");
+    }
+
+    @Test
+    void aPatternSelectsAmongManyChannels() {
+        one.send(IntStream.range(0, 60_000)
+                .mapToObj(i -> " building/floor/device/" + i + "/command")
+                .collect(Collectors.joining("", "SUBSCRIBE", "")));
+        peers.run(1_000);
+
+        assertThat(call(two, "PUBSUB CHANNELS */17/command")).isEqualTo("*1 building/floor/device/17/command");
+    }
+
+    @Test
+    void pipelinedCommandsShareTheirRoundTrips() {
+        call(one, "SUBSCRIBE first");
+        peers.feedRequests = 0;
+        peers.queries = 0;
+        List<String> commands = IntStream.range(0, 1_000)
+                .boxed()
+                .flatMap(i -> Stream.of("PSUBSCRIBE p" + i + "*", "SUBSCRIBE a" + i + " b" + i, "UNSUBSCRIBE a" + i))
+                .toList();
+
+        for (int index = 0; index < commands.size(); index++) {
+            receive(commands.get(index), commands.size() - index - 1);
+        }
+
+        assertThat(replies(one)).endsWith("unsubscribe a999 :2001");
+        assertThat(peers.feedRequests).isEqualTo(FakeKeyspace.PARTITIONS);
+        assertThat(peers.queries).isBetween(2, 20);
+    }
+
+    @Test
+    void aCommandThatArrivesLaterDoesNotShareAnEarlierSync() {
+        receive("SUBSCRIBE a", 1);
+        receive("SUBSCRIBE b", 1);
+        peers.publish("c", "early", false);
+
+        receive("SUBSCRIBE c", 0);
+
+        assertThat(replies(one)).endsWith("subscribe c :3");
+    }
+
+    @Test
+    void pipelinedConfirmationsWaitForTheOtherWorkers() {
+        peers.frozen.add("w2");
+        receive("SUBSCRIBE a", 1);
+        one.client.subscriber().received(1, 0);
+
+        assertThat(call(one, "SUBSCRIBE a")).isEmpty();
+        peers.run(PeerQueries.TIMEOUT_MILLIS);
+        assertThat(replies(one)).isEqualTo("*3 subscribe a :1 *3 subscribe a :1");
+    }
+
+    /** Runs a command of a pipeline in which each takes one byte. */
+    private void receive(String command, int following) {
+        int ended = one.metered.size();
+        one.client.subscriber().received(1, following);
+        one.send(command);
+        for (int millis = 0; millis < 10 && one.metered.size() == ended; millis++) {
+            peers.run(1);
+        }
+    }
+
+    @Test
     void subscriptionsAndPatternsAreLimited() {
         assertThat(call(one, "SUBSCRIBE" + " c".repeat(700_000))).endsWith("raise CLIENT_MEMORY");
         assertThat(call(one, "SUBSCRIBE a " + "x".repeat(5_000)))
                 .startsWith("-ERR the channel name or pattern is longer");
-        assertThat(call(one, "PSUBSCRIBE *" + "a".repeat(1_024))).startsWith("-ERR the patterns of a connection");
-        assertThat(call(one, "PSUBSCRIBE " + "a".repeat(2_000) + "*")).endsWith(":1");
+        assertThat(call(one, "PSUBSCRIBE *" + "a".repeat(4_000))).endsWith(":1");
 
-        call(two, "SUBSCRIBE " + "a".repeat(4_000));
-        assertThat(call(connect(w1), "PUBSUB CHANNELS *" + "a".repeat(5_000)))
+        IntStream.range(0, 8).forEach(i -> call(two, "SUBSCRIBE " + "a".repeat(4_000) + i));
+        assertThat(call(connect(w1), "PUBSUB CHANNELS *" + "a".repeat(2_000) + "b"))
                 .startsWith("-ERR the pattern takes too long");
     }
 

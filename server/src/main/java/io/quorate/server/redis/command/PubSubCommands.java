@@ -23,6 +23,7 @@ import java.util.Set;
 /** The commands of subscribers, and PUBSUB. A leader runs PUBLISH and SPUBLISH. */
 public final class PubSubCommands {
     private static final Bytes ANY = Bytes.utf8("*");
+    private static final String SUBSCRIBE = "SUBSCRIBE";
 
     private static final Set<String> ALLOWED_WHILE_SUBSCRIBED = Set.of(
             "SUBSCRIBE",
@@ -50,6 +51,16 @@ public final class PubSubCommands {
                 unsubscribe("PUNSUBSCRIBE", Kind.PATTERN, "Unsubscribes from patterns."),
                 unsubscribe("SUNSUBSCRIBE", Kind.SHARD_CHANNEL, "Unsubscribes from shard channels."),
                 PUBSUB.keyless("PUBSUB", -2, "Returns the subscriptions of the cluster.", PubSubCommands::pubSub));
+    }
+
+    /** Whether a command's name, in any case, ends with SUBSCRIBE. For most others, the length decides. */
+    public static boolean changesSubscriptions(Bytes name) {
+        int start = name.length() - SUBSCRIBE.length();
+        boolean matches = start >= 0;
+        for (int at = 0; matches && at < SUBSCRIBE.length(); at++) {
+            matches = Character.toUpperCase(name.at(start + at)) == SUBSCRIBE.charAt(at);
+        }
+        return matches;
     }
 
     /**

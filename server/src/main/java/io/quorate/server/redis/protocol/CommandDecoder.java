@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -157,30 +158,18 @@ public final class CommandDecoder {
         return found;
     }
 
-    /**
-     * Returns the command that was just decoded, extended by the arguments of the buffered commands that repeat it. It and
-     * they must each have one argument of fewer than 1,000 bytes.
-     */
-    public Decoded.Complete joinRepeated(Decoded.Complete first, int maxArguments) {
-        List<Bytes> joined = new ArrayList<>(first.command().argv());
-        Bytes head = Bytes.utf8("*2\r\n$" + joined.getFirst().length() + "\r\n" + joined.getFirst() + "\r\n$");
-        int bytes = first.bytes();
-        while (first.bytes() < 1_000
-                && joined.size() < maxArguments
-                && continuesWith(head)
-                && next() instanceof Decoded.Complete more) {
-            joined.add(more.command().at(1));
-            bytes += more.bytes();
+    /** Between two commands, returns the name of the next one. It is empty if that has not arrived, or is an inline command. */
+    public Bytes nextName() {
+        int limit = Math.min(end, start + 2 * MAX_NAME_BYTES);
+        int from = start;
+        int lines = 0;
+        for (int at = start; at < limit && buffer[start] == '*'; at++) {
+            if (buffer[at] == '\n' && ++lines == 3) {
+                return Bytes.wrap(Arrays.copyOfRange(buffer, from, Math.max(from, at - 1)));
+            }
+            from = buffer[at] == '\n' ? at + 1 : from;
         }
-        return new Decoded.Complete(new Arguments(joined), bytes);
-    }
-
-    /** Whether these bytes follow, and then a length of up to three digits. */
-    private boolean continuesWith(Bytes head) {
-        int at = start + head.length();
-        return at + 3 < end
-                && head.equalTo(buffer, start, head.length())
-                && (buffer[at + 1] == '\r' || buffer[at + 2] == '\r' || buffer[at + 3] == '\r');
+        return Bytes.EMPTY;
     }
 
     private Decoded find() {

@@ -66,6 +66,11 @@ final class FeedDriver {
         schedule(0);
     }
 
+    /** Whether the feed is running, and has completed a sync. */
+    boolean isSynced() {
+        return synced > 0;
+    }
+
     private void schedule(long millis) {
         if (!isScheduled) {
             isScheduled = true;

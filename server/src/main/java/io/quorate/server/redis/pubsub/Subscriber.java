@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The subscriptions of one connection. Only {@link Subscriptions} changes them, or on the Sentinel port {@link SentinelEvents}. */
 public final class Subscriber {
@@ -28,19 +29,81 @@ public final class Subscriber {
     public final PortView view;
     final Supplier<Permissions> permissions;
     Set<Topic> topics = new LinkedHashSet<>();
-    int patternCost;
     boolean isClosed;
 
     /** The permissions against which all topics were last checked. */
     Permissions checked = Permissions.NONE;
 
+    /** The work of its commands since the event loop last did other work, in bytes of topics. */
+    long sliceBytes;
+
     private int patterns;
     private int shardChannels;
+
+    /** The input that follows the current command, if that begins with another change of subscriptions; otherwise 0. */
+    private int followingBytes;
+
+    /** The rest of the input that had arrived when the last sync of the feed began. */
+    private int syncedBytes;
+
+    private boolean isSynced;
+
+    /** The changes whose confirmations wait for the other workers, and what runs when none is left. */
+    private int unshared;
+
+    private @Nullable Runnable whenShared;
 
     public Subscriber(Output output, Supplier<Permissions> permissions, PortView view) {
         this.view = view;
         this.output = output;
         this.permissions = permissions;
+    }
+
+    /**
+     * Announces a command that subscribes or unsubscribes. Consecutive ones in a pipeline share their round trips to the
+     * partitions and to the other workers.
+     *
+     * @param following the bytes that have arrived after it, if the next command is of the same sort; otherwise 0
+     */
+    public void received(int bytes, int following) {
+        isSynced = followingBytes > 0 && bytes <= syncedBytes;
+        syncedBytes = isSynced ? syncedBytes - bytes : 0;
+        followingBytes = following;
+    }
+
+    boolean isFollowed() {
+        return followingBytes > 0;
+    }
+
+    /** Whether the current command had arrived when an earlier one began a sync. */
+    boolean isSynced() {
+        return isSynced;
+    }
+
+    void beginSync() {
+        syncedBytes = followingBytes;
+    }
+
+    /** Holds back the output until each call has been followed by one of {@link #shared}. */
+    void sharing() {
+        unshared++;
+        output.hold(true);
+    }
+
+    void shared() {
+        if (--unshared == 0) {
+            output.hold(false);
+            Runnable waiting = whenShared;
+            whenShared = null;
+            if (waiting != null) {
+                waiting.run();
+            }
+        }
+    }
+
+    /** Must precede the last call of {@link #shared}. */
+    void whenShared(Runnable callback) {
+        whenShared = callback;
     }
 
     /** Sends what is neither a reply nor a message of a topic. A client that does not read it is disconnected. */
@@ -73,7 +136,6 @@ public final class Subscriber {
         int delta = !isChanged ? 0 : isAdded ? 1 : -1;
         patterns += topic.kind() == Topic.Kind.PATTERN ? delta : 0;
         shardChannels += topic.kind() == Topic.Kind.SHARD_CHANNEL ? delta : 0;
-        patternCost += delta * topic.cost();
         return isChanged;
     }
 
@@ -94,7 +156,6 @@ public final class Subscriber {
         topics = new LinkedHashSet<>();
         patterns = 0;
         shardChannels = 0;
-        patternCost = 0;
         return ended;
     }
 

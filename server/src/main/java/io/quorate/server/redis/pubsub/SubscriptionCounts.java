@@ -15,6 +15,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -22,18 +23,20 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The numbers of subscribers in the cluster. A leader must answer PUBLISH at once, so each worker sends its counts to the
  * others whenever they change. PUBSUB queries the workers instead, and is exact. Confined to the event loop.
  */
 public final class SubscriptionCounts {
-    /**
-     * The most steps of pattern matching for one PUBSUB CHANNELS, and for the replies to PUBLISH within one period. The
-     * estimate assumes the worst case, so ordinary patterns take a small fraction of it.
-     */
-    static final long MAX_STEPS = 16 << 20;
+    /** The most steps of pattern matching for one PUBSUB CHANNELS, and for the replies to PUBLISH within one period. */
+    private static final long MAX_STEPS = 16 << 20;
+
+    /** What a lookup in a {@link PatternIndex} costs, and what parsing costs for each byte of a pattern. */
+    private static final int SETUP_STEPS = 8;
+
+    /** What a match costs before its first step. */
+    private static final int MATCH_STEPS = 64;
 
     private static final long PERIOD_NANOS = 50 * Now.NANOS_PER_MILLI;
 
@@ -53,6 +56,7 @@ public final class SubscriptionCounts {
     private static final class Table {
         final Map<Topic, Integer> counts = new HashMap<>();
         final Map<Topic, Integer> patterns = new LinkedHashMap<>();
+        final PatternIndex index = new PatternIndex();
         long memoryBytes;
 
         Map<Topic, Integer> of(Topic.Kind kind) {
@@ -63,7 +67,13 @@ public final class SubscriptionCounts {
             Integer before = count == 0
                     ? of(topic.kind()).remove(topic)
                     : of(topic.kind()).put(topic, count);
-            memoryBytes += (Integer.signum(count) - (before == null ? 0 : 1)) * topic.memoryBytes();
+            int added = Integer.signum(count) - (before == null ? 0 : 1);
+            memoryBytes += added * topic.memoryBytes();
+            if (topic.kind() == Topic.Kind.PATTERN && added > 0) {
+                index.add(topic);
+            } else if (topic.kind() == Topic.Kind.PATTERN && added < 0) {
+                index.remove(topic);
+            }
         }
 
         int count(Topic topic) {
@@ -79,7 +89,6 @@ public final class SubscriptionCounts {
     private final Map<String, Table> remote = new HashMap<>();
     private final List<Topic> unshared = new ArrayList<>();
     private final List<Runnable> waiting = new ArrayList<>();
-    private @Nullable List<Topic> localPatterns;
     private long periodStartNanos;
     private long steps;
 
@@ -151,7 +160,6 @@ public final class SubscriptionCounts {
     /** Records the number of this worker's subscribers of a topic. The changes of one iteration are sent together. */
     void changed(Topic topic, int count) {
         local.put(topic, count);
-        localPatterns = topic.kind() == Topic.Kind.PATTERN ? null : localPatterns;
         if (unshared.isEmpty()) {
             scheduler.after(0, this::share);
         }
@@ -180,10 +188,14 @@ public final class SubscriptionCounts {
         peers.queryConnected(query, _ -> callbacks.forEach(Runnable::run));
     }
 
-    /** Returns an immutable list of the patterns to which this worker's clients subscribe. */
-    List<Topic> localPatterns() {
-        localPatterns = localPatterns == null ? List.copyOf(local.patterns.keySet()) : localPatterns;
-        return localPatterns;
+    /** Returns a copy of this worker's patterns that may match a channel. */
+    List<Topic> localCandidates(Bytes channel) {
+        if (local.patterns.isEmpty()) {
+            return List.of();
+        }
+        List<Topic> patterns = new ArrayList<>();
+        local.index.candidates(channel).forEach(patterns::addAll);
+        return patterns;
     }
 
     /** Returns how many subscriptions a message reaches. Patterns are left out while they exceed {@link #MAX_STEPS}. */
@@ -202,12 +214,17 @@ public final class SubscriptionCounts {
 
     private long countReceivers(Table table, Topic channel) {
         long sum = table.count(channel);
-        for (Map.Entry<Topic, Integer> pattern : table.patterns.entrySet()) {
-            if (channel.kind() != Topic.Kind.CHANNEL || steps > MAX_STEPS) {
-                break;
+        if (channel.kind() != Topic.Kind.CHANNEL || table.patterns.isEmpty() || steps > MAX_STEPS) {
+            return sum;
+        }
+        steps += SETUP_STEPS * table.index.lookups(channel.name());
+        for (Set<Topic> group : table.index.candidates(channel.name())) {
+            for (Iterator<Topic> patterns = group.iterator(); patterns.hasNext() && steps <= MAX_STEPS; ) {
+                Topic pattern = patterns.next();
+                Glob glob = new Glob(pattern.name());
+                sum += glob.matches(channel.name()) ? table.count(pattern) : 0;
+                steps += MATCH_STEPS + (long) SETUP_STEPS * pattern.name().length() + glob.steps();
             }
-            steps += steps(pattern.getKey(), channel.name());
-            sum += new Glob(pattern.getKey().name()).matches(channel.name()) ? pattern.getValue() : 0;
         }
         return sum;
     }
@@ -226,10 +243,6 @@ public final class SubscriptionCounts {
         return Stream.concat(
                 Stream.of(local),
                 remote.keySet().stream().filter(peers::isConnected).map(remote::get));
-    }
-
-    private static long steps(Topic pattern, Bytes name) {
-        return pattern.name().length() + (long) pattern.cost() * name.length();
     }
 
     /** Replies with each channel's name and the number of its subscribers that the port reports. */
@@ -292,15 +305,13 @@ public final class SubscriptionCounts {
     }
 
     private Reply matching(Topic filter) {
-        Topic pattern = new Topic(Topic.Kind.PATTERN, filter.name());
+        Glob pattern = new Glob(filter.name());
         List<Reply> names = new ArrayList<>();
-        long taken = 0;
         for (Topic topic : local.of(filter.kind()).keySet()) {
-            taken += topic.kind() == filter.kind() ? steps(pattern, topic.name()) : 0;
-            if (taken > MAX_STEPS) {
+            if (pattern.steps() > MAX_STEPS) {
                 return Errors.failure("ERR the pattern takes too long to match; use a shorter one");
             }
-            if (topic.kind() == filter.kind() && new Glob(pattern.name()).matches(topic.name())) {
+            if (topic.kind() == filter.kind() && pattern.matches(topic.name())) {
                 names.add(new Reply.Bulk(topic.name()));
             }
         }

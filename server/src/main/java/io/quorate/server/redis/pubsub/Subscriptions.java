@@ -13,12 +13,10 @@ import io.quorate.server.redis.peers.Scheduler;
 import io.quorate.server.redis.pubsub.PubSubMetrics.Reason;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -40,13 +38,8 @@ public final class Subscriptions {
     /** A keyspace notification's channel is longer than its key. */
     static final int MAX_NAME_BYTES = Limits.MAX_KEY_BYTES + 32;
 
-    /** The subscriptions that change before the event loop does other work. */
-    private static final int SLICE_TOPICS = 512;
-
-    /** Limits of the sum of {@link Topic#cost}, and so of the time that a message takes to match. */
-    static final int MAX_COST_PER_CONNECTION = 1_024;
-
-    static final int MAX_COST_PER_WORKER = 16_384;
+    /** The memory of the subscriptions that change before the event loop does other work: about 500 ordinary ones. */
+    private static final int SLICE_BYTES = 128 << 10;
 
     /** The limit of one subscriber's unsent output, as in Redis's {@code client-output-buffer-limit pubsub}. */
     static final long MAX_UNSENT_BYTES = 32 << 20;
@@ -65,8 +58,6 @@ public final class Subscriptions {
 
     /** Includes the subscriptions that have been admitted, and wait for their slice. */
     private long memoryBytes;
-
-    private long patternCost;
 
     /** An upper bound of the unsent output of all subscribers. */
     private long unsentBytes;
@@ -97,15 +88,29 @@ public final class Subscriptions {
     /** Subscribes to all topics or to none, and calls back with {@link #CONFIRMED} or an error. */
     public void subscribe(Subscriber subscriber, List<Topic> topics, int partitions, Consumer<Reply> callback) {
         views.add(subscriber.view);
-        feed.sync(partitions, () -> {
-            Optional<String> exceeded = exceededLimit(subscriber, topics);
-            if (exceeded.isPresent() || subscriber.isClosed) {
-                callback.accept(Errors.failure("ERR " + exceeded.orElse("the connection is closed")));
-                return;
-            }
-            memoryBytes += topics.stream().mapToLong(Topic::memoryBytes).sum();
+        if (subscriber.isSynced() && feed.isSynced()) {
+            admit(subscriber, topics, callback);
+        } else {
+            subscriber.beginSync();
+            feed.sync(partitions, () -> admit(subscriber, topics, callback));
+        }
+    }
+
+    private void admit(Subscriber subscriber, List<Topic> topics, Consumer<Reply> callback) {
+        long bytes = topics.stream().mapToLong(Topic::memoryBytes).sum();
+        if (topics.stream().anyMatch(topic -> topic.name().length() > MAX_NAME_BYTES)) {
+            callback.accept(
+                    Errors.failure("ERR the channel name or pattern is longer than " + MAX_NAME_BYTES + " bytes"));
+        } else if (memoryBytes + bytes > counts.maxBytes()) {
+            callback.accept(
+                    Errors.failure(
+                            "ERR this worker has reached its limit of subscriptions; connect to another worker, or raise CLIENT_MEMORY"));
+        } else if (subscriber.isClosed) {
+            callback.accept(Errors.failure("ERR the connection is closed"));
+        } else {
+            memoryBytes += bytes;
             inSlices(subscriber, topics.iterator(), topic -> add(subscriber, topic), callback);
-        });
+        }
     }
 
     private void add(Subscriber subscriber, Topic topic) {
@@ -117,63 +122,45 @@ public final class Subscriptions {
         }
     }
 
-    /** The client sees the confirmations of a slice only once every leader counts them in the reply to PUBLISH. */
+    /**
+     * The client sees the confirmations of a slice only once every leader counts them in the reply to PUBLISH. A slice
+     * continues into the next command if that changes subscriptions too.
+     */
     private void inSlices(
             Subscriber subscriber, Iterator<Topic> topics, Consumer<Topic> step, Consumer<Reply> callback) {
-        subscriber.output.hold(true);
-        slice(topics, step);
-        counts.whenShared(() -> {
-            subscriber.output.hold(false);
-            if (topics.hasNext()) {
-                scheduler.after(1, () -> inSlices(subscriber, topics, step, callback));
-            } else {
-                callback.accept(CONFIRMED);
-            }
-        });
-    }
-
-    private static void slice(Iterator<Topic> topics, Consumer<Topic> step) {
-        for (int count = 0; count < SLICE_TOPICS && topics.hasNext(); count++) {
-            step.accept(topics.next());
+        subscriber.sharing();
+        subscriber.sliceBytes += slice(topics, step, SLICE_BYTES - subscriber.sliceBytes);
+        boolean isFull = subscriber.sliceBytes >= SLICE_BYTES;
+        boolean continues = !isFull && subscriber.isFollowed();
+        if (!continues) {
+            subscriber.sliceBytes = 0;
+            subscriber.whenShared(
+                    isFull
+                            ? () -> scheduler.after(1, () -> inSlices(subscriber, topics, step, callback))
+                            : () -> callback.accept(CONFIRMED));
+        }
+        counts.whenShared(subscriber::shared);
+        if (continues) {
+            callback.accept(CONFIRMED);
         }
     }
 
-    /** Whether so many more channels fit, whatever their names. */
-    public boolean hasRoomFor(int channels) {
-        return memoryBytes + (long) channels * (Topic.OVERHEAD_BYTES + MAX_NAME_BYTES) <= counts.maxBytes();
-    }
-
-    private Optional<String> exceededLimit(Subscriber subscriber, List<Topic> topics) {
-        Set<Topic> patterns = new HashSet<>();
+    /** Returns the memory of the topics that it has taken. */
+    private static long slice(Iterator<Topic> topics, Consumer<Topic> step, long maxBytes) {
         long bytes = 0;
-        long ownCost = subscriber.patternCost;
-        long workerCost = patternCost;
-        for (Topic topic : topics) {
-            if (topic.name().length() > MAX_NAME_BYTES) {
-                return Optional.of("the channel name or pattern is longer than " + MAX_NAME_BYTES + " bytes");
-            }
+        while (bytes < maxBytes && topics.hasNext()) {
+            Topic topic = topics.next();
+            step.accept(topic);
             bytes += topic.memoryBytes();
-            if (topic.kind() == Topic.Kind.PATTERN && !subscriber.topics.contains(topic) && patterns.add(topic)) {
-                ownCost += topic.cost();
-                workerCost += byTopic.containsKey(topic) ? 0 : topic.cost();
-            }
-            if (ownCost > MAX_COST_PER_CONNECTION) {
-                return Optional.of("the patterns of a connection can have at most " + MAX_COST_PER_CONNECTION
-                        + " bytes, counted from the first '*' of each");
-            }
         }
-        if (workerCost > MAX_COST_PER_WORKER) {
-            return Optional.of("this worker has reached its limit of patterns; connect to another worker");
-        }
-        return memoryBytes + bytes > counts.maxBytes()
-                ? Optional.of(
-                        "this worker has reached its limit of subscriptions; connect to another worker, or raise CLIENT_MEMORY")
-                : Optional.empty();
+        return bytes;
     }
 
     /** Unsubscribes from the topics, or from all of that kind if none is given. */
     public void unsubscribe(Subscriber subscriber, Topic.Kind kind, List<Topic> topics, Consumer<Reply> callback) {
         List<Topic> ended = subscriber.toEnd(kind, topics);
+        // Finding all topics of a kind visits the others too.
+        subscriber.sliceBytes += topics.isEmpty() ? subscriber.topics.size() : 0;
         Consumer<Topic> step = topic -> {
             change(subscriber, topic, false);
             subscriber.confirm(kind, "unsubscribe", new Reply.Bulk(topic.name()));
@@ -189,7 +176,7 @@ public final class Subscriptions {
 
     private void release(Subscriber subscriber, Iterator<Topic> ended) {
         // After RESET, the client may have subscribed again.
-        slice(ended, topic -> index(subscriber, topic, subscriber.topics.contains(topic)));
+        slice(ended, topic -> index(subscriber, topic, subscriber.topics.contains(topic)), SLICE_BYTES);
         if (ended.hasNext()) {
             counts.whenShared(() -> scheduler.after(1, () -> release(subscriber, ended)));
         }
@@ -222,10 +209,8 @@ public final class Subscriptions {
         int count = ofTopic.size() + delta;
         if (count == 0) {
             byTopic.remove(topic);
-            patternCost -= topic.cost();
         } else if (ofTopic.isEmpty()) {
             byTopic.put(topic, Set.of(subscriber));
-            patternCost += topic.cost();
         } else if (isAdded) {
             Set<Subscriber> more = ofTopic.size() == 1 ? new LinkedHashSet<>(ofTopic) : ofTopic;
             more.add(subscriber);
@@ -322,10 +307,10 @@ public final class Subscriptions {
                     .iterator();
         }
 
-        /** One step for the channel, and one for each pattern. */
+        /** One step for the channel, and one for each pattern that may match it. */
         private Stream<Runnable> steps(Publication publication, Predicate<Subscriber> audience) {
             Bytes channel = publication.channel();
-            List<Topic> patterns = publication.isShard() ? List.of() : counts.localPatterns();
+            List<Topic> patterns = publication.isShard() ? List.of() : counts.localCandidates(channel);
             Runnable toChannel = () -> push(Topic.channel(channel, publication.isShard()), publication, audience);
             if (patterns.isEmpty()) {
                 return Stream.of(toChannel);

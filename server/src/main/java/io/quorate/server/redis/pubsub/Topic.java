@@ -26,9 +26,12 @@ public record Topic(Kind kind, Bytes name) implements Comparable<Topic> {
     /** The entries of one subscription in a worker's tables. */
     static final int OVERHEAD_BYTES = 192;
 
+    /** A pattern's entry in a {@link PatternIndex}. */
+    private static final int INDEX_BYTES = 96;
+
     /** Estimates the memory of one subscription. */
     long memoryBytes() {
-        return (long) OVERHEAD_BYTES + name.length();
+        return (long) OVERHEAD_BYTES + (kind == Kind.PATTERN ? INDEX_BYTES : 0) + name.length();
     }
 
     static Topic channel(Bytes name, boolean isShard) {
@@ -38,18 +41,6 @@ public record Topic(Kind kind, Bytes name) implements Comparable<Topic> {
     /** The prefix of all its channels, for which a subscriber needs read permission. */
     public Bytes prefix() {
         return kind == Kind.PATTERN ? new Glob(name).prefix() : name;
-    }
-
-    /**
-     * The most steps that matching takes for each byte of a channel name: the length of a pattern from its first asterisk
-     * on, because only that part is retried, and at least 1. It is 0 for a channel.
-     */
-    int cost() {
-        int start = 0;
-        while (kind == Kind.PATTERN && start < name.length() - 1 && name.at(start) != '*') {
-            start++;
-        }
-        return kind == Kind.PATTERN ? Math.max(1, name.length() - start) : 0;
     }
 
     /** Returns what its subscribers receive for a message. */

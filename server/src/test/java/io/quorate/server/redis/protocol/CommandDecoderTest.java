@@ -105,18 +105,14 @@ class CommandDecoderTest {
     }
 
     @Test
-    void repeatedCommandsAreJoinedUpToOneThatDiffersOrIsLong() {
-        String longName = "x".repeat(1_000);
-        CommandDecoder decoder =
-                whole(("*2|$1|S|$1|a|*2|$1|S|$1|b|*2|$1|U|$1|c|*2|$1|U|$1000|" + longName + "|*2|$1|U|$1|d|")
-                        .replace("|", "\r\n"));
-        List<Decoded> found = new ArrayList<>();
-        while (decoder.next() instanceof Decoded.Complete first) {
-            found.add(decoder.joinRepeated(first, 10));
+    void theNameOfTheNextCommandIsKnownOnceItHasArrived() {
+        CommandDecoder decoder = whole("*1|$1|A|*2|$3|BCD|$1|x|E|*1|$1|F|*1|$3|GH".replace("|", "\r\n"));
+        List<String> names = new ArrayList<>();
+        while (decoder.next() instanceof Decoded.Complete) {
+            names.add(decoder.nextName().toString());
         }
 
-        assertThat(words(found))
-                .containsExactly(List.of("S", "a", "b"), List.of("U", "c"), List.of("U", longName), List.of("U", "d"));
+        assertThat(names).containsExactly("BCD", "", "F", "");
     }
 
     private static CommandDecoder whole(String text) {
