@@ -7,6 +7,7 @@ import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.log.FieldTimes;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -195,6 +196,13 @@ public final class StoredCollection {
 
     public boolean hasPages() {
         return !primary.root().isLeaf() || !secondary.root().isLeaf();
+    }
+
+    /** Estimates the stored size of the pages of an unchanged collection, from so many leaves of each kind. */
+    public long pageBytes(int samples) {
+        long[] bytes = {0};
+        PageUnavailable.forEach(List.of(primary, secondary), tree -> bytes[0] += SizeEstimate.of(tree, samples));
+        return bytes[0];
     }
 
     /** Reads every page once, so that a check can tell which ones the collection owns. */

@@ -26,8 +26,10 @@ final class ObjectCommands {
     /** An estimate of a record's revision, times and lengths. */
     private static final int RECORD_OVERHEAD_BYTES = 32;
 
-    private static final int ELEMENT_OVERHEAD_BYTES = 4;
-    private static final int SAMPLES = 5;
+    /** The leaves that an estimate reads. SAMPLES chooses within this range, and 0 stands for its end. */
+    static final int MIN_SAMPLES = 16;
+
+    private static final int MAX_SAMPLES = 4_096;
 
     private ObjectCommands() {}
 
@@ -95,37 +97,29 @@ final class ObjectCommands {
         if (arguments.count() < 3) {
             throw Errors.arity("memory|usage");
         }
+        int samples = MIN_SAMPLES;
         for (int index = 3; index < arguments.count(); index += 2) {
             if (!arguments.keyword(index).equals("SAMPLES")
                     || index + 1 == arguments.count()
                     || arguments.integer(index + 1) < 0) {
                 throw Errors.syntax();
             }
+            long wanted = arguments.integer(index + 1);
+            samples = wanted == 0 ? MAX_SAMPLES : Math.clamp(wanted, MIN_SAMPLES, MAX_SAMPLES);
         }
-        long keyBytes =
-                Databases.stored(keyspace.context().database(), arguments.at(2)).length();
-        return keyspace.stored(arguments.at(2))
-                .<Reply>map(value -> new Reply.Int(RECORD_OVERHEAD_BYTES
-                        + keyBytes
-                        + value.bytes().length()
-                        + open(value, keyspace)
-                                .filter(StoredCollection::hasPages)
-                                .map(ObjectCommands::pageBytes)
-                                .orElse(0L)))
-                .orElse(Reply.NULL);
+        Optional<Value> value = keyspace.stored(arguments.at(2));
+        return value.isEmpty()
+                ? Reply.NULL
+                : new Reply.Int(storedBytes(keyspace, arguments.at(2), value.get(), samples));
     }
 
-    /** Extrapolates from the first elements. A sorted set stores each member twice. */
-    private static long pageBytes(StoredCollection collection) {
-        double average = collection
-                .primary()
-                .examine(0, Math.min(SAMPLES, collection.primary().size()))
-                .stream()
-                .mapToInt(item -> ELEMENT_OVERHEAD_BYTES
-                        + item.key().length()
-                        + item.value().length())
-                .average()
-                .orElse(0);
-        return Math.round(average * collection.primary().size()) * (collection.type() == CollectionType.ZSET ? 2 : 1);
+    /** Estimates what a key adds to the size of its database. */
+    static long storedBytes(Keyspace keyspace, Bytes key, Value value, int samples) {
+        return RECORD_OVERHEAD_BYTES
+                + Databases.stored(keyspace.context().database(), key).length()
+                + value.bytes().length()
+                + open(value, keyspace)
+                        .map(collection -> collection.pageBytes(samples))
+                        .orElse(0L);
     }
 }
