@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 
 /** The functions that a library has registered in one run. */
 final class Functions {
-    /** The flags of scripts and functions. Only {@code no-writes} has an effect. */
+    /** The flags of scripts and functions. Only {@code no-writes} and {@code allow-oom} have an effect. */
     static final List<String> FLAGS =
             List.of("no-writes", "allow-oom", "allow-stale", "no-cluster", "allow-cross-slot-keys");
 

@@ -15,7 +15,7 @@ record Script(
         Bytes sha1,
         Bytes source,
         Bytecode bytecode,
-        boolean isReadOnly,
+        List<String> flags,
         Optional<ScriptEngine.Library> library,
         Values.StringCache strings)
         implements ScriptEngine.Program {
@@ -38,13 +38,13 @@ record Script(
         boolean isLibrary = words.size() == 2
                 && words.getFirst().equalsIgnoreCase("#!lua")
                 && words.getLast().startsWith("name=");
-        boolean isReadOnly = bodyStart > 0 && !isLibrary && flags(words).contains("no-writes");
+        List<String> flags = bodyStart > 0 && !isLibrary ? flags(words) : List.of();
         Bytecode bytecode = Compiler.compile(text.substring(bodyStart));
         return new Script(
                 sha1,
                 source,
                 bytecode,
-                isReadOnly,
+                flags,
                 isLibrary
                         ? Optional.of(describe(words.getLast().substring("name=".length()), bytecode, strings))
                         : Optional.empty(),
@@ -129,14 +129,28 @@ record Script(
 
     @Override
     public Reply run(List<Bytes> keys, List<Bytes> arguments, ScriptEngine.Host host) {
-        if (isReadOnly) {
+        if (flags.contains("no-writes")) {
             host.forbidWrites();
+        }
+        if (flagsOfCall(arguments).contains("allow-oom")) {
+            host.allowOom();
         }
         try {
             return run(new Machine(host, Globals.STRING_METATABLE, strings), keys, arguments);
         } catch (Meter.Exceeded _) {
             return host.budget().failure();
         }
+    }
+
+    /** The first argument of a library names its function. */
+    private List<String> flagsOfCall(List<Bytes> arguments) {
+        return library.isEmpty() || arguments.isEmpty()
+                ? flags
+                : library.get().functions().stream()
+                        .filter(function -> function.name().equalsIgnoreCase(Values.fromBytes(arguments.getFirst())))
+                        .findFirst()
+                        .map(function -> List.copyOf(function.flags()))
+                        .orElse(List.of());
     }
 
     private Reply run(Machine machine, List<Bytes> keys, List<Bytes> arguments) {

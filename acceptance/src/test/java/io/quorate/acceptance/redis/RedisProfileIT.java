@@ -92,6 +92,7 @@ class RedisProfileIT {
             assertThat(run(cluster, 0, "database limit 5 1MiB --policy allkeys-lru"))
                     .containsPattern("5 +\\d +0 .*1.0 MiB +allkeys-lru");
             evictionsAreAnnouncedAndCounted(cluster, redis);
+            scriptsCleanUpAFullDatabase(cluster, redis);
             assertThat(run(cluster, 2, "config set redis-profile no")).contains("Database 0 is not empty");
             run(cluster, 0, "backup start " + backup);
         }
@@ -148,6 +149,22 @@ class RedisProfileIT {
         assertThat(cluster.workers())
                 .anySatisfy(worker -> assertThat(cluster.get(worker, "/metrics").body())
                         .containsPattern("quorate_redis_evicted_keys_total [1-9]"));
+    }
+
+    private static void scriptsCleanUpAFullDatabase(ClusterUnderTest cluster, Jedis redis) {
+        redis.select(6);
+        redis.set("large", "v".repeat(2 << 20));
+        run(cluster, 0, "database limit 6 1MiB");
+        String write = "return redis.call('SET', 'note', 1)";
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThatThrownBy(() -> redis.eval(write)).hasMessageStartingWith("OOM"));
+        assertThat(redis.eval("redis.call('DEL', 'old') " + write)).isEqualTo("OK");
+        assertThat(redis.eval("#!lua flags=allow-oom\n" + write)).isEqualTo("OK");
+        redis.functionLoad("#!lua name=full\nredis.register_function{function_name='note', flags={'allow-oom'},"
+                + " callback=function() " + write + " end}");
+        assertThat(redis.fcall("note", List.of(), List.of())).isEqualTo("OK");
+        redis.unlink("large");
+        assertThat(redis.set("note", "2")).isEqualTo("OK");
     }
 
     @Test

@@ -138,6 +138,14 @@ public record CommandSpec<H>(
         return withMovableKeys(new CountedKeys(index, 1));
     }
 
+    /** The use of one call. XGROUP is the only command that writes and has subcommands. */
+    public SpaceUse spaceUse(Arguments arguments) {
+        if (spaceUse != SpaceUse.CONSUMES || !name.equals("XGROUP") || arguments.count() < 2) {
+            return spaceUse;
+        }
+        return arguments.keyword(1).startsWith("CREATE") ? spaceUse : SpaceUse.REMOVES;
+    }
+
     public boolean hasKeys() {
         return firstKey > 0 || movableKeys.isPresent();
     }

@@ -48,6 +48,9 @@ public interface ScriptEngine {
         /** Rejects all further write commands, for a script with the flag {@code no-writes}. */
         void forbidWrites();
 
+        /** Exempts the script from the size limit of its database, for the flag {@code allow-oom}. */
+        default void allowOom() {}
+
         /** The seed of {@code math.random} for this run. */
         default int randomSeed() {
             return 0;

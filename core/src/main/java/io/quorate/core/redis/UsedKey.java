@@ -28,9 +28,11 @@ public final class UsedKey {
     boolean isChanged;
 
     /** The ID of the pages of the value that the first change replaced; null if it saw no value. */
-    @Nullable Bytes replacedId;
+    @Nullable
+    Bytes replacedId;
 
-    @Nullable Value value;
+    @Nullable
+    Value value;
 
     Lifetime lifetime = KEEP;
 
@@ -62,6 +64,16 @@ public final class UsedKey {
     /** Whether the key must be written. A key that was created and deleted again need not. */
     public boolean isChanged() {
         return isChanged && (value != null || !isRead || existed);
+    }
+
+    /** Whether the key has been read, and existed. */
+    public boolean isFound() {
+        return existed;
+    }
+
+    /** Whether the key gets a new value. */
+    public boolean isStored() {
+        return isChanged && value != null;
     }
 
     /** Whether the atomic command stores a collection, or deletes one. */

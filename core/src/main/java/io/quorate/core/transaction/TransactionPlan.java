@@ -83,7 +83,7 @@ public final class TransactionPlan {
                 Need need = spec.name().equals("MSET") && !mayNotify
                         ? Need.NOTHING
                         : LeaderCommands.isBlind(command) ? Need.VERSION : Need.VALUE;
-                boolean mayAdd = spec.spaceUse().mayAdd() || spec.family() == CommandFamily.SCRIPT;
+                boolean mayAdd = spec.spaceUse(command).mayAdd() || spec.family() == CommandFamily.SCRIPT;
                 Access access = !spec.mayWrite() ? Access.READ : mayAdd ? Access.WRITE : Access.DELETE;
                 // In another database, even a placeholder keeps the coordinator's partition in the plan.
                 spec.keys(command).stream()

@@ -44,7 +44,7 @@ public final class SetCommands {
                 SET.writes("SPOP", -2, "Removes and returns random members.", SetCommands::pop)
                         .with(SpaceUse.REMOVES),
                 SET.writes("SMOVE", 4, "Moves a member to another set.", SetCommands::move)
-                        .with(SpaceUse.CONSUMES)
+                        .with(SpaceUse.REARRANGES)
                         .withKeys(1, 2, 1),
                 SET.reads("SCARD", 2, "Counts the members of a set.", Elements.length(CollectionType.SET)),
                 SET.reads(

@@ -5,6 +5,8 @@ import io.quorate.api.Lifetime;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.core.cluster.SizeLimit;
+import io.quorate.core.collection.PageUnavailable;
+import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.CommandException;
@@ -26,13 +28,16 @@ public final class InternalCommands {
     /** The pages of this many fields fit into a short budget. */
     public static final int MAX_SWEPT_FIELDS = 256;
 
+    /** An eviction measures at most this many collections with pages, because it may have to load some of each. */
+    private static final int MAX_MEASURED = 32;
+
     private static final CommandSpec<LeaderCommand> SWEEP =
             CommandFamily.HASH.keyless("QUORATE.HSWEEP", 2, "", InternalCommands::runSweep);
     private static final CommandSpec<LeaderCommand> FUNCTIONS =
             CommandFamily.KEY.keyless("QUORATE.FUNCTIONS", -2, "", InternalCommands::runFunctions);
 
     private static final CommandSpec<LeaderCommand> EVICT =
-            CommandFamily.KEY.keyless("QUORATE.EVICT", -4, "", InternalCommands::runEvict);
+            CommandFamily.KEY.keyless("QUORATE.FREE", -5, "", InternalCommands::runEvict);
 
     private InternalCommands() {}
 
@@ -65,10 +70,27 @@ public final class InternalCommands {
         });
     }
 
-    /** Returns a command that deletes those of the keys that the policy still allows, and replies with their number. */
-    public static AtomicCommand evict(SizeLimit limit, List<Bytes> storedKeys) {
+    /**
+     * The reply of {@link #evict}.
+     *
+     * @param examined how many of the keys it has reached; at least one
+     */
+    public record Evicted(int examined, long keys, long bytes) {
+        /** Returns empty for an error. */
+        public static Optional<Evicted> of(Reply reply) {
+            return reply instanceof Reply.Array(List<Reply> items)
+                            && items.get(0) instanceof Reply.Int(long examined)
+                            && items.get(1) instanceof Reply.Int(long keys)
+                            && items.get(2) instanceof Reply.Int(long bytes)
+                    ? Optional.of(new Evicted((int) examined, keys, bytes))
+                    : Optional.empty();
+        }
+    }
+
+    /** Returns a command that deletes those of the keys that the policy still allows, in order, until it has freed enough. */
+    public static AtomicCommand evict(SizeLimit limit, long wantedBytes, List<Bytes> storedKeys) {
         Stream<String> head = Stream.of(
-                EVICT.name(), Integer.toString(limit.database()), limit.policy().name());
+                EVICT.name(), Integer.toString(limit.database()), limit.policy().name(), Long.toString(wantedBytes));
         return new Arguments(Stream.concat(
                         head.map(Bytes::utf8),
                         storedKeys.stream().map(key -> Databases.clientKey(limit.database(), key)))
@@ -77,16 +99,35 @@ public final class InternalCommands {
 
     private static Reply runEvict(Arguments arguments, Keyspace keyspace) throws CommandException {
         SizeLimit.Policy policy = SizeLimit.Policy.valueOf(arguments.keyword(2));
+        long wantedBytes = arguments.integer(3);
+        List<Bytes> keys = arguments.from(4);
         return keyspace.inDatabase((int) arguments.integer(1), arguments, (_, selected) -> {
+            int examined = 0;
+            int measured = 0;
             long evicted = 0;
-            for (Bytes key : arguments.from(3)) {
-                if (policy.mayEvict(selected.expiresMillis(key) != Record.NEVER) && selected.delete(key)) {
+            long bytes = 0;
+            while (examined < keys.size() && bytes < wantedBytes && measured < MAX_MEASURED) {
+                Bytes key = keys.get(examined++);
+                Value value = selected.stored(key).orElse(null);
+                if (value != null && policy.mayEvict(selected.expiresMillis(key) != Record.NEVER)) {
+                    measured += StoredCollection.idOf(value).isEmpty() ? 0 : 1;
+                    bytes += measure(selected, key, value);
+                    selected.delete(key);
                     selected.notifyKeyspaceEvent(KeyspaceEvents.EVICTED, "evicted", key);
                     evicted++;
                 }
             }
-            return new Reply.Int(evicted);
+            return new Reply.Array(List.of(new Reply.Int(examined), new Reply.Int(evicted), new Reply.Int(bytes)));
         });
+    }
+
+    private static long measure(Keyspace keyspace, Bytes key, Value value) {
+        try {
+            return ObjectCommands.storedBytes(keyspace, key, value, ObjectCommands.MIN_SAMPLES);
+        } catch (PageUnavailable unavailable) {
+            // The result is discarded. Continuing finds the missing pages of the other keys in the same round.
+            return 0;
+        }
     }
 
     /**

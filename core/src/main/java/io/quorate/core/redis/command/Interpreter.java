@@ -230,7 +230,7 @@ public final class Interpreter implements Keyspace.Guard {
             if (!hidesReservedKeys && TransferCommands.find(command).isPresent()) {
                 spec.checkKeys(command, database);
             }
-            spaceUse = spaceUse.and(spec.spaceUse());
+            spaceUse = spaceUse.and(spec.spaceUse(command));
             if (spec.family() != CommandFamily.SCRIPT && spec.flags().contains(CommandSpec.READONLY)) {
                 countLookups(spec, command);
             }
@@ -257,11 +257,15 @@ public final class Interpreter implements Keyspace.Guard {
     private Reply script(ScriptEngine.Program program, Arguments command, boolean mayWrite) throws CommandException {
         isCompound = true;
         int firstArgument = 3 + ScriptCalls.keyCount(command);
+        SpaceUse before = spaceUse;
         ScriptHost host = new ScriptHost(mayWrite);
         RedisEnvironment environment = keyspace.context().environment();
         environment.scriptStarted(scope.user(), program.library().isPresent());
         Reply reply = program.run(command.argv().subList(3, firstArgument), command.from(firstArgument), host);
         environment.scriptEnded();
+        if (host.allowsOom && spaceUse.isLimited()) {
+            spaceUse = before.and(SpaceUse.REARRANGES);
+        }
         // A kill that was confirmed takes effect even if it came after the script's last instruction.
         keyspace.budget().charge(0);
         if (host.lacksCommand && reply instanceof Reply.ErrorReply(String text)) {
@@ -275,6 +279,7 @@ public final class Interpreter implements Keyspace.Guard {
 
         private boolean mayWrite;
         private boolean lacksCommand;
+        private boolean allowsOom;
         private @Nullable CommandSpec<LeaderCommand> scan;
 
         ScriptHost(boolean mayWrite) {
@@ -341,6 +346,12 @@ public final class Interpreter implements Keyspace.Guard {
                 budget().stop(Errors.CROSS_SLOT);
                 return Errors.failure(Errors.CROSS_SLOT);
             }
+            // As in Redis, a script that begins with a deletion may also record it.
+            if (spaceUse == SpaceUse.NONE
+                    && spec.spaceUse() == SpaceUse.NONE
+                    && spec.flags().contains(CommandSpec.WRITE)) {
+                spaceUse = SpaceUse.REMOVES;
+            }
             return execute(spec, command, hidesReservedKeys);
         }
 
@@ -356,6 +367,11 @@ public final class Interpreter implements Keyspace.Guard {
         @Override
         public int randomSeed() {
             return keyspace.randomSeed();
+        }
+
+        @Override
+        public void allowOom() {
+            allowsOom = true;
         }
 
         @Override

@@ -36,7 +36,7 @@ public final class StreamCommands {
                         .withFlags(CommandSpec.READONLY, CommandSpec.BLOCKING)
                         .withMovableKeys(ReadRequest::keysOf),
                 STREAM.writes("XREADGROUP", -7, "Delivers entries to a consumer of a group.", ReadCommands::read)
-                        .with(SpaceUse.CONSUMES)
+                        .with(SpaceUse.REARRANGES)
                         .withKeys(0, 0, 0)
                         .withFlags(CommandSpec.WRITE, CommandSpec.BLOCKING)
                         .withMovableKeys(ReadRequest::keysOf),
@@ -48,12 +48,12 @@ public final class StreamCommands {
                 STREAM.writes("XACKDEL", -6, "Acknowledges and removes entries.", Deletion::acknowledgeAndDelete)
                         .with(SpaceUse.REMOVES),
                 STREAM.writes("XNACK", -7, "Releases pending entries for other consumers.", PendingCommands::release)
-                        .with(SpaceUse.CONSUMES),
+                        .with(SpaceUse.REARRANGES),
                 STREAM.reads("XPENDING", -3, "Returns the pending entries of a group.", PendingCommands::pending),
                 STREAM.writes("XCLAIM", -6, "Assigns pending entries to a consumer.", Claim::claim)
-                        .with(SpaceUse.CONSUMES),
+                        .with(SpaceUse.REARRANGES),
                 STREAM.writes("XAUTOCLAIM", -6, "Assigns idle pending entries to a consumer.", Claim::autoClaim)
-                        .with(SpaceUse.CONSUMES),
+                        .with(SpaceUse.REARRANGES),
                 STREAM.reads("XINFO", -2, "Describes a stream, its groups or their consumers.", InfoCommands::run)
                         .withKeys(2, 2, 1));
     }

@@ -14,6 +14,7 @@ import io.quorate.core.port.Expiries;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.entry.OpenEntry;
+import io.quorate.core.replica.limit.Cleanup;
 import io.quorate.core.replica.lock.Claim;
 import io.quorate.core.replica.lock.Locks;
 import io.quorate.core.replica.state.Effect;
@@ -42,7 +43,7 @@ import java.util.TreeSet;
  * <p>Garbage records go to the {@link GarbageCollector} when they are applied. They are stored as expired, so a search finds
  * those of earlier terms.
  */
-public final class ExpirySweeper {
+public final class ExpirySweeper implements Cleanup {
     /** The maximum number of records per search. */
     public static final int MAX_FOUND = 1_024;
 
@@ -69,6 +70,9 @@ public final class ExpirySweeper {
     private boolean searching;
     private long notBeforeNanos;
     private long notBeforeIndex;
+
+    /** The entry with the deletions of the last search that has found any. */
+    private long deletedIndex;
 
     /** The first search is due at once, because a new leader does not know the earliest expiry. */
     ExpirySweeper(LeaderContext leader, NotificationSetting notifications) {
@@ -147,6 +151,20 @@ public final class ExpirySweeper {
         context.wakeBy(Math.max(notBeforeNanos, context.nanos() + millis * Now.NANOS_PER_MILLI));
     }
 
+    @Override
+    public boolean hasGarbage(Bytes prefix) {
+        return garbage.has(prefix);
+    }
+
+    @Override
+    public boolean expedite(long logTimeMillis) {
+        if (nextMillis <= logTimeMillis) {
+            resume();
+            return true;
+        }
+        return searching || replica.table().applied().index() < deletedIndex;
+    }
+
     /** Ends the pause between searches. */
     private void resume() {
         notBeforeNanos = context.nanos();
@@ -204,6 +222,7 @@ public final class ExpirySweeper {
                 deferred++;
             } else {
                 openEntry.expired(due, events.get());
+                deletedIndex = openEntry.lastAssignedIndex();
             }
         }
         fields.sweep(hashes, expiries.due().size() >= MAX_FOUND);

@@ -86,6 +86,9 @@ final class GarbageCollector {
     /** The keys of garbage records that have been applied, oldest first. Some may be gone. */
     private final SequencedSet<Bytes> queue = new LinkedHashSet<>();
 
+    /** The entry that deletes the last pages of the records that have left the queue. */
+    private long finishedIndex;
+
     private boolean isRunning;
     private long startedNanos;
     private long notBeforeNanos;
@@ -107,6 +110,12 @@ final class GarbageCollector {
         queue.add(key.compact());
         wake();
         return true;
+    }
+
+    /** Whether garbage under a prefix is known to be stored. */
+    boolean has(Bytes prefix) {
+        return leader.replica().table().applied().index() < finishedIndex
+                || queue.stream().anyMatch(key -> key.startsWith(prefix));
     }
 
     /** Starts a step if one is due. Called only on an established leader. */
@@ -139,6 +148,7 @@ final class GarbageCollector {
         }
         step.deleted.forEach(key -> openEntry.mergePage(key, Bytes.EMPTY));
         step.finished.forEach(queue::remove);
+        finishedIndex = step.finished.isEmpty() ? finishedIndex : openEntry.lastAssignedIndex();
         leader.commits().await(openEntry.lastAssignedIndex(), () -> {
             context.redis().reclaimed(step.deleted.size());
             long nanos = Math.clamp(PAUSE_FACTOR * (context.nanos() - startedNanos), MIN_PAUSE_NANOS, MAX_PAUSE_NANOS);

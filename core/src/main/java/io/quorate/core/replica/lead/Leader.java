@@ -71,7 +71,8 @@ public final class Leader {
         this.barrier = replica.log().last().index() + 1;
         this.quorum = new Quorum(replica, worker, directive, this::advance);
         this.pipeline = LeaderContext.of(replica, context, quorum, worker.transactions());
-        this.sizes = new SizeLimits(replica, context, pipeline.locks());
+        this.sizes =
+                new SizeLimits(replica, context, pipeline.locks(), pipeline.openEntry()::logTimeMillis, this::sweeper);
         WriteLimits limits = new WriteLimits(pipeline, quorum, worker.backpressure(), sizes);
         this.readOnly = limits.readOnly;
         this.copies = new CopyRequests(pipeline, worker.memory(), readOnly);
@@ -97,6 +98,10 @@ public final class Leader {
                 .flatMap(List::stream)
                 .toList();
         quorum.updateLearners(directive.learners());
+    }
+
+    private ExpirySweeper sweeper() {
+        return writers.sweeper();
     }
 
     public void start() {

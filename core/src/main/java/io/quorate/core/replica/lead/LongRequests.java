@@ -56,7 +56,8 @@ final class LongRequests implements LeaderComponent {
         final long startedNanos;
 
         /** The keys that have changed since the snapshot; null if that is unknown or does not matter. */
-        @Nullable Set<Bytes> changed;
+        @Nullable
+        Set<Bytes> changed;
 
         boolean sharesMemory;
         boolean isWriting;
@@ -227,10 +228,13 @@ final class LongRequests implements LeaderComponent {
             finish(run);
             return;
         }
-        if (limits.sizes
-                .of(Databases.prefix(run.request.input().request().database()))
-                .filter(database -> database.refuses(result.spaceUse()))
-                .isPresent()) {
+        // A command that changes two databases moves a key out of the selected one.
+        if (result.databases().stream()
+                .filter(database -> result.databases().cardinality() == 1
+                        || database != run.batch().database())
+                .mapToObj(database -> limits.sizes.of(Databases.prefix(database)))
+                .flatMap(Optional::stream)
+                .anyMatch(database -> database.refuses(result.spaceUse()))) {
             log.add(Errors.failure(Errors.OVER_LIMIT));
             finish(run);
             return;

@@ -244,9 +244,15 @@ final class Participant implements LeaderComponent {
                 ? Optional.of(limits.diskFull())
                 : limits.backpressure(call.deadlineNanos, addsData);
         if (rejection.isEmpty() && !limits.sizes.isEmpty()) {
-            rejection = limits.sizeRejection(request.keys().stream()
+            List<Bytes> growing = request.keys().stream()
                     .filter(use -> use.access() == KeyUse.Access.WRITE)
-                    .map(KeyUse::key));
+                    .map(KeyUse::key)
+                    .toList();
+            Optional<Next> recount = limits.recount(call, growing.stream());
+            if (recount.isPresent()) {
+                return recount;
+            }
+            rejection = limits.sizeRejection(growing.stream());
         }
         if (rejection.isPresent()) {
             return rejection.map(Next.Reject::new);

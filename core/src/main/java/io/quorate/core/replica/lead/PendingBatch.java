@@ -36,22 +36,21 @@ final class PendingBatch extends PipelineRequest implements CommandEvaluator.Pen
     int rounds;
 
     /** The result, once the request has been evaluated. */
-    @Nullable RedisBatchLog result;
+    @Nullable
+    RedisBatchLog result;
 
     /** Set if the request is an attempt of a blocking command. */
     Waiters.@Nullable Waiter waiter;
 
     /** The blocking command for later attempts. */
-    @Nullable Arguments resolved;
+    @Nullable
+    Arguments resolved;
 
     /** The earlier rounds that exceeded the budget, which the missing records may have caused. */
     int exceededRounds;
 
     /** Whether the first atomic command has exceeded a short budget. */
     boolean isLong;
-
-    /** How often it has waited for the count of a database that was full. */
-    int recounts;
 
     private final LeaderContext leader;
     private final WorkerContext context;

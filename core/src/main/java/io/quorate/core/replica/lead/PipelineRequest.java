@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * RedisEvaluator} and the {@link Participant}.
  */
 abstract class PipelineRequest implements CommitQueue.Listener {
+    /** The second count of a database includes every deletion that preceded a request. */
+    private static final int MAX_RECOUNTS = 2;
+
     final Origin origin;
     long deadlineNanos;
     final RequestView view;
@@ -29,6 +32,7 @@ abstract class PipelineRequest implements CommitQueue.Listener {
     private final LeaderContext leader;
     private boolean needsLease;
     private long evaluatedNanos;
+    private int recounts;
 
     PipelineRequest(LeaderContext leader, Origin origin, long deadlineNanos, @Nullable Transaction transaction) {
         this.leader = leader;
@@ -99,6 +103,11 @@ abstract class PipelineRequest implements CommitQueue.Listener {
                 end();
             }
         }
+    }
+
+    /** Uses up one of the waits for the count of a database that was full; returns false if none is left. */
+    final boolean mayAwaitCount() {
+        return recounts++ < MAX_RECOUNTS;
     }
 
     /** Whether the keys of other partitions are still missing, which {@link Next#ACQUIRE} gets. */

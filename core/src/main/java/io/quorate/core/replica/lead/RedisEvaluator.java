@@ -66,9 +66,6 @@ final class RedisEvaluator {
     /** An atomic command that lacks pages may exceed its budget this often, because each round loads one level of a tree. */
     private static final int MAX_PAGE_ROUNDS = 8;
 
-    /** The second count of a database includes every deletion that preceded a request. */
-    private static final int MAX_RECOUNTS = 2;
-
     final LeaderContext leader;
     final Waiters waiters;
     private final WorkerContext context;
@@ -275,13 +272,12 @@ final class RedisEvaluator {
         }
         LimitedDatabase limited = limits.sizes.isEmpty()
                 ? null
-                : limits.sizes.use(done.changes().usedKeys()).orElse(null);
+                : limits.sizes.use(batch.running, done.changes().usedKeys()).orElse(null);
         boolean isFull = limited != null && limited.refuses(done.spaceUse());
         if (limited != null
-                && batch.transaction == null
                 && (isFull
-                        ? (limited.hasChanged() || log.hasChanges()) && batch.recounts++ < MAX_RECOUNTS
-                        : limited.delays(done.spaceUse()))) {
+                        ? (log.hasChanges() || limited.mayHaveRoom()) && batch.mayAwaitCount()
+                        : batch.transaction == null && limited.delays(done.spaceUse()))) {
             return Optional.of(new Next.AwaitTurn(limited::await));
         }
         if (isFull) {
@@ -298,7 +294,9 @@ final class RedisEvaluator {
 
     private Next runLong(PendingBatch batch, RedisBatchLog log, KeyspaceEvents events) {
         Optional<LimitedDatabase> limited = limits.sizes.of(Databases.prefix(batch.request.database()));
-        if (batch.request.writes() && limited.isPresent() && limited.get().delays(SpaceUse.ADDS)) {
+        if (batch.request.writes()
+                && limited.isPresent()
+                && (limited.get().delays(SpaceUse.ADDS) || WriteLimits.awaitsCount(batch, limited.get()))) {
             return new Next.AwaitTurn(limited.get()::await);
         }
 

@@ -66,6 +66,11 @@ final class WriteEvaluator {
 
         @Override
         Next evaluate() {
+            Optional<Next> recount =
+                    limits.sizes.isEmpty() ? Optional.empty() : limits.recount(this, WriteLimits.growingKeys(request));
+            if (recount.isPresent()) {
+                return recount.get();
+            }
             Optional<Outcome> rejection = limits.rejection(request, deadlineNanos);
             if (rejection.isPresent()) {
                 return refuse(rejection.get());

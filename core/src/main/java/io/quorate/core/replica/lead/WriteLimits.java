@@ -50,10 +50,35 @@ final class WriteLimits {
         }
         Optional<Outcome.NotApplied> busy =
                 backpressure(deadlineNanos, pressure.memoryIsLow() && !addsNoData(request, false));
-        if (busy.isEmpty() && !sizes.isEmpty() && !addsNoData(request, true)) {
-            busy = sizeRejection(request.commands().stream().map(Command::key));
+        if (busy.isEmpty() && !sizes.isEmpty()) {
+            busy = sizeRejection(growingKeys(request));
         }
         return busy.isPresent() ? Optional.of(busy.get()) : responder.rejection(request);
+    }
+
+    /** The keys in which a write may store more than they have. */
+    static Stream<Bytes> growingKeys(WriteRequest request) {
+        return WriteRequest.isOfWholePartition(request.command())
+                ? Stream.empty()
+                : request.commands().stream()
+                        .filter(command -> !(command instanceof Command.Delete
+                                || command instanceof Command.Retime
+                                || command instanceof Command.Get))
+                        .map(Command::key);
+    }
+
+    /** Returns the wait of a write to these keys for a count that may spare it a {@link #sizeRejection}. */
+    Optional<Next> recount(PipelineRequest write, Stream<Bytes> keys) {
+        return keys.flatMap(key -> sizes.of(key).stream())
+                .distinct()
+                .filter(database -> awaitsCount(write, database))
+                .findFirst()
+                .map(database -> new Next.AwaitTurn(database::await));
+    }
+
+    static boolean awaitsCount(PipelineRequest write, LimitedDatabase database) {
+        return (database.refuses(SpaceUse.ADDS) ? database.mayHaveRoom() : database.isBehind(SpaceUse.ADDS))
+                && write.mayAwaitCount();
     }
 
     /** Returns the rejection of a write that adds to these keys, and cannot wait for an eviction. */

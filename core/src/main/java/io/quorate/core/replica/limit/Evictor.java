@@ -10,32 +10,44 @@ import io.quorate.api.Value;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.collection.CollectionType;
+import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
-import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.redis.command.InternalCommands;
+import io.quorate.core.redis.transfer.StagingKeys;
+import io.quorate.core.replica.limit.KeySample.Key;
 import io.quorate.core.replica.lock.Claim;
 import io.quorate.core.replica.lock.Locks;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
-import io.quorate.core.replica.table.ScannedPage;
 import io.quorate.core.scan.OmittedValues;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.BiConsumer;
 
 /**
- * Evicts keys of one database, in rounds. It scans for them, and deletes them with a Redis command through the gateway, so an
- * eviction is replicated and announced like any write. A scan shows no reserved keys and no unfinished uploads.
+ * Evicts keys of one database, in rounds. A round ranks the {@link KeySample}. If that has all keys, it evicts them in order.
+ * Otherwise the sample gives a threshold, and a hand sweeps through the stored keys for those below it. The first round draws the
+ * sample with a scan, and writes keep it current.
+ *
+ * <p>A Redis command deletes the keys through the gateway, so an eviction is replicated and announced like any write. It also
+ * measures them, because the size of a collection is not stored. A scan shows no reserved keys and no unfinished uploads.
  */
 final class Evictor {
     private static final int PAGE_KEYS = 512;
 
-    /** One command reads at most about this much, which fits into a short budget. */
+    /** One command frees about this much at most, so that what it reads fits into a short budget. */
     private static final long MAX_COMMAND_BYTES = 1 << 20;
+
+    /** The threshold is what the order tolerates for the lowest 64th of the bytes, and at most the lowest quarter. */
+    private static final int LOWEST_DIVISOR = 64;
+
+    private static final int TOLERATED_DIVISOR = 4;
 
     private static final long TIMEOUT_NANOS = 5_000 * Now.NANOS_PER_MILLI;
 
@@ -47,14 +59,17 @@ final class Evictor {
         /** The estimate of the bytes that are still to be freed. */
         long excessBytes();
 
-        long averageKeyBytes();
+        boolean isCanceled();
 
         void freed(long bytes);
 
         void ended();
     }
 
-    final EvictionClock clock;
+    private record Ranked(Key key, double rank) {}
+
+    final EvictionOrder order;
+    final KeySample sample = new KeySample();
     private final Replica replica;
     private final WorkerContext context;
     private final Locks locks;
@@ -64,116 +79,210 @@ final class Evictor {
     /** The next key to examine. The prefix itself is the database's marker. */
     private Bytes hand;
 
-    /** Whether there has been a key that the policy allows to evict, since the hand was last at the start. */
-    private boolean hasSeenCandidate;
+    private boolean isSampled;
 
-    private boolean isExhausted;
-
-    Evictor(Replica replica, WorkerContext context, Locks locks, SizeLimit limit) {
+    Evictor(Replica replica, WorkerContext context, Locks locks, SizeLimit limit, long nowMillis) {
         this.replica = replica;
         this.context = context;
         this.locks = locks;
         this.limit = limit;
-        this.clock = new EvictionClock(limit);
+        this.order = new EvictionOrder(limit, nowMillis);
         this.prefix = Databases.prefix(limit.database());
         this.hand = prefix.successor();
-        this.isExhausted = !limit.policy().mayEvict(true);
     }
 
     /** Whether the database has no key that the policy allows to evict. */
     boolean isExhausted() {
-        return isExhausted;
+        return !limit.policy().mayEvict(true) || (isSampled && sample.isComplete() && sample.isEmpty());
     }
 
-    void written(Bytes key, Record record) {
-        clock.used(key, false);
-        if (isCandidate(record)) {
-            hasSeenCandidate = true;
-            isExhausted = false;
+    /** Whether a scan has to precede the next eviction. */
+    boolean needsSample() {
+        return !isSampled && !isExhausted();
+    }
+
+    void written(Bytes name, Record record, long index) {
+        if (!isCandidate(record)
+                || name.equals(prefix)
+                || ReservedKeys.matches(name)
+                || StagingKeys.isUpload(name, record)) {
+            sample.remove(name);
+            return;
         }
+        Value value = record.value();
+        long bytes = CollectionType.of(value)
+                .map(type -> guess(type.label(), StoredCollection.lengthOf(value)))
+                .orElse((long) value.bytes().length());
+        sample.put(key(name, record, bytes), index);
     }
 
     private boolean isCandidate(Record record) {
         return limit.policy().mayEvict(record.expiresMillis() != Record.NEVER);
     }
 
-    void start(Round round) {
-        clock.beginRound();
-        scan(round);
+    private static Key key(Bytes name, Record record, long valueBytes) {
+        return new Key(
+                name, name.length() + OVERHEAD_BYTES + valueBytes, record.modifiedMillis(), record.expiresMillis());
     }
 
-    private void scan(Round round) {
-        var request =
-                new ScanRequest(replica.partition, prefix, hand, PAGE_KEYS, ScanRequest.MAX_BYTES, ScanDetail.KEYS);
-        replica.storeReads().scan(request, Bytes.EMPTY, page -> select(page, round), round::ended);
-    }
-
-    private void select(ScannedPage page, Round round) {
-        List<KeyedRecord> candidates = page.records().stream()
-                .filter(each -> isCandidate(each.record()))
-                .toList();
-        hasSeenCandidate |= !candidates.isEmpty();
-        Predicate<KeyedRecord> evicts = clock.judge(candidates);
-        List<Bytes> victims = new ArrayList<>();
-        long bytes = 0;
-        Optional<Bytes> next = page.next();
-        for (KeyedRecord each : candidates) {
-            if (bytes >= Math.min(MAX_COMMAND_BYTES, round.excessBytes())) {
-                next = Optional.of(each.key());
-                break;
-            }
-            if (evicts.test(each) && !locks.blocks(Claim.toPass(Map.of(each.key(), Claim.Mode.EXCLUSIVE)))) {
-                victims.add(each.key());
-                bytes += estimate(each, round.averageKeyBytes());
-            }
-        }
-        hand = next.orElse(prefix.successor());
-        if (next.isEmpty()) {
-            isExhausted = !hasSeenCandidate;
-            hasSeenCandidate = false;
-        }
-        delete(victims, bytes, next.isPresent(), round);
-    }
-
-    /** The size of a collection is not stored. The next count corrects the error. */
-    private static long estimate(KeyedRecord listed, long averageBytes) {
+    private static Key key(KeyedRecord listed) {
         Value value = listed.record().value();
-        return listed.key().length()
-                + OVERHEAD_BYTES
-                + CollectionSummary.of(value)
-                        .map(summary -> summary.type().equals(CollectionType.STRING.label())
-                                ? summary.length()
-                                : Math.max(averageBytes, summary.length() * OVERHEAD_BYTES))
-                        .orElseGet(() -> (long) OmittedValues.size(value).orElse(0));
+        long bytes = CollectionSummary.of(value)
+                .map(summary -> guess(summary.type(), summary.length()))
+                .orElseGet(() -> (long) OmittedValues.size(value).orElse(0));
+        return key(listed.key(), listed.record(), bytes);
     }
 
-    private void delete(List<Bytes> victims, long bytes, boolean hasMore, Round round) {
-        if (victims.isEmpty()) {
-            proceed(hasMore, round);
-            return;
+    private static long guess(String type, long length) {
+        return type.equals(CollectionType.STRING.label()) ? length : length * OVERHEAD_BYTES;
+    }
+
+    void start(Round round, long nowMillis) {
+        if (sample.isDepleted()) {
+            sample.reset();
+            isSampled = false;
+            hand = prefix.successor();
         }
-        var batch = RedisBatch.of(
-                replica.partition,
-                context.partitioning().orElseThrow().partitions(),
-                true,
-                List.of(InternalCommands.evict(limit, victims)));
-        context.calls.send(batch, context.nanos() + TIMEOUT_NANOS, outcome -> {
-            if (outcome instanceof RedisOutcome.Done done
-                    && done.replies().getFirst() instanceof Reply.Int(long evicted)) {
-                context.redis().evicted(evicted);
-                round.freed(bytes);
-                proceed(hasMore, round);
-            } else {
+        if (isSampled) {
+            plan(round, nowMillis);
+        } else {
+            drawSample(round, nowMillis);
+        }
+    }
+
+    private void drawSample(Round round, long nowMillis) {
+        scan(round, (_, next) -> {
+            hand = next.orElse(prefix.successor());
+            isSampled = next.isEmpty();
+            if (round.isCanceled()) {
                 round.ended();
+            } else if (isSampled) {
+                plan(round, nowMillis);
+            } else {
+                drawSample(round, nowMillis);
             }
         });
     }
 
-    private void proceed(boolean hasMore, Round round) {
-        if (hasMore && round.excessBytes() > 0) {
-            scan(round);
-        } else {
-            round.ended();
+    /** Reads the candidates of the page at the hand, and the key after it. */
+    private void scan(Round round, BiConsumer<List<Key>, Optional<Bytes>> onScanned) {
+        long index = replica.table().applied().index();
+        var request =
+                new ScanRequest(replica.partition, prefix, hand, PAGE_KEYS, ScanRequest.MAX_BYTES, ScanDetail.KEYS);
+        replica.storeReads()
+                .scan(
+                        request,
+                        Bytes.EMPTY,
+                        page -> {
+                            List<Key> candidates = page.records().stream()
+                                    .filter(each -> isCandidate(each.record()))
+                                    .map(Evictor::key)
+                                    .toList();
+                            sample.scanned(hand, page.next(), candidates, index);
+                            onScanned.accept(candidates, page.next());
+                        },
+                        round::ended);
+    }
+
+    private void plan(Round round, long nowMillis) {
+        order.shuffle();
+        List<Ranked> ranked = sample.keys().stream()
+                .filter(key -> !isLocked(key))
+                .map(key -> new Ranked(key, order.rank(key)))
+                .sorted(Comparator.comparingDouble(Ranked::rank))
+                .toList();
+        if (sample.isComplete() || ranked.isEmpty()) {
+            evict(ranked, round, round::ended);
+            return;
         }
+        double lowest = quantile(ranked, LOWEST_DIVISOR);
+        double threshold = Math.min(order.tolerated(lowest, nowMillis), quantile(ranked, TOLERATED_DIVISOR));
+        // The hand would need long to find a few large keys. Taking smaller ones from the sample would bias it.
+        List<Ranked> large = ranked.stream()
+                .takeWhile(each -> each.rank() <= lowest)
+                .filter(each -> sample.weight(each.key()) == each.key().bytes())
+                .toList();
+        evict(large, round, () -> sweep(threshold, round));
+    }
+
+    /** Returns the rank up to which the sample has one part in {@code divisor} of its weight. */
+    private double quantile(List<Ranked> ranked, int divisor) {
+        long remaining =
+                ranked.stream().mapToLong(each -> sample.weight(each.key())).sum() / divisor;
+        int position = 0;
+        while ((remaining -= sample.weight(ranked.get(position).key())) > 0) {
+            position++;
+        }
+        return ranked.get(position).rank();
+    }
+
+    private boolean isLocked(Key key) {
+        return !locks.isEmpty() && locks.blocks(Claim.toPass(Map.of(key.name(), Claim.Mode.EXCLUSIVE)));
+    }
+
+    private void sweep(double threshold, Round round) {
+        scan(round, (candidates, next) -> {
+            List<Ranked> victims = candidates.stream()
+                    .map(key -> new Ranked(key, order.rank(key)))
+                    .filter(each -> each.rank() <= threshold)
+                    .sorted(Comparator.comparingDouble(Ranked::rank))
+                    .toList();
+            evict(victims, round, () -> {
+                hand = next.map(from ->
+                                victims.isEmpty() ? sample.skip(from, key -> order.rank(key) <= threshold) : from)
+                        .orElse(prefix.successor());
+                if (next.isPresent()) {
+                    sweep(threshold, round);
+                } else {
+                    round.ended();
+                }
+            });
+        });
+    }
+
+    /** Evicts keys in order, except those that have been used meanwhile. It ends the round, or else runs {@code next}. */
+    private void evict(List<Ranked> victims, Round round, Runnable next) {
+        if (round.isCanceled() || round.excessBytes() <= 0) {
+            round.ended();
+            return;
+        }
+        long wantedBytes = Math.min(MAX_COMMAND_BYTES, round.excessBytes());
+        List<Integer> chosen = new ArrayList<>();
+        long bytes = 0;
+        for (int at = 0; at < victims.size() && chosen.size() < PAGE_KEYS && bytes < wantedBytes; at++) {
+            Key key = victims.get(at).key();
+            if (order.rank(key) <= victims.get(at).rank() && !sample.isOutdated(key) && !isLocked(key)) {
+                chosen.add(at);
+                bytes += key.bytes();
+            }
+        }
+        if (chosen.isEmpty()) {
+            next.run();
+            return;
+        }
+        List<Bytes> names =
+                chosen.stream().map(at -> victims.get(at).key().name()).toList();
+        var batch = RedisBatch.of(
+                replica.partition,
+                context.partitioning().orElseThrow().partitions(),
+                true,
+                List.of(InternalCommands.evict(limit, wantedBytes, names)));
+        long index = replica.table().applied().index();
+        context.calls.send(batch, context.nanos() + TIMEOUT_NANOS, outcome -> {
+            Optional<InternalCommands.Evicted> result = outcome instanceof RedisOutcome.Done done
+                    ? InternalCommands.Evicted.of(done.replies().getFirst())
+                    : Optional.empty();
+            if (result.isEmpty()) {
+                round.ended();
+                return;
+            }
+            int examined = result.get().examined();
+            names.subList(0, examined).forEach(order::evicted);
+            // A scan can add a key to the sample that has just been deleted.
+            names.subList(0, examined).forEach(name -> sample.remove(name, index));
+            context.redis().evicted(result.get().keys());
+            round.freed(result.get().bytes());
+            evict(victims.subList(chosen.get(examined - 1) + 1, victims.size()), round, next);
+        });
     }
 }

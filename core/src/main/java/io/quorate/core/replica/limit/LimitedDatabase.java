@@ -1,8 +1,12 @@
 package io.quorate.core.replica.limit;
 
+import io.quorate.api.Bytes;
+import io.quorate.api.Record;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.SizeLimit;
+import io.quorate.core.log.FieldTimes;
 import io.quorate.core.message.KeyCounts;
+import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.SpaceUse;
 import io.quorate.core.replica.lock.Locks;
 import io.quorate.core.replica.state.Replica;
@@ -11,11 +15,13 @@ import io.quorate.core.replica.table.FrozenTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps one database near its limit for one term. Its size is the store's last count plus all that has been written since, which is
- * too much if keys were replaced. Only when that exceeds the limit does it flush, count again, and evict if necessary.
+ * too much if keys were replaced. When that exceeds the limit, it flushes, counts again, and evicts if necessary. Below the limit it
+ * does so only now and then, to keep the size that operators see current.
  */
 public final class LimitedDatabase implements Evictor.Round {
     // In percent of the limit.
@@ -23,10 +29,15 @@ public final class LimitedDatabase implements Evictor.Round {
     private static final int EVICT_FROM = 99;
     private static final int FULL = 100;
     private static final int WAIT_FROM = 105;
-    private static final int CONSUME_UP_TO = 110;
+    private static final int CONSUMERS_RESERVE = 10;
+    private static final int MAX_ADDED_WHILE_SAMPLING = 25;
 
     private static final long POLL_NANOS = 5 * Now.NANOS_PER_MILLI;
     private static final long PAUSE_NANOS = 20 * Now.NANOS_PER_MILLI;
+    private static final long REFRESH_NANOS = 2_000 * Now.NANOS_PER_MILLI;
+
+    /** How long a count for a write that would be refused waits for the {@link Cleanup}. */
+    private static final long CLEANUP_TIMEOUT_NANOS = 1_000 * Now.NANOS_PER_MILLI;
 
     /** After this long without a count, writes no longer wait for one. */
     private static final long COUNT_TIMEOUT_NANOS = 2_000 * Now.NANOS_PER_MILLI;
@@ -35,9 +46,21 @@ public final class LimitedDatabase implements Evictor.Round {
     final Evictor evictor;
     private final Replica replica;
     private final WorkerContext context;
+    private final LongSupplier logTime;
+    private final Cleanup cleanup;
     private final List<Runnable> waiting = new ArrayList<>();
     private long countedBytes;
-    private long averageKeyBytes;
+
+    /** The lowest count since the database has exceeded its limit, above which the reserve begins; 0 within the limit. */
+    private long lowestExcessiveBytes;
+
+    /** Whether a key or a field may have a TTL. */
+    private boolean mayExpire;
+
+    /** The log time at which the first of the waiting writes began to wait. */
+    private long waitingSinceMillis;
+
+    private long waitingSinceNanos;
 
     /** The last count of the prefix, which belongs to database 0 while it has no marker. */
     private long prefixBytes;
@@ -61,11 +84,19 @@ public final class LimitedDatabase implements Evictor.Round {
     private boolean isBusy;
     private boolean isClosed;
 
-    LimitedDatabase(Replica replica, WorkerContext context, Locks locks, SizeLimit limit) {
+    LimitedDatabase(
+            Replica replica,
+            WorkerContext context,
+            Locks locks,
+            LongSupplier logTime,
+            Cleanup cleanup,
+            SizeLimit limit) {
+        this.logTime = logTime;
+        this.cleanup = cleanup;
         this.replica = replica;
         this.context = context;
         this.limit = limit;
-        this.evictor = new Evictor(replica, context, locks, limit);
+        this.evictor = new Evictor(replica, context, locks, limit, logTime.getAsLong());
         this.notBeforeNanos = context.nanos();
     }
 
@@ -77,33 +108,47 @@ public final class LimitedDatabase implements Evictor.Round {
         return countedBytes + addedBytes - freedBytes;
     }
 
-    /** Whether such a write gets an error. The consumers of a queue have a reserve, so that they can empty it. */
+    /** The consumers of a queue have a reserve, so that they can empty it, even far above a limit that was lowered. */
+    private long ceiling(SpaceUse use) {
+        return use == SpaceUse.CONSUMES
+                ? Math.max(percent(FULL), lowestExcessiveBytes) + percent(CONSUMERS_RESERVE)
+                : percent(FULL);
+    }
+
+    /** Whether such a write gets an error, by the last count. */
     public boolean refuses(SpaceUse use) {
-        return use.mayAdd()
-                && evictor.isExhausted()
-                && countedBytes - freedBytes > percent(use == SpaceUse.CONSUMES ? CONSUME_UP_TO : FULL);
+        return use.isLimited() && evictor.isExhausted() && countedBytes - freedBytes > ceiling(use);
     }
 
     /** Whether such a write must {@link #await} a count or an eviction. */
     public boolean delays(SpaceUse use) {
-        return use.mayAdd() && !isUncountable && (!isCounted || isBehind(use));
+        return use.isLimited() && !isUncountable && (!isCounted || isBehind(use));
     }
 
     /** Whether data arrives faster than it is counted and evicted. Far above a limit that was lowered, it only has to shrink. */
     public boolean isBehind(SpaceUse use) {
+        // Sampling a large database takes longer than a write can wait.
+        boolean isSampling = isCounted && flush == null && isBusy && evictor.needsSample();
         return !isUncountable
                 && !refuses(use)
-                && addedBytes >= freedBytes
-                && estimatedBytes()
-                        > percent(use == SpaceUse.CONSUMES && evictor.isExhausted() ? CONSUME_UP_TO : WAIT_FROM);
+                && addedBytes >= (isSampling ? percent(MAX_ADDED_WHILE_SAMPLING) : freedBytes)
+                && estimatedBytes() > Math.max(percent(WAIT_FROM), evictor.isExhausted() ? ceiling(use) : 0);
     }
 
-    /** Whether the database has changed since it was counted, so that it may have room again. */
-    public boolean hasChanged() {
-        return changes > 0;
+    /** Whether another count may find room, so that a write should {@link #await} it before it is refused. */
+    public boolean mayHaveRoom() {
+        return changes > 0 || isCleaning(logTime.getAsLong());
+    }
+
+    private boolean isCleaning(long logTimeMillis) {
+        return (mayExpire && cleanup.expedite(logTimeMillis)) || cleanup.hasGarbage(Databases.prefix(limit.database()));
     }
 
     public void await(Runnable write) {
+        if (waiting.isEmpty()) {
+            waitingSinceMillis = logTime.getAsLong();
+            waitingSinceNanos = context.nanos();
+        }
         waiting.add(write);
         wake();
     }
@@ -118,29 +163,55 @@ public final class LimitedDatabase implements Evictor.Round {
         countedBytes = prefixBytes;
     }
 
+    void used(Bytes key) {
+        evictor.order.used(key, logTime.getAsLong());
+    }
+
+    void written(Bytes key, Record record, long index) {
+        mayExpire |= FieldTimes.dueMillis(record) != Record.NEVER;
+        evictor.written(key, record, index);
+    }
+
     void changed(long bytes) {
         addedBytes += bytes;
         changes++;
         wake();
     }
 
+    private boolean isCountUrgent() {
+        return !waiting.isEmpty()
+                || (isCounted
+                        ? estimatedBytes() > percent(FULL) && (changes > 0 || !evictor.isExhausted())
+                        : changes > 0);
+    }
+
     private boolean needsCount() {
-        return !isBusy
-                && !isClosed
-                && (!waiting.isEmpty()
-                        || (isCounted
-                                ? estimatedBytes() > percent(FULL) && (hasChanged() || !evictor.isExhausted())
-                                : hasChanged()));
+        return !isBusy && !isClosed && (changes > 0 || isCountUrgent());
+    }
+
+    private long countDueNanos() {
+        return notBeforeNanos + (isCountUrgent() ? 0 : REFRESH_NANOS);
     }
 
     private void wake() {
         if (needsCount()) {
-            context.wakeBy(Math.max(context.nanos(), notBeforeNanos));
+            context.wakeBy(Math.max(context.nanos(), countDueNanos()));
         }
     }
 
+    private boolean awaitsCleanup() {
+        return !waiting.isEmpty()
+                && refuses(SpaceUse.ADDS)
+                && context.nanos() - waitingSinceNanos < CLEANUP_TIMEOUT_NANOS
+                && isCleaning(waitingSinceMillis);
+    }
+
     void tick() {
-        if (needsCount() && context.nanos() >= notBeforeNanos) {
+        if (needsCount() && context.nanos() >= countDueNanos()) {
+            if (awaitsCleanup()) {
+                context.wakeBy(context.nanos() + POLL_NANOS);
+                return;
+            }
             isBusy = true;
             flushedBytes = addedBytes;
             flushedChanges = changes;
@@ -169,12 +240,17 @@ public final class LimitedDatabase implements Evictor.Round {
         isUncountable = counts.isEmpty();
         prefixBytes = own.map(KeyCounts::bytes).orElse(0L);
         countedBytes = isMarkedSinceFlush || own.filter(KeyCounts::isMarked).isPresent() ? prefixBytes : 0;
-        averageKeyBytes = countedBytes / Math.max(1, own.map(KeyCounts::keys).orElse(0L));
+        mayExpire |= own.filter(each -> each.expiring() > 0).isPresent();
+        if (countedBytes <= percent(FULL)) {
+            lowestExcessiveBytes = 0;
+        } else if (lowestExcessiveBytes == 0 || countedBytes < lowestExcessiveBytes) {
+            lowestExcessiveBytes = countedBytes;
+        }
         addedBytes -= flushedBytes;
         changes -= flushedChanges;
         freedBytes = 0;
         if (countedBytes > percent(EVICT_FROM) && !evictor.isExhausted() && !isClosed) {
-            evictor.start(this);
+            evictor.start(this, logTime.getAsLong());
             release();
         } else {
             ended();
@@ -183,12 +259,12 @@ public final class LimitedDatabase implements Evictor.Round {
 
     @Override
     public long excessBytes() {
-        return isClosed ? 0 : countedBytes - freedBytes - percent(EVICT_TO);
+        return countedBytes - freedBytes - percent(EVICT_TO);
     }
 
     @Override
-    public long averageKeyBytes() {
-        return averageKeyBytes;
+    public boolean isCanceled() {
+        return isClosed;
     }
 
     @Override

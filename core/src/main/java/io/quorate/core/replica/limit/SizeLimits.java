@@ -5,6 +5,9 @@ import io.quorate.api.Record;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
+import io.quorate.core.log.KeyRanges;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.UsedKey;
 import io.quorate.core.replica.lock.Locks;
@@ -15,12 +18,21 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** The databases of a leader's partition that have a size limit. */
 public final class SizeLimits implements LeaderComponent {
+    /** As in Redis, the commands with which tools inspect all keys do not count as a use. */
+    private static final Set<String> INSPECTIONS =
+            Set.of("TYPE", "OBJECT", "MEMORY", "TTL", "PTTL", "EXPIRETIME", "PEXPIRETIME");
+
     private final Replica replica;
     private final WorkerContext context;
     private final Locks locks;
+    private final LongSupplier logTime;
+    private final Supplier<Cleanup> cleanup;
 
     /** Those whose limit has changed. The next tick closes them, because that runs their writes. */
     private final Deque<LimitedDatabase> replaced = new ArrayDeque<>();
@@ -28,7 +40,10 @@ public final class SizeLimits implements LeaderComponent {
     private List<SizeLimit> ofCluster = List.of();
     private List<LimitedDatabase> databases = List.of();
 
-    public SizeLimits(Replica replica, WorkerContext context, Locks locks) {
+    public SizeLimits(
+            Replica replica, WorkerContext context, Locks locks, LongSupplier logTime, Supplier<Cleanup> cleanup) {
+        this.logTime = logTime;
+        this.cleanup = cleanup;
         this.replica = replica;
         this.context = context;
         this.locks = locks;
@@ -50,7 +65,8 @@ public final class SizeLimits implements LeaderComponent {
                     .map(limit -> databases.stream()
                             .filter(each -> each.limit.equals(limit))
                             .findFirst()
-                            .orElseGet(() -> new LimitedDatabase(replica, context, locks, limit)))
+                            .orElseGet(
+                                    () -> new LimitedDatabase(replica, context, locks, logTime, cleanup.get(), limit)))
                     .toList();
             context.wakeBy(context.nanos());
         }
@@ -67,17 +83,20 @@ public final class SizeLimits implements LeaderComponent {
         return Optional.empty();
     }
 
-    /** Notes the keys that a command has read, and returns a database with a limit in which it changes one. */
-    public Optional<LimitedDatabase> use(List<UsedKey> keys) {
-        Optional<LimitedDatabase> changed = Optional.empty();
+    /** Notes the keys that a command has read, and returns a database with a limit in which it stores one. */
+    public Optional<LimitedDatabase> use(AtomicCommand command, List<UsedKey> keys) {
+        Optional<LimitedDatabase> target = Optional.empty();
         for (UsedKey key : keys) {
-            if (key.isOnlyRead()) {
-                of(key.storedKey()).ifPresent(database -> database.evictor.clock.used(key.storedKey(), true));
-            } else if (key.isChanged() && changed.isEmpty()) {
-                changed = of(key.storedKey());
+            if (key.isFound()) {
+                of(key.storedKey())
+                        .filter(_ -> !(command instanceof Arguments only && INSPECTIONS.contains(only.keyword(0))))
+                        .ifPresent(database -> database.used(key.storedKey()));
+            }
+            if (key.isStored() && target.isEmpty()) {
+                target = of(key.storedKey());
             }
         }
-        return changed;
+        return target;
     }
 
     public void applied(Entry entry) {
@@ -91,14 +110,25 @@ public final class SizeLimits implements LeaderComponent {
                         if (Databases.isMarker(put.key(), put.record().value())) {
                             database.marked();
                         }
-                        database.evictor.written(put.key(), put.record());
+                        database.written(put.key(), put.record(), entry.index());
                         database.changed(bytes(put.key(), put.record()));
                     });
                 case Change.PutPage put ->
                     of(put.key()).ifPresent(database -> database.changed(bytes(put.key(), put.record())));
                 case Change.DeletePage delete -> of(delete.key()).ifPresent(database -> database.changed(0));
-                case Change.Clear _ -> databases.forEach(database -> database.changed(0));
-                default -> change.clientKey().flatMap(this::of).ifPresent(database -> database.changed(0));
+                case Change.Clear(KeyRanges keys) ->
+                    databases.stream()
+                            .filter(database -> keys.overlaps(Databases.prefix(database.limit.database())))
+                            .forEach(database -> {
+                                database.evictor.sample.remove(keys);
+                                database.changed(0);
+                            });
+                default ->
+                    change.clientKey()
+                            .ifPresent(key -> of(key).ifPresent(database -> {
+                                database.evictor.sample.remove(key);
+                                database.changed(0);
+                            }));
             }
         }
     }

@@ -11,6 +11,6 @@ public enum DiskSpace {
     EXHAUSTED;
 
     public boolean admits(SpaceUse use) {
-        return this == SUFFICIENT || !use.mayAdd() || (this == LOW && use == SpaceUse.CONSUMES);
+        return this == SUFFICIENT || !use.mayAdd() || (this == LOW && use != SpaceUse.ADDS);
     }
 }

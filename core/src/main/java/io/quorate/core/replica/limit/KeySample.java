@@ -1,0 +1,121 @@
+package io.quorate.core.replica.limit;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.log.KeyRanges;
+import java.util.Collection;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * A sample of the keys that may be evicted, which describes the whole database whatever the order of its keys. A key is in it with
+ * a probability that is proportional to its size, as decided by its hash (threshold sampling; Duffield, Lund and Thorup, 2005).
+ * A small database is in it completely.
+ */
+final class KeySample {
+    /** Each round sorts them on the event loop. */
+    private static final int MAX_KEYS = 4_096;
+
+    private static final int MIN_KEYS = MAX_KEYS / 8;
+    private static final long SEED = -1;
+
+    /** @param bytes for a collection, a guess from its length */
+    record Key(Bytes name, long bytes, long modifiedMillis, long expiresMillis) {}
+
+    /** @param index the applied index at which the key was like this */
+    private record Sampled(Key key, long index) {}
+
+    private final NavigableMap<Bytes, Sampled> keys = new TreeMap<>();
+
+    /** Every key of this size is in the sample. A smaller one stands for this many bytes. */
+    private long unitBytes = 1;
+
+    boolean isComplete() {
+        return unitBytes == 1;
+    }
+
+    boolean isEmpty() {
+        return keys.isEmpty();
+    }
+
+    /** Whether the database has lost so many keys that the sample has to be drawn again. */
+    boolean isDepleted() {
+        return !isComplete() && keys.size() < MIN_KEYS;
+    }
+
+    void reset() {
+        keys.clear();
+        unitBytes = 1;
+    }
+
+    Collection<Key> keys() {
+        return keys.values().stream().map(Sampled::key).toList();
+    }
+
+    /** The bytes of the database that a sampled key stands for. */
+    long weight(Key key) {
+        return Math.max(unitBytes, key.bytes());
+    }
+
+    private boolean includes(Key key) {
+        return EvictionOrder.fraction(key.name(), SEED) * unitBytes < key.bytes();
+    }
+
+    /** Whether the sample knows that the key has been written again. */
+    boolean isOutdated(Key key) {
+        Sampled current = keys.get(key.name());
+        return current != null && current.key().modifiedMillis() > key.modifiedMillis();
+    }
+
+    void put(Key key, long index) {
+        if (!includes(key)) {
+            keys.remove(key.name());
+            return;
+        }
+        // The name may be a view of a large entry.
+        Bytes name = key.name().compact();
+        keys.put(name, new Sampled(new Key(name, key.bytes(), key.modifiedMillis(), key.expiresMillis()), index));
+        while (keys.size() > MAX_KEYS) {
+            unitBytes *= 2;
+            keys.values().removeIf(each -> !includes(each.key()));
+        }
+    }
+
+    void remove(Bytes name) {
+        keys.remove(name);
+    }
+
+    /** Removes a key unless it has been written after an applied index. */
+    void remove(Bytes name, long index) {
+        keys.computeIfPresent(name, (_, sampled) -> sampled.index() > index ? sampled : null);
+    }
+
+    void remove(KeyRanges cleared) {
+        keys.keySet().removeIf(cleared::contains);
+    }
+
+    /** Replaces a range with what a scan at an applied index has found there. Later writes stay. */
+    void scanned(Bytes from, Optional<Bytes> to, Collection<Key> found, long index) {
+        (to.isPresent() ? keys.subMap(from, to.get()) : keys.tailMap(from))
+                .values()
+                .removeIf(each -> each.index() <= index);
+        for (Key key : found) {
+            if (includes(key) && !keys.containsKey(key.name())) {
+                put(key, index);
+            }
+        }
+    }
+
+    /** Returns how far a search for wanted keys can skip ahead: to the sampled key before the next one that is wanted. */
+    Bytes skip(Bytes from, Predicate<Key> isWanted) {
+        Bytes position = from;
+        for (Sampled each : keys.tailMap(from).values()) {
+            if (isWanted.test(each.key())) {
+                break;
+            }
+            position = each.key().name();
+        }
+        return position;
+    }
+}
