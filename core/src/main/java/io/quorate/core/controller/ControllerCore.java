@@ -160,7 +160,7 @@ public final class ControllerCore {
         return idle ? IDLE_TICK_MILLIS : TICK_MILLIS;
     }
 
-    /** Checks only once, so that a running controller is not stopped by a later change of the settings. */
+    /** Compares the startup settings with the cluster's, once. */
     private void checkSettings(Consumer<ControllerEffect> effects) {
         if (!settingsChecked
                 && (caughtUp || active.isPresent())
@@ -168,6 +168,8 @@ public final class ControllerCore {
             settingsChecked = true;
             settings.conflict(state.settings().get())
                     .ifPresent(line -> effects.accept(new ControllerEffect.SettingsConflict(line)));
+            settings.superseded(state.settings().get())
+                    .forEach(line -> effects.accept(new Log(Log.Severity.WARNING, line)));
         }
     }
 

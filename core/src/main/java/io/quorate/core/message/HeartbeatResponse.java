@@ -42,6 +42,9 @@ public sealed interface HeartbeatResponse {
      * @param detail one line for the operator
      */
     record Rejected(Kind kind, String detail) implements HeartbeatResponse {
+        /** Begins the detail if the Redis profile that the worker asks for would hide keys. Workers match it. */
+        public static final String PROFILE_REFUSED = "REDIS_PROFILE is refused: ";
+
         public enum Kind {
             /** The disk belongs to another cluster, or to one that is unknown to this controller. */
             OTHER_CLUSTER,

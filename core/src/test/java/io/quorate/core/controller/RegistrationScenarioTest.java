@@ -189,14 +189,25 @@ class RegistrationScenarioTest {
     }
 
     @Test
-    void aDifferentWriteQuorumIsRejectedWithTheStoredValueAndTheCommand() {
-        TestCluster cluster = TestCluster.of(3, 3, 2);
+    void workersStartWithAWriteQuorumThatTheClusterHasSinceChanged() {
+        TestCluster cluster = TestCluster.of(3, 3, 3);
+        assertThat(cluster.configure(Optional.of(2), Optional.of(2))).isEmpty();
         FakeWorker worker = cluster.add("w4");
         worker.writeQuorum = Optional.of(3);
 
+        assertThat(cluster.response(cluster.heartbeat(worker))).isInstanceOf(Accepted.class);
+        assertThat(cluster.state().settings().orElseThrow().writeQuorum()).contains(2);
+    }
+
+    @Test
+    void aNewClusterDoesNotAdoptAWriteQuorumAboveItsReplicas() {
+        TestCluster cluster = new TestCluster(DefaultSettings.CONTROLLER, 0);
+        FakeWorker worker = cluster.add("w1");
+        worker.writeQuorum = Optional.of(4);
+
         assertThat(cluster.response(cluster.heartbeat(worker))).isInstanceOfSatisfying(Rejected.class, refused -> {
             assertThat(refused.kind()).isEqualTo(Kind.OTHER_SETTINGS);
-            assertThat(refused.detail()).contains("cluster has WRITE_QUORUM 2", "quorate config set write-quorum 3");
+            assertThat(refused.detail()).contains("WRITE_QUORUM is 4 here", "quorate config set replicas 4");
         });
     }
 
@@ -263,11 +274,11 @@ class RegistrationScenarioTest {
         cluster.activate();
 
         assertThat(standingBy.state().settings().orElseThrow().replicas()).isEqualTo(2);
-        assertThat(cluster.logLines).noneMatch(line -> line.contains("in the cluster: unset it"));
+        assertThat(cluster.logLines).noneMatch(line -> line.contains("on this controller but"));
     }
 
     @Test
-    void aControllerStartedAfterASettingsChangeReportsTheConflictOnceCaughtUp() {
+    void aControllerStartedAfterASettingsChangeOnlyWarnsOnceCaughtUp() {
         TestCluster cluster = TestCluster.of(3, 3, 2);
         ControllerCore started = standby(cluster);
         assertThat(cluster.configure(Optional.of(2), Optional.empty())).isEmpty();
@@ -277,6 +288,7 @@ class RegistrationScenarioTest {
 
         assertThat(handle(started, new ControllerInput.CaughtUp(), cluster))
                 .singleElement()
+                .isInstanceOf(ControllerEffect.Log.class)
                 .asString()
                 .contains("REPLICAS is 3 on this controller", "2 in the cluster");
     }

@@ -12,9 +12,11 @@ public final class WorkerRedisConfig {
     private final Settings own;
     private volatile RedisConfig effective;
     private volatile boolean isKnown;
+    private volatile boolean wantsProfile;
 
     public WorkerRedisConfig(Settings own) {
         this.own = own;
+        this.wantsProfile = own.isTrue(Setting.REDIS_PROFILE);
         this.effective = override(RedisConfig.NONE, own);
     }
 
@@ -30,7 +32,7 @@ public final class WorkerRedisConfig {
         RedisConfig before = effective;
         RedisConfig next = override(stored, own);
         effective = next.equals(before) ? before : next;
-        if (stored.profile() || !own.isTrue(Setting.REDIS_PROFILE)) {
+        if (stored.profile() || !wantsProfile) {
             isKnown = true;
         }
         return next.database() != before.database();
@@ -46,7 +48,12 @@ public final class WorkerRedisConfig {
     }
 
     public boolean awaitsProfile() {
-        return !isKnown && own.isTrue(Setting.REDIS_PROFILE);
+        return !isKnown && wantsProfile;
+    }
+
+    /** Makes the next response apply even if the cluster does not have the profile. */
+    public void forgoProfile() {
+        wantsProfile = false;
     }
 
     public int chunkStringsAboveBytes() {

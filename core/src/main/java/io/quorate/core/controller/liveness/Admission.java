@@ -234,24 +234,17 @@ public final class Admission {
                     "PARTITIONER is " + expected + " on worker " + heartbeat.worker() + " but " + cluster.partitioner()
                             + " in the cluster: unset it, or create a new cluster with this setting on its controllers");
         }
-        Optional<Integer> requested = heartbeat.writeQuorum();
-        if (requested.isPresent() && !stale.getAsBoolean()) {
-            Optional<Integer> stored = cluster.writeQuorum();
-            if (stored.isPresent() && !stored.equals(requested)) {
-                return new Reject(
-                        Kind.OTHER_SETTINGS,
-                        "WRITE_QUORUM is " + requested.get() + " here, but the cluster has WRITE_QUORUM " + stored.get()
-                                + ": remove the setting, or change the cluster with \"quorate config set write-quorum "
-                                + requested.get() + "\"");
-            }
-            if (!ClusterSettings.isValid(cluster.replicas(), requested.get())) {
-                return new Reject(
-                        Kind.OTHER_SETTINGS,
-                        "WRITE_QUORUM is " + requested.get()
-                                + " here, but it must be 1 to REPLICAS, which is " + cluster.replicas()
-                                + ": correct it, or change the cluster with \"quorate config set replicas "
-                                + Math.max(1, requested.get()) + "\"");
-            }
+        // A cluster adopts a worker's write quorum only while it has none.
+        int requested = heartbeat.writeQuorum().orElse(1);
+        if (cluster.writeQuorum().isEmpty()
+                && !stale.getAsBoolean()
+                && !ClusterSettings.isValid(cluster.replicas(), requested)) {
+            return new Reject(
+                    Kind.OTHER_SETTINGS,
+                    "WRITE_QUORUM is " + requested + " here, but it must be 1 to REPLICAS, which is "
+                            + cluster.replicas()
+                            + ": correct it, or change the cluster with \"quorate config set replicas "
+                            + Math.max(1, requested) + "\"");
         }
         return new Register(RegisteredWorker.of(heartbeat));
     }

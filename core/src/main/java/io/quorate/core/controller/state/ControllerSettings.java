@@ -3,7 +3,9 @@ package io.quorate.core.controller.state;
 import io.quorate.api.Limits;
 import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A controller's startup settings. Most components are the setting of the same name; an {@code Optional} is empty if
@@ -52,27 +54,31 @@ public record ControllerSettings(
                 : Optional.of("WRITE_QUORUM must be between 1 and REPLICAS (" + n + "), not " + w);
     }
 
-    /** Returns a message if a given setting conflicts with the cluster's stored settings. */
+    /** Returns an error if a given setting differs from one that was fixed when the cluster was created. */
     public Optional<String> conflict(ClusterSettings stored) {
-        String recreate = "create a new cluster, because it cannot be changed";
-        return conflict("PARTITIONS", partitions, stored.partitions(), recreate)
-                .or(() -> conflict("PARTITIONER", partitioner, stored.partitioner(), recreate))
-                .or(() -> conflict(
-                        "REPLICAS",
-                        replicas,
-                        stored.replicas(),
-                        "change it with \"quorate config set replicas " + replicas.orElse(0) + "\""))
-                .or(() -> stored.writeQuorum()
-                        .flatMap(quorum -> conflict(
-                                "WRITE_QUORUM",
-                                writeQuorum,
-                                quorum,
-                                "change it with \"quorate config set write-quorum " + writeQuorum.orElse(0) + "\"")));
+        return difference("PARTITIONS", partitions, stored.partitions())
+                .or(() -> difference("PARTITIONER", partitioner, stored.partitioner()))
+                .map(line -> line + ": unset it, or create a new cluster, because it cannot be changed");
     }
 
-    private static <T> Optional<String> conflict(String name, Optional<T> given, T stored, String change) {
+    /** Returns a warning for each given setting that applies only to a new cluster, and differs from the current one. */
+    public List<String> superseded(ClusterSettings stored) {
+        return Stream.of(
+                        superseded("REPLICAS", "replicas", replicas, stored.replicas()),
+                        stored.writeQuorum()
+                                .flatMap(quorum -> superseded("WRITE_QUORUM", "write-quorum", writeQuorum, quorum)))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static Optional<String> superseded(String name, String argument, Optional<Integer> given, int stored) {
+        return difference(name, given, stored)
+                .map(line -> line + ", whose value applies: unset it, or change the cluster with \"quorate config set "
+                        + argument + " " + given.orElseThrow() + "\"");
+    }
+
+    private static <T> Optional<String> difference(String name, Optional<T> given, T stored) {
         return given.filter(value -> !value.equals(stored))
-                .map(value -> name + " is " + value + " on this controller but " + stored
-                        + " in the cluster: unset it, or " + change);
+                .map(value -> name + " is " + value + " on this controller but " + stored + " in the cluster");
     }
 }

@@ -116,7 +116,7 @@ final class RedisConfigChanges {
 
     private void refuseProfile(String reason) {
         wantsProfile = false;
-        refusal = Optional.of("REDIS_PROFILE is refused: " + reason);
+        refusal = Optional.of(HeartbeatResponse.Rejected.PROFILE_REFUSED + reason);
         refusedNanos = System.nanoTime();
         isEnablingProfile = false;
         LOG.error("{}", refusal.get());

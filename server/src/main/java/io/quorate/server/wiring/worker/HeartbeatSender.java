@@ -2,6 +2,7 @@ package io.quorate.server.wiring.worker;
 
 import io.quorate.api.Partitioner;
 import io.quorate.core.access.AccessRules;
+import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.Watermark;
@@ -67,6 +68,8 @@ final class HeartbeatSender {
     private boolean warned;
     private long duplicateSinceNanos;
     private boolean stopped;
+    private boolean wasMemberAtStart;
+    private boolean writeQuorumChecked;
     private String loggedReason = "";
     private String levelProblem = "";
 
@@ -98,6 +101,7 @@ final class HeartbeatSender {
     }
 
     void start() {
+        wasMemberAtStart = identity.get().cluster().isPresent();
         schedule(1);
     }
 
@@ -277,7 +281,12 @@ final class HeartbeatSender {
     private void rejected(HeartbeatResponse.Rejected rejection) {
         long now = loop.now().monotonicNanos();
         boolean duplicate = rejection.kind() == HeartbeatResponse.Rejected.Kind.DUPLICATE_ID;
-        if (!duplicate) {
+        if (wasMemberAtStart && rejection.detail().startsWith(HeartbeatResponse.Rejected.PROFILE_REFUSED)) {
+            // The profile may have been turned off since this worker was configured.
+            LOG.warn("{} The worker continues without the profile; unset REDIS_PROFILE.", rejection.detail());
+            health.redis().forgoProfile();
+            resend = true;
+        } else if (!duplicate) {
             listener.rejected(rejection);
         } else if (duplicateSinceNanos == 0) {
             duplicateSinceNanos = now;
@@ -316,11 +325,24 @@ final class HeartbeatSender {
         if (ack.level() < FeatureLevel.V0_3) {
             ack.levelProblem().ifPresent(problem -> reportLevelProblem(ack.level(), problem));
         }
+        ack.map().ifPresent(this::checkWriteQuorum);
         loop.input(core -> {
             core.level(ack.level());
             core.registered(loop.now());
             ack.map().ifPresent(map -> core.map(map, loop.now()));
         });
+    }
+
+    private void checkWriteQuorum(ClusterMap map) {
+        int given = options.settings().givenNumber(Setting.WRITE_QUORUM).orElse(map.writeQuorum());
+        if (!writeQuorumChecked && given != map.writeQuorum()) {
+            LOG.warn(
+                    "WRITE_QUORUM is {} on this worker but {} in the cluster, whose value applies: unset it, or change the cluster with \"quorate config set write-quorum {}\"",
+                    given,
+                    map.writeQuorum(),
+                    given);
+        }
+        writeQuorumChecked = true;
     }
 
     private void reportLevelProblem(int level, String problem) {
