@@ -106,7 +106,7 @@ class ArchitectureTest {
 
     /**
      * The classes in {@code io.quorate.server} and {@code wiring} assemble the adapters. {@code text} holds shared
-     * parsers without I/O, and {@code fault} and {@code files} are the operating system layer below the adapters.
+     * parsers without I/O, and {@code fault}, {@code files} and {@code net} are the operating system layer below the adapters.
      */
     @Test
     void adaptersDoNotDependOnEachOther() {
@@ -120,6 +120,7 @@ class ArchitectureTest {
                                 "io.quorate.server.text..",
                                 "io.quorate.server.fault..",
                                 "io.quorate.server.files..",
+                                "io.quorate.server.net..",
                                 "io.quorate.server.threads.."))
                 .because("adapters meet in wiring: take a port of core as a constructor argument")
                 .allowEmptyShould(true)

@@ -15,6 +15,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.Security;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -32,9 +33,19 @@ import picocli.CommandLine.Command;
         description = "A distributed, strongly consistent key-value store with automatic failover.",
         scope = CommandLine.ScopeType.INHERIT)
 public final class Main extends CommandGroup {
+    /** Short, because a restarted container may have a new IP address under the same name. */
+    private static final String NAME_CACHE_SECONDS = "1";
+
     public static void main(String[] arguments) {
+        shortenNameCache();
         SystemTrustStore.select();
         System.exit(run(new FileOutputStream(FileDescriptor.out), arguments));
+    }
+
+    /** Must precede the first lookup, at which the JVM reads these properties. */
+    static void shortenNameCache() {
+        Security.setProperty("networkaddress.cache.ttl", NAME_CACHE_SECONDS);
+        Security.setProperty("networkaddress.cache.negative.ttl", NAME_CACHE_SECONDS);
     }
 
     /** Runs the command and returns its exit code. A command whose output could not be written has failed. */

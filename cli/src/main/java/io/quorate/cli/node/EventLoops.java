@@ -9,7 +9,6 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.internal.threadchecker.BlockedThreadEvent;
-import java.security.Security;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -27,9 +26,6 @@ public final class EventLoops {
 
     private static final long ACCEPTOR_SLEEP_HOURS = 1;
 
-    /** Short, because a restarted container may have a new IP address under the same name. */
-    private static final int NAME_CACHE_SECONDS = 1;
-
     private EventLoops() {}
 
     /**
@@ -46,8 +42,6 @@ public final class EventLoops {
     static Vertx open(int nodes, Runnable onLoopEnded) {
         System.setProperty("vertx.logger-delegate-factory-class-name", "io.vertx.core.logging.SLF4JLogDelegateFactory");
         System.setProperty("vertx.disableDnsResolver", "true");
-        Security.setProperty("networkaddress.cache.ttl", Integer.toString(NAME_CACHE_SECONDS));
-        Security.setProperty("networkaddress.cache.negative.ttl", Integer.toString(NAME_CACHE_SECONDS));
         HeapSizer.start();
         Vertx vertx = Vertx.vertx(new VertxOptions()
                 .setPreferNativeTransport(true)

@@ -8,7 +8,6 @@ import ch.qos.logback.core.read.ListAppender;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.internal.threadchecker.BlockedThreadEvent;
-import java.security.Security;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -29,14 +28,6 @@ class EventLoopsTest {
             assertThat(line.getFormattedMessage()).contains("5840 ms", "overloaded");
             assertThat(line.getThrowableProxy()).isNull();
         });
-    }
-
-    @Test
-    void dnsResultsAreCachedOnlyBriefly() {
-        Vertx vertx = EventLoops.open(1);
-        vertx.close();
-
-        assertThat(Security.getProperty("networkaddress.cache.ttl")).isEqualTo("1");
     }
 
     @Test

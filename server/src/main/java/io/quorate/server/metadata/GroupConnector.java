@@ -7,6 +7,7 @@ import java.lang.reflect.Proxy;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,6 +33,9 @@ final class GroupConnector {
     private final EventLoopGroup loop = new NioEventLoopGroup(1);
     private final Set<RaftPeerId> plaintextPeers = ConcurrentHashMap.newKeySet();
 
+    /** Counts the connections to each controller, so that each takes the next address of its name. */
+    private final Map<RaftPeerId, Integer> opened = new ConcurrentHashMap<>();
+
     GroupConnector(RaftProperties properties, ControllerAddresses addresses, GroupTls tls) {
         this.properties = properties;
         this.addresses = addresses;
@@ -42,6 +46,7 @@ final class GroupConnector {
     NettyRpcProxy open(RaftPeer peer) throws IOException {
         String id = peer.getId().toString();
         plaintextPeers.remove(peer.getId());
+        opened.merge(peer.getId(), 0, (count, _) -> count + 1);
         Optional<SSLEngine> engine = tls.clientEngine(id);
         if (engine.isPresent()) {
             SslHandler handler = new SslHandler(engine.get());
@@ -62,7 +67,7 @@ final class GroupConnector {
 
     private NettyRpcProxy connect(RaftPeer peer, EventLoopGroup on) throws IOException {
         ControllerPeer known = addresses.of(peer.getId().toString());
-        String address = new ControllerPeer(known.id(), resolve(known.host()), known.port()).address();
+        String address = new ControllerPeer(known.id(), resolve(peer.getId(), known.host()), known.port()).address();
         try {
             return new NettyRpcProxy(
                     RaftPeer.newBuilder(peer).setAddress(address).build(), properties, on);
@@ -72,10 +77,11 @@ final class GroupConnector {
         }
     }
 
-    /** Ratis rejects host names with an underscore, so it is given the IP address. */
-    private static String resolve(String host) throws ConnectException {
+    /** Ratis rejects host names with an underscore, so it is given an IP address. Blocks a thread of Ratis. */
+    private String resolve(RaftPeerId id, String host) throws ConnectException {
         try {
-            return InetAddress.getByName(host).getHostAddress();
+            InetAddress[] all = InetAddress.getAllByName(host);
+            return all[Math.floorMod(opened.getOrDefault(id, 0), all.length)].getHostAddress();
         } catch (UnknownHostException unknown) {
             // Ratis reconnects only after a ConnectException.
             throw new ConnectException("Cannot resolve " + unknown.getMessage());

@@ -1,5 +1,6 @@
 package io.quorate.server.peer;
 
+import io.quorate.server.net.HostResolver;
 import io.quorate.server.peer.LinkEnvironment.LogThrottle;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -72,7 +73,9 @@ public final class TcpPeerNetwork implements PeerNetwork {
         NetServer server = vertx.createNetServer(new NetServerOptions().setTcpNoDelay(true));
         server.connectHandler(socket -> links.accept(TcpTransport.accepted(socket, tls)));
         return environment
-                .onContext(server.listen(address.port(), address.host()))
+                .onContext(HostResolver.SYSTEM
+                        .bindAddress(environment.context(), address.host())
+                        .compose(ip -> server.listen(address.port(), ip)))
                 .<PeerLinks>map(listening -> {
                     links.onListening(listening, new HostPort(address.host(), listening.actualPort()));
                     return links;

@@ -1,5 +1,6 @@
 package io.quorate.server.peer;
 
+import io.quorate.server.net.HostResolver;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -8,6 +9,7 @@ import io.vertx.core.net.ConnectOptions;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.core.shareddata.LocalMap;
 import io.vertx.core.shareddata.Shareable;
 import java.util.Optional;
@@ -25,6 +27,7 @@ final class Transports {
     private final PeerTls tls;
     private final LocalMap<String, LocalPeer> localPeers;
     private final boolean inMemory;
+    private final int connectTimeoutMillis;
 
     Transports(Vertx vertx, Context context, PeerSettings settings, PeerTls tls, boolean inMemory) {
         this.context = context;
@@ -35,12 +38,19 @@ final class Transports {
                 .setReconnectAttempts(0));
         this.localPeers = vertx.sharedData().getLocalMap(LOCAL_PEERS);
         this.inMemory = inMemory;
+        this.connectTimeoutMillis = settings.connectTimeoutMillis();
     }
 
     Future<Transport> open(String peerId, HostPort address) {
         LocalPeer local = localPeers.get(address.toString());
         if (local == null) {
-            return tls.dial(peerId, address, options -> connect(address, options))
+            return HostResolver.SYSTEM
+                    .connect(
+                            context,
+                            address.host(),
+                            address.port(),
+                            connectTimeoutMillis,
+                            ip -> tls.dial(peerId, address, options -> connect(address, ip, options)))
                     .map(socket -> new TcpTransport(socket, tls));
         }
         MemoryTransport transport = new MemoryTransport(context, local.context());
@@ -48,8 +58,9 @@ final class Transports {
         return Future.succeededFuture(transport);
     }
 
-    private Future<NetSocket> connect(HostPort address, Optional<ClientSSLOptions> options) {
+    private Future<NetSocket> connect(HostPort address, String ip, Optional<ClientSSLOptions> options) {
         return client.connect(new ConnectOptions()
+                .setRemoteAddress(SocketAddress.inetSocketAddress(address.port(), ip))
                 .setHost(address.host())
                 .setPort(address.port())
                 .setSsl(options.isPresent())

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.cluster.AlignedTicks;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.core.port.WorkerService;
+import io.quorate.server.net.HostResolver;
 import io.quorate.server.redis.command.ClientCommands;
 import io.quorate.server.redis.command.ClientRegistry;
 import io.quorate.server.redis.command.ClientState;
@@ -146,10 +147,12 @@ public final class WorkerRedis {
     }
 
     private Future<Integer> listen(RedisSettings ofPort) {
-        NetServer server = vertx.createNetServer(options(ofPort.port()));
+        NetServer server = vertx.createNetServer(options());
         server.connectHandler(socket -> connected(ofPort.forPort(ofPort.mode(), server.actualPort()), socket));
         servers.add(server);
-        return server.listen()
+        return HostResolver.SYSTEM
+                .bindAddress(context, settings.host())
+                .compose(ip -> server.listen(ofPort.port(), ip))
                 .map(NetServer::actualPort)
                 .recover(cause -> Future.failedFuture(new IOException(cannotListen(ofPort, cause), cause)));
     }
@@ -162,12 +165,9 @@ public final class WorkerRedis {
         }
     }
 
-    private NetServerOptions options(int port) {
-        NetServerOptions options = new NetServerOptions()
-                .setHost(settings.host())
-                .setPort(port)
-                .setAcceptBacklog(ACCEPT_BACKLOG)
-                .setTcpNoDelay(true);
+    private NetServerOptions options() {
+        NetServerOptions options =
+                new NetServerOptions().setAcceptBacklog(ACCEPT_BACKLOG).setTcpNoDelay(true);
         options.setTcpKeepAlive(true)
                 .setTcpKeepAliveIdleSeconds(settings.keepAliveSeconds())
                 .setTcpKeepAliveIntervalSeconds(Math.ceilDiv(settings.keepAliveSeconds(), KEEP_ALIVE_PROBES))

@@ -7,6 +7,7 @@ import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.TrustOptions;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
 import java.util.function.Function;
@@ -117,7 +118,8 @@ public final class TlsConnector {
     }
 
     private static boolean isHandshakeFailure(Throwable failure) {
-        return failure instanceof IOException && !(failure instanceof ConnectException);
+        return failure instanceof IOException
+                && !(failure instanceof ConnectException || failure instanceof NoRouteToHostException);
     }
 
     private static String describeNoHandshake(Throwable failure) {

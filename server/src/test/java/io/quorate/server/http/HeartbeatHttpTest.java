@@ -253,6 +253,18 @@ class HeartbeatHttpTest {
     }
 
     @Test
+    void theClientPassesOverAnAddressThatNowBelongsToAnotherCluster() {
+        FakeControllerService stranger = new FakeControllerService();
+        stranger.response = new Rejected(Rejected.Kind.OTHER_CLUSTER, "no");
+        controller.response = ACCEPTED;
+        List<String> seeds = List.of("http://127.0.0.1:" + fixture.controller(stranger), "http://127.0.0.1:" + port);
+        HeartbeatClient client = new HeartbeatClient(fixture.vertx, Dialer.PLAINTEXT, seeds, 10_000);
+
+        assertThat(send(client)).isEqualTo(new HeartbeatClient.Reply.Responded(seeds.getLast(), ACCEPTED));
+        HttpFixture.await(client.close());
+    }
+
+    @Test
     void theClientFailsOverToTheNextController() {
         controller.response = ACCEPTED;
         HeartbeatClient client = new HeartbeatClient(

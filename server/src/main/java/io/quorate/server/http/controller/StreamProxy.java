@@ -113,7 +113,12 @@ public final class StreamProxy {
 
         void start(HttpAddress address) {
             streams.add(this);
-            dialer.request(client, request.address(), NodeHttpClient.options(request, address))
+            dialer.request(
+                            context,
+                            client,
+                            request.address(),
+                            NodeHttpClient.options(request, address),
+                            request.timeoutMillis())
                     .onComplete(connected -> {
                         if (connected.failed()) {
                             fallBack(new NodeHttpClient.Result.NotSent(NodeHttpClient.reason(connected.cause())));

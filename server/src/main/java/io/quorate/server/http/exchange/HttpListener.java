@@ -7,6 +7,7 @@ import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.AlignedTicks;
 import io.quorate.core.port.ClientMemory;
+import io.quorate.server.net.HostResolver;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -78,7 +79,9 @@ public final class HttpListener {
                     .invalidRequestHandler(HttpListener::malformed)
                     .requestHandler(this::requested);
             server = started;
-            started.listen()
+            HostResolver.SYSTEM
+                    .bindAddress(context, settings.host())
+                    .compose(ip -> started.listen(settings.port(), ip))
                     .onSuccess(listening -> timeoutTimer = vertx.setPeriodic(
                             AlignedTicks.untilNextMillis(System.nanoTime(), TIMEOUT_CHECK_MILLIS),
                             TIMEOUT_CHECK_MILLIS,
@@ -102,8 +105,6 @@ public final class HttpListener {
 
     private HttpServerOptions options() {
         return new HttpServerOptions()
-                .setHost(settings.host())
-                .setPort(settings.port())
                 .setAcceptBacklog(ACCEPT_BACKLOG)
                 .setHttp2ClearTextEnabled(false)
                 .setMaxInitialLineLength(HttpSettings.Limit.MAX_REQUEST_LINE_BYTES)

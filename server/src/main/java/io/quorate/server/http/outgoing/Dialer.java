@@ -1,11 +1,14 @@
 package io.quorate.server.http.outgoing;
 
 import io.quorate.server.fault.InjectedFaults;
+import io.quorate.server.net.HostResolver;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.ClientSSLOptions;
+import io.vertx.core.net.SocketAddress;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -22,12 +25,21 @@ public interface Dialer {
     Future<HttpClientRequest> dial(
             String address, Function<Optional<ClientSSLOptions>, Future<HttpClientRequest>> attempt);
 
-    /** Starts a request on a pooled or new connection. */
-    default Future<HttpClientRequest> request(HttpClient client, String address, RequestOptions options) {
+    /**
+     * Starts a request on a pooled or new connection to the host's current IP address.
+     *
+     * @param timeoutMillis limits the wait for a name lookup
+     */
+    default Future<HttpClientRequest> request(
+            Context context, HttpClient client, String address, RequestOptions options, long timeoutMillis) {
         if (InjectedFaults.isPartitioned()) {
             return Future.failedFuture("network partitioned");
         }
-        return dial(
-                address, tls -> client.request(options.setSsl(tls.isPresent()).setSslOptions(tls.orElse(null))));
+        return HostResolver.SYSTEM.connect(context, options.getHost(), options.getPort(), timeoutMillis, ip -> {
+            options.setServer(SocketAddress.inetSocketAddress(options.getPort(), ip));
+            return dial(
+                    address,
+                    tls -> client.request(options.setSsl(tls.isPresent()).setSslOptions(tls.orElse(null))));
+        });
     }
 }

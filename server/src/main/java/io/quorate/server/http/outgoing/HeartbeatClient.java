@@ -3,6 +3,7 @@ package io.quorate.server.http.outgoing;
 import io.quorate.api.Bytes;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse;
+import io.quorate.core.message.HeartbeatResponse.Rejected.Kind;
 import io.quorate.server.http.exchange.MediaTypes;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -96,7 +97,9 @@ public final class HeartbeatClient {
         private final long deadlineNanos;
         private final List<String> tried = new ArrayList<>();
         private final List<String> failures = new ArrayList<>();
-        private Optional<Reply> notActive = Optional.empty();
+
+        /** The result unless a later controller accepts the heartbeat. */
+        private Optional<Reply> fallback = Optional.empty();
 
         Round(Heartbeat heartbeat, Consumer<Reply> callback) {
             long millis = timeoutMillis + heartbeat.reports().size() / REPORTS_PER_MILLI;
@@ -139,11 +142,16 @@ public final class HeartbeatClient {
 
         private void handleReply(String controller, HeartbeatResponse response) {
             if (response instanceof HeartbeatResponse.NotActive(Optional<String> active)) {
-                notActive = Optional.of(new Reply.Responded(controller, response));
+                fallback = Optional.of(new Reply.Responded(controller, response));
                 failures.add(controller + ": not active");
                 active.filter(hint -> !tried.contains(hint))
                         .or(this::untriedOne)
                         .ifPresentOrElse(this::tryNext, this::fail);
+            } else if (response instanceof HeartbeatResponse.Rejected(Kind kind, String _)
+                    && kind == Kind.OTHER_CLUSTER) {
+                // A controller's former IP address may have been given to one of another cluster.
+                fallback = fallback.or(() -> Optional.of(new Reply.Responded(controller, response)));
+                next(controller + ": another cluster");
             } else {
                 current = controller;
                 finish(new Reply.Responded(controller, response));
@@ -167,7 +175,7 @@ public final class HeartbeatClient {
         private void fail() {
             int at = controllers.indexOf(tried.getFirst());
             current = controllers.get((at + 1) % controllers.size());
-            finish(notActive.orElseGet(() -> new Reply.NoResponse(String.join("; ", failures))));
+            finish(fallback.orElseGet(() -> new Reply.NoResponse(String.join("; ", failures))));
         }
 
         private void finish(Reply reply) {

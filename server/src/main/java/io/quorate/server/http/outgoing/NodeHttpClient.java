@@ -19,6 +19,8 @@ import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.UnknownHostException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
@@ -38,12 +40,14 @@ public final class NodeHttpClient {
     private static final int KEEP_ALIVE_SECONDS = 30;
     private static final int CLEANER_PERIOD_MILLIS = 5_000;
 
+    private final Vertx vertx;
     private final Dialer dialer;
     private final HttpClient client;
     private final long maxResponseBytes;
     private boolean closed;
 
     public NodeHttpClient(Vertx vertx, Dialer dialer, long connectTimeoutMillis, long maxResponseBytes) {
+        this.vertx = vertx;
         this.dialer = dialer;
         this.maxResponseBytes = maxResponseBytes;
         this.client = vertx.httpClientBuilder()
@@ -103,9 +107,11 @@ public final class NodeHttpClient {
             return;
         }
         dialer.request(
+                        vertx.getOrCreateContext(),
                         client,
                         request.address(),
-                        options(request, address.get()).setTimeout(request.timeoutMillis()))
+                        options(request, address.get()).setTimeout(request.timeoutMillis()),
+                        request.timeoutMillis())
                 .onComplete(connected -> {
                     if (connected.succeeded()) {
                         transmit(connected.result(), request, callback);
@@ -169,6 +175,8 @@ public final class NodeHttpClient {
         return switch (cause) {
             case ConnectTimeoutException _, TimeoutException _ -> "timeout";
             case ConnectException _ -> "connection refused";
+            case UnknownHostException _ -> "the host name cannot be resolved";
+            case NoRouteToHostException _ -> "no route to host";
             case DecoderException refused
             when refused.getCause() instanceof SSLException ->
                 "the peer rejected this node's certificate; see its log for the reason";

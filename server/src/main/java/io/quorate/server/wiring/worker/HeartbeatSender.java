@@ -101,7 +101,6 @@ final class HeartbeatSender {
     }
 
     void start() {
-        wasMemberAtStart = identity.get().cluster().isPresent();
         schedule(1);
     }
 
@@ -188,6 +187,7 @@ final class HeartbeatSender {
 
     private Heartbeat heartbeat() {
         Identity self = identity.get();
+        wasMemberAtStart |= sequence == 0 && self.cluster().isPresent();
         List<Integer> stalled = loop.core().stalled(loop.now());
         boolean fullReport = full || loop.core().fullReportDue();
         boolean idle = !fullReport
@@ -286,6 +286,14 @@ final class HeartbeatSender {
             LOG.warn("{} The worker continues without the profile; unset REDIS_PROFILE.", rejection.detail());
             health.redis().forgoProfile();
             resend = true;
+        } else if (rejection.kind() == HeartbeatResponse.Rejected.Kind.OTHER_CLUSTER
+                && identity.get().confirmed() == identity.get().incarnation()) {
+            // The worker's own controller has accepted it since it started, and may return.
+            if (!rejection.detail().equals(loggedReason)) {
+                loggedReason = rejection.detail();
+                warned = false;
+            }
+            warnOnce(rejection.detail() + "; still serving and retrying");
         } else if (!duplicate) {
             listener.rejected(rejection);
         } else if (duplicateSinceNanos == 0) {
