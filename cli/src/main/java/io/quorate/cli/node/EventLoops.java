@@ -4,6 +4,8 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.quorate.cli.ExitCode;
+import io.quorate.server.net.AcceptThrottle;
+import io.quorate.server.net.DescriptorBudget;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
@@ -43,8 +45,8 @@ public final class EventLoops {
         System.setProperty("vertx.logger-delegate-factory-class-name", "io.vertx.core.logging.SLF4JLogDelegateFactory");
         System.setProperty("vertx.disableDnsResolver", "true");
         HeapSizer.start();
-        Vertx vertx = Vertx.vertx(new VertxOptions()
-                .setPreferNativeTransport(true)
+        DescriptorBudget.PROCESS.divideAmong(nodes);
+        VertxOptions options = new VertxOptions()
                 .setEventLoopPoolSize(Math.min(nodes, Runtime.getRuntime().availableProcessors()))
                 .setWorkerPoolSize(BLOCKING_THREADS)
                 .setInternalBlockingPoolSize(BLOCKING_THREADS)
@@ -52,7 +54,11 @@ public final class EventLoops {
                 .setBlockedThreadCheckIntervalUnit(TimeUnit.MILLISECONDS)
                 .setFileSystemOptions(new FileSystemOptions()
                         .setClassPathResolvingEnabled(false)
-                        .setFileCachingEnabled(false)));
+                        .setFileCachingEnabled(false));
+        Vertx vertx = Vertx.builder()
+                .with(options)
+                .withTransport(AcceptThrottle.transport(DescriptorBudget.PROCESS))
+                .build();
         suppressAcceptorWakeups(vertx);
         ((VertxInternal) vertx).blockedThreadChecker().setThreadBlockedHandler(EventLoops::logBlocked);
         watch((VertxInternal) vertx, onLoopEnded);

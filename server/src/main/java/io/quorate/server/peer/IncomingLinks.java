@@ -1,6 +1,7 @@
 package io.quorate.server.peer;
 
 import io.quorate.api.Bytes;
+import io.quorate.server.net.DescriptorBudget;
 import io.quorate.server.peer.Handshake.Hello;
 import io.vertx.core.Future;
 import java.util.HashMap;
@@ -25,7 +26,10 @@ final class IncomingLinks {
     }
 
     void accept(Transport transport) {
-        if (closing || links.size() >= PeerLimits.MAX_ACCEPTED_CONNECTIONS) {
+        int unidentified = links.size() - byPeer.size();
+        if (closing
+                || links.size() >= PeerLimits.MAX_ACCEPTED_CONNECTIONS
+                || unidentified >= DescriptorBudget.PROCESS.maxSurplus()) {
             transport.close();
             return;
         }

@@ -1,9 +1,12 @@
 package io.quorate.server.redis;
 
+import io.netty.channel.Channel;
+import io.netty.handler.ssl.OptionalSslHandler;
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.AlignedTicks;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.core.port.WorkerService;
+import io.quorate.server.net.DescriptorBudget;
 import io.quorate.server.net.HostResolver;
 import io.quorate.server.redis.command.ClientCommands;
 import io.quorate.server.redis.command.ClientRegistry;
@@ -186,17 +189,29 @@ public final class WorkerRedis {
     }
 
     private void connected(RedisSettings ofPort, NetSocket socket) {
-        settings.connectionHook()
-                .accept(((NetSocketInternal) socket).channelHandlerContext().pipeline());
+        Channel channel = ((NetSocketInternal) socket).channelHandlerContext().channel();
+        settings.connectionHook().accept(channel.pipeline());
         if (closing || !discovery().accepts(ofPort.mode())) {
             socket.close();
-        } else if (connections.size() >= shared.limits().connections()) {
-            shared.clients().stats().rejectedConnections++;
-            socket.end(Buffer.buffer("-ERR max number of clients reached\r\n"));
+        } else if (connections.size() >= shared.limits().connections() || !DescriptorBudget.PROCESS.tryAdmit(channel)) {
+            reject(socket, channel);
         } else {
             connections.add(new RedisConnection(shared, ofPort, socket, this::removed));
             open = connections.size();
         }
+    }
+
+    private void reject(NetSocket socket, Channel channel) {
+        shared.clients().stats().rejectedConnections++;
+        Buffer error = Buffer.buffer("-ERR max number of clients reached\r\n");
+        socket.exceptionHandler(_ -> {});
+        if (channel.pipeline().get(OptionalSslHandler.class) == null) {
+            socket.end(error);
+        } else {
+            // Only the client's first bytes show whether the error must be encrypted.
+            socket.handler(_ -> socket.handler(_ -> {}).end(error));
+        }
+        DescriptorBudget.PROCESS.reject(channel);
     }
 
     private void removed(RedisConnection connection) {

@@ -14,6 +14,7 @@ import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorate.core.cluster.Software;
+import io.quorate.server.net.DescriptorBudget;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,6 +47,19 @@ public final class Telemetry implements AutoCloseable {
         Gauge.builder("quorate.build.info", () -> 1)
                 .description("Always 1; the labels give the version and feature level.")
                 .tags("version", software.version(), "level", Integer.toString(software.level()))
+                .register(registry);
+        clientConnections(DescriptorBudget.PROCESS);
+    }
+
+    private void clientConnections(DescriptorBudget budget) {
+        Gauge.builder("quorate.client.connections", budget::clients)
+                .description("Open client connections on all ports of this process.")
+                .register(registry);
+        Gauge.builder("quorate.client.connections.limit", budget::maxClients)
+                .description("Client connections that the process's limit on file descriptors allows.")
+                .register(registry);
+        FunctionCounter.builder("quorate.client.connections.rejected", budget, DescriptorBudget::rejected)
+                .description("Connections to this process that arrived beyond a limit on connections.")
                 .register(registry);
     }
 

@@ -201,7 +201,7 @@ class WireTest {
     }
 
     @Test
-    void connectionsBeyondTheLimitAreClosedAndLaterOnesServed() throws IOException {
+    void connectionsBeyondTheLimitServeOnlyProbesUntilThereIsRoom() throws IOException {
         HttpSettings.Limit two = new HttpSettings.Limit(2, 60_000, 60_000, 60_000);
         int port = fixture.worker(worker, HttpFixture.settings().withLimits(two));
         List<RawConnection> open = new ArrayList<>();
@@ -211,16 +211,14 @@ class WireTest {
             open.add(connection);
         }
         try (RawConnection third = new RawConnection(port)) {
-            assertThat(third.isClosed()).isTrue();
+            assertThat(third.send(head("GET", "/livez") + "\r\n").response().status())
+                    .isEqualTo(200);
+            String read = head("GET", "/kv/key") + "\r\n";
+            assertThat(third.send(read).response().status()).isEqualTo(503);
+
+            open.getFirst().close();
+            Waiting.until(() -> third.send(read).response().status() != 503);
         }
-        open.getFirst().close();
-        Waiting.until(() -> {
-            try (RawConnection next = new RawConnection(port)) {
-                return next.send(head("GET", "/health") + "\r\n").next(false).isPresent();
-            } catch (java.net.SocketException closed) {
-                return false;
-            }
-        });
         open.getLast().close();
     }
 

@@ -1,12 +1,13 @@
 package io.quorate.server.http.exchange;
 
-import io.netty.channel.ChannelPipeline;
+import io.netty.channel.Channel;
 import io.netty.handler.codec.DecoderResult;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.AlignedTicks;
 import io.quorate.core.port.ClientMemory;
+import io.quorate.server.net.DescriptorBudget;
 import io.quorate.server.net.HostResolver;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -23,7 +24,9 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.impl.HttpServerConnection;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -42,11 +45,15 @@ public final class HttpListener {
     private final Context context;
     private final HttpSettings settings;
     private final Consumer<Exchange> routes;
+    private final Function<Exchange, Permission> permissions;
     private final RequestMeter meter;
     private final OriginRules origins;
     private final AuthFilter authFilter;
     private final ClientMemory memory;
     private final IdentityHashMap<HttpConnection, ClientConnection> connections = new IdentityHashMap<>();
+
+    /** The connections that are within the limits. */
+    private final Set<HttpConnection> admitted = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private @Nullable HttpServer server;
     private long timeoutTimer = -1;
@@ -64,6 +71,7 @@ public final class HttpListener {
         this.context = context;
         this.settings = settings;
         this.routes = routes;
+        this.permissions = permissions;
         this.meter = meter;
         this.origins = new OriginRules(settings.allowedHosts());
         this.authFilter = new AuthFilter(settings.access(), settings.certificates(), permissions);
@@ -123,10 +131,7 @@ public final class HttpListener {
     }
 
     private void connected(HttpConnection connection) {
-        if (connections.size() >= settings.limits().maxConnections()) {
-            connection.close();
-            return;
-        }
+        Channel channel = channelOf(connection);
         ClientConnection client = new ClientConnection(
                 () -> abort(connection),
                 settings.limits(),
@@ -135,22 +140,43 @@ public final class HttpListener {
         connections.put(connection, client);
         connection.closeHandler(_ -> {
             connections.remove(connection);
+            admitted.remove(connection);
             client.closed();
         });
-        if (connection instanceof HttpServerConnection netty) {
-            ChannelPipeline pipeline = netty.channelHandlerContext().pipeline();
-            settings.connectionHook().accept(pipeline);
-            ProtocolVersionGuard.install(pipeline);
+        settings.connectionHook().accept(channel.pipeline());
+        ProtocolVersionGuard.install(channel.pipeline());
+        if (!tryAdmit(connection)) {
+            DescriptorBudget.PROCESS.reject(channel);
         }
+    }
+
+    private boolean tryAdmit(HttpConnection connection) {
+        return admitted.contains(connection)
+                || (admitted.size() < settings.limits().maxConnections()
+                        && DescriptorBudget.PROCESS.tryAdmit(channelOf(connection))
+                        && admitted.add(connection));
+    }
+
+    /** A connection beyond the limit serves probes, other nodes and operators, but no requests for data. */
+    private void checkAdmitted(HttpConnection connection, Exchange exchange) {
+        if (tryAdmit(connection)) {
+            return;
+        }
+        if (permissions.apply(exchange) == Permission.AUTHENTICATED) {
+            throw ProblemException.of(
+                    Problem.OVERLOADED,
+                    "This node is at its limit of client connections. Close idle ones, or use another node.");
+        }
+        DescriptorBudget.PROCESS.retain(channelOf(connection));
+    }
+
+    private static Channel channelOf(HttpConnection connection) {
+        return ((HttpServerConnection) connection).channelHandlerContext().channel();
     }
 
     /** Closes immediately; a graceful close would wait for a client that does not read. */
     private static void abort(HttpConnection connection) {
-        if (connection instanceof HttpServerConnection netty) {
-            var _ = netty.channelHandlerContext().close();
-        } else {
-            connection.close();
-        }
+        var _ = ((HttpServerConnection) connection).channelHandlerContext().close();
     }
 
     private void checkTimeouts() {
@@ -180,6 +206,7 @@ public final class HttpListener {
         Exchange exchange = new Exchange(request, target, connection, meter);
         exchange.runGuarded(() -> {
             origins.check(request, target);
+            checkAdmitted(request.connection(), exchange);
             authFilter.admit(exchange, request, connection, () -> routes.accept(exchange));
         });
     }

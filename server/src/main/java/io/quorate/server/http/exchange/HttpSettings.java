@@ -108,7 +108,7 @@ public record HttpSettings(
     /**
      * Resource limits for clients.
      *
-     * @param maxConnections further connections are closed immediately
+     * @param maxConnections further connections get no data, and are soon closed
      * @param idleMillis the timeout for receiving the headers of the next request
      * @param bodyMillis the timeout for receiving a body
      * @param writeMillis the timeout for the client to read a response

@@ -183,7 +183,7 @@ final class InfoCommand {
                 tracking_clients:%d
                 """.formatted(
                         registry.all().size(),
-                        RedisLimits.DEFAULT.connections(),
+                        RedisLimits.maxClients(),
                         registry.blocked(),
                         registry.all().stream()
                                 .filter(each -> each.subscriber().isSubscribed())

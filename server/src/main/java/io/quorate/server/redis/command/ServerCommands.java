@@ -107,7 +107,7 @@ final class ServerCommands {
         Map<String, String> values = new TreeMap<>();
         values.put("appendonly", "yes");
         values.put("databases", Integer.toString(Databases.COUNT));
-        values.put("maxclients", Integer.toString(RedisLimits.DEFAULT.connections()));
+        values.put("maxclients", Integer.toString(RedisLimits.maxClients()));
         SizeLimit limit = client.settings().config().get().limitOf(client.database());
         values.put("maxmemory", Long.toString(limit.maxBytes()));
         values.put("maxmemory-policy", limit.policy().label());

@@ -2,6 +2,7 @@ package io.quorate.server.redis.execution;
 
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.port.ClientMemory;
+import io.quorate.server.net.DescriptorBudget;
 
 /**
  * Per-client and per-worker limits.
@@ -46,4 +47,9 @@ public record RedisLimits(
 
     public static final RedisLimits DEFAULT =
             new RedisLimits(10_000, ClientMemory.MAX_REQUEST_BYTES, 4_096, 1_024, 8L << 20, 32, 1L << 20, 60_000);
+
+    /** The setting {@code maxclients}: the default limit on connections, unless there are fewer file descriptors. */
+    public static int maxClients() {
+        return Math.min(DEFAULT.connections(), DescriptorBudget.PROCESS.maxClients());
+    }
 }

@@ -37,15 +37,10 @@ public record RocksSettings(
         return new RocksSettings(cacheBytes, cacheBytes / 3 * 2, bytes - cacheBytes, BACKGROUND_JOBS, MIN_OPEN_FILES);
     }
 
-    /** Lets the stores of a worker's loops use half of the process's file descriptors. Connections need the rest. */
-    public RocksSettings withDescriptors(long limit, int loops) {
-        long files = Math.min(limit / 2 / Math.max(loops, STORES_PER_PROCESS), cacheBytes / CACHE_BYTES_PER_FILE);
-        return new RocksSettings(
-                cacheBytes,
-                writeBufferBytes,
-                recordCacheBytes,
-                backgroundJobs,
-                Math.clamp(files, MIN_OPEN_FILES, Integer.MAX_VALUE));
+    /** Keeps as many files open as the memory allows, up to the store's share of the file descriptors. */
+    public RocksSettings withDescriptors(int share) {
+        long files = Math.min(share, Math.max(MIN_OPEN_FILES, cacheBytes / CACHE_BYTES_PER_FILE));
+        return new RocksSettings(cacheBytes, writeBufferBytes, recordCacheBytes, backgroundJobs, (int) files);
     }
 
     public RocksSettings {

@@ -1,6 +1,5 @@
 package io.quorate.server.wiring.worker;
 
-import com.sun.management.UnixOperatingSystemMXBean;
 import io.quorate.core.cluster.Incarnation;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.Member;
@@ -13,6 +12,7 @@ import io.quorate.server.log.LogOpener;
 import io.quorate.server.log.LogSettings;
 import io.quorate.server.log.RecoveredLog;
 import io.quorate.server.log.SharedLog;
+import io.quorate.server.net.DescriptorBudget;
 import io.quorate.server.store.CorruptStoreException;
 import io.quorate.server.store.DurableFiles;
 import io.quorate.server.store.StoreOpenException;
@@ -23,7 +23,6 @@ import io.quorate.server.store.rocksdb.RocksStore;
 import io.quorate.server.wiring.DataDirectory;
 import io.quorate.server.wiring.StartupException;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -190,18 +189,11 @@ public final class WorkerDisk {
         return identity;
     }
 
-    /** Returns 0 if the limit is unknown. */
-    private static long descriptorLimit() {
-        return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
-                ? unix.getMaxFileDescriptorCount()
-                : 0;
-    }
-
     private static KeyValueStore openStore(DataDirectory directory, WorkerOptions options) throws StoreOpenException {
         return switch (options.storage()) {
             case ROCKSDB -> {
                 RocksSettings settings = RocksSettings.within(options.memory().storeBytes())
-                        .withDescriptors(descriptorLimit(), options.process().loops());
+                        .withDescriptors(DescriptorBudget.PROCESS.storeFiles());
                 RocksStore store = RocksStore.open(directory.internal("rocksdb"), RocksMemory.allocate(settings));
                 store.prewarm(PREWARM_DELAY);
                 yield store;
