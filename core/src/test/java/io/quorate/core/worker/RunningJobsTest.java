@@ -30,6 +30,7 @@ class RunningJobsTest extends RedisScenario {
     private final DeliveryTracker other = new DeliveryTracker(3, DeliveryTracker.LEASE_SWEEPS);
     private final Map<String, DeliveryTracker> alive = new LinkedHashMap<>();
     private final Map<String, Consumer<RedisOutcome>> inFlight = new LinkedHashMap<>();
+    private int partitionLocks;
 
     @BeforeEach
     void jobsAreQueued() {
@@ -39,6 +40,11 @@ class RunningJobsTest extends RedisScenario {
         call(1, "RPUSH jobs a b", "RPUSH more c");
         cluster.worker("w1")
                 .act(core -> core.attach(new RedisEnvironment() {
+                    @Override
+                    public void partitionLocked() {
+                        partitionLocks++;
+                    }
+
                     @Override
                     public boolean isLarge(AtomicCommand command) {
                         return List.of("PING", "BLPOP")
@@ -79,6 +85,23 @@ class RunningJobsTest extends RedisScenario {
         run("release w1");
         pass(TWO_LEASES);
         assertThat(call(1, "LLEN jobs", "LRANGE more 0 -1")).isEqualTo("0 [c d]");
+    }
+
+    @Test
+    void noLeaseRunsOutWhileThePartitionIsLocked() {
+        pop("LPOP jobs");
+        pop("BLPOP more 0");
+        pass(2);
+        // The renewals conflict with the long pop, which therefore runs again.
+        run("release w1", "hold w1 tasks");
+        pass(TWO_LEASES);
+        assertThat(partitionLocks).isOne();
+        assertThat(owner.stall(nowMillis()).map(DeliveryTracker.Stall::endMillis))
+                .contains(nowMillis());
+
+        run("release w1");
+        pass(TWO_LEASES);
+        assertThat(call(1, "LRANGE jobs 0 -1", "LLEN more")).isEqualTo("[b] 0");
     }
 
     @Test
