@@ -107,7 +107,18 @@ Spec == Init /\ [][Next]_vars
 IsWhole(state) == \A k \in Key : state.keys[k] = state.count
 
 ReadsAreWhole == IsOpen => IsWhole(Applied)
+
+\* A restore applies the staged parts of a decided write, and drops the pages of any other.
+Restored(state) ==
+    IF Keeps("CutIsWhole")
+    THEN [state EXCEPT !.keys = [k \in Key |-> IF state.decided /\ state.staged[k] # None THEN state.staged[k] ELSE @[k]],
+                       !.fresh = FALSE]
+    ELSE state
+
+\* Below feature level 7, a restore takes the state as it is, so there are restore points only between the writes.
 RestorePointsAreWhole ==
-    (~(Applied.decided \/ Applied.fresh) \/ ~Keeps("CutIsWhole")) => (IsWhole(Applied) /\ ~Applied.fresh)
+    /\ IsWhole(Restored(Applied)) /\ ~Restored(Applied).fresh
+    /\ ~(Applied.decided \/ Applied.fresh) => IsWhole(Applied)
+
 NoPartLeaks == phase = "open" => (Last.staged = Nothing /\ ~Last.fresh)
 =============================================================================

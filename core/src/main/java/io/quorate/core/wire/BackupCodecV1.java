@@ -42,6 +42,7 @@ import io.quorate.core.message.BackupMessage.Stopped;
 import io.quorate.core.message.BackupMessage.Stored;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** The layouts of the backup catalog, the controllers' backup state, and backup messages. */
@@ -75,10 +76,13 @@ public final class BackupCodecV1 {
         return file.field(rest, whole -> whole);
     });
 
-    public static final Codec<CatalogPage> PAGE = page(false);
+    public static final Codec<CatalogPage> PAGE = page(false, false);
 
     /** A page of version 2, in which each restore point ends with its partitioner. */
-    public static final Codec<CatalogPage> PAGE_WITH_PARTITIONER = page(true);
+    public static final Codec<CatalogPage> PAGE_WITH_PARTITIONER = page(true, false);
+
+    /** A page of version 4, in which each restore point also has its Redis settings. */
+    public static final Codec<CatalogPage> PAGE_WITH_REDIS = page(true, true);
 
     private static final Codec<BackupPlan> PLAN = record(f -> new BackupPlan(
             f.field(TEXT, BackupPlan::target),
@@ -148,12 +152,13 @@ public final class BackupCodecV1 {
 
     private BackupCodecV1() {}
 
-    private static Codec<CatalogPage> page(boolean hasPartitioner) {
+    private static Codec<CatalogPage> page(boolean hasPartitioner, boolean hasRedis) {
         Codec<RestorePoint> point = record(f -> new RestorePoint(
                 f.field(ZIGZAG, RestorePoint::startedMillis),
                 f.field(ZIGZAG, RestorePoint::endedMillis),
                 f.field(list(Limits.MAX_PARTITIONS, POSITION), RestorePoint::positions),
-                f.fieldIf(hasPartitioner, Codecs.PARTITIONER, RestorePoint::partitioner, Partitioner.SHA256)));
+                f.fieldIf(hasPartitioner, Codecs.PARTITIONER, RestorePoint::partitioner, Partitioner.SHA256),
+                f.fieldIf(hasRedis, optional(Codecs.REDIS_CONFIG), RestorePoint::redis, Optional.empty())));
         return record(f -> new CatalogPage(
                 f.field(list(MAX_ITEMS, FILE), CatalogPage::files),
                 f.field(list(MAX_ITEMS, point), CatalogPage::restorePoints)));

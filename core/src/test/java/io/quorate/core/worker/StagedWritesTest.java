@@ -6,15 +6,19 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
+import io.quorate.core.backup.BackupPlan;
+import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
 import io.quorate.core.log.StagedParts;
 import io.quorate.core.log.SystemKeys;
+import io.quorate.core.message.BackupMessage;
 import io.quorate.core.replica.rules.WorkerSettings;
 import io.quorate.core.replica.state.DiskSpace;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -117,6 +121,34 @@ class StagedWritesTest extends RedisScenario {
         void freshPagesAreStaged() {
             assertThat(bytesLoggedForTheList(this)).isGreaterThan(LIST_BYTES * 18 / 10);
         }
+
+        @Test
+        void noRestorePointDividesAWrite() {
+            assertThat(unansweredRoundsDuringAWrite(this)).isPositive();
+        }
+    }
+
+    @Test
+    void everyRoundOfTheBackupIsAnswered() {
+        assertThat(unansweredRoundsDuringAWrite(this)).isZero();
+    }
+
+    private static long unansweredRoundsDuringAWrite(RedisScenario scenario) {
+        ScenarioWorker leader = scenario.cluster.worker("w1");
+        scenario.send(1, MIXED);
+        long rounds = 0;
+        while (scenario.isPending() && rounds < 1_000) {
+            var round = new BackupMessage.Round(
+                    new BackupPlan("", 1, 1, 0), 0, new RoundId(1, ++rounds), Map.of(), List.of(), List.of(), true);
+            leader.act(core -> core.backup(leader.now()).round(round));
+            scenario.run("settle", "wait 1ms");
+        }
+        assertThat(scenario.replies()).isEqualTo("[1 16 OK 1]");
+        assertThat(rounds).isGreaterThan(5);
+        return rounds
+                - leader.backedUp.stream()
+                        .filter(line -> line.startsWith("end"))
+                        .count();
     }
 
     @Test

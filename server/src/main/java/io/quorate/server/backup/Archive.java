@@ -362,17 +362,31 @@ public final class Archive {
 
     /** Writes a page in the oldest version that can hold it, and returns its size before compression. */
     int writePage(String name, CatalogPage page) {
-        byte version = page.restorePoints().stream().allMatch(point -> point.partitioner() == Partitioner.SHA256)
-                ? BackupFormatV1.VERSION
-                : BackupFormatV1.VERSION_WITH_PARTITIONER;
+        byte version = page.restorePoints().stream()
+                .map(Archive::oldestVersion)
+                .max(Comparator.naturalOrder())
+                .orElse(BackupFormatV1.VERSION);
         ByteWriter content = new ByteWriter();
         pageLayout(version).write(content, page);
         storage.put(name, format.seal(name, content.toArray(), version));
         return content.size();
     }
 
+    private static byte oldestVersion(RestorePoint point) {
+        if (point.redis().isPresent()) {
+            return BackupFormatV1.VERSION_WITH_POINT_SETTINGS;
+        }
+        return point.partitioner() == Partitioner.SHA256
+                ? BackupFormatV1.VERSION
+                : BackupFormatV1.VERSION_WITH_PARTITIONER;
+    }
+
     private static Codec<CatalogPage> pageLayout(int version) {
-        return version == BackupFormatV1.VERSION ? BackupCodecV1.PAGE : BackupCodecV1.PAGE_WITH_PARTITIONER;
+        return switch (version) {
+            case BackupFormatV1.VERSION -> BackupCodecV1.PAGE;
+            case BackupFormatV1.VERSION_WITH_POINT_SETTINGS -> BackupCodecV1.PAGE_WITH_REDIS;
+            default -> BackupCodecV1.PAGE_WITH_PARTITIONER;
+        };
     }
 
     public RestorePoint restorePoint(RestorePoint.Location location) {

@@ -39,6 +39,12 @@ final class BackupFormatV1 {
     /** The same container, for a label with Redis settings. */
     static final byte VERSION_WITH_REDIS = 3;
 
+    /**
+     * The same container, for a catalog page whose restore points have Redis settings. Earlier releases reject it: they
+     * would restore half of a large write.
+     */
+    static final byte VERSION_WITH_POINT_SETTINGS = 4;
+
     private static final int MAGIC = 0x5142414B;
 
     private static final int HEADER_BYTES = 10;
@@ -55,6 +61,10 @@ final class BackupFormatV1 {
 
     BackupFormatV1(Optional<Bytes> key) {
         this.key = key;
+    }
+
+    static boolean hasMagic(byte[] start) {
+        return start.length >= Integer.BYTES && ByteBuffer.wrap(start).getInt() == MAGIC;
     }
 
     /** Returns the version of a file that {@link #open} has accepted. */
@@ -101,10 +111,10 @@ final class BackupFormatV1 {
             throw new BackupException.LostFile(name, "is corrupt: checksum mismatch");
         }
         int version = file.get();
-        if (version < VERSION || version > VERSION_WITH_REDIS) {
+        if (version < VERSION || version > VERSION_WITH_POINT_SETTINGS) {
             throw new BackupException(
                     "the backup has format version " + version + ", but this release reads up to version "
-                            + VERSION_WITH_REDIS + ": use the release that wrote it, or a newer one");
+                            + VERSION_WITH_POINT_SETTINGS + ": use the release that wrote it, or a newer one");
         }
         boolean encrypted = file.get() != 0;
         if (encrypted != key.isPresent()) {

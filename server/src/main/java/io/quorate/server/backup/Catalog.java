@@ -6,6 +6,7 @@ import io.quorate.core.backup.BackupFile.Increment;
 import io.quorate.core.backup.CatalogPage;
 import io.quorate.core.backup.Coverage;
 import io.quorate.core.backup.EntryRange;
+import io.quorate.core.cluster.RedisConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -140,6 +141,11 @@ public final class Catalog {
 
     Coverage coverage() {
         return coverage;
+    }
+
+    /** See {@link Archive#redisConfig}. */
+    public Optional<RedisConfig> latestRedisConfig() {
+        return archive.redisConfig();
     }
 
     /** Returns one message for each file found corrupt or missing. */

@@ -67,6 +67,20 @@ final class PageFile implements PageSource, AutoCloseable {
         throw new BackupException("the backup lacks a page of a " + type.label() + ": choose an earlier restore point");
     }
 
+    /** Returns the size of the pages of a collection. */
+    long bytesOf(Bytes id) {
+        long bytes = 0;
+        for (Bytes first = id; first != null && first.startsWith(id); first = blocks.higherKey(first)) {
+            for (Iterator<KeyRecord> pages = blockOf(first); pages.hasNext(); ) {
+                KeyRecord page = pages.next();
+                bytes += page.key().startsWith(id)
+                        ? page.record().value().bytes().length()
+                        : 0;
+            }
+        }
+        return bytes;
+    }
+
     private Iterator<KeyRecord> blockOf(Bytes pageKey) {
         Map.Entry<Bytes, Block> found = blocks.floorEntry(pageKey);
         if (found == null || file == null) {

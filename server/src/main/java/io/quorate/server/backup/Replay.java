@@ -14,11 +14,13 @@ import io.quorate.core.log.Entry;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
+import io.quorate.core.log.StagedParts;
 import io.quorate.core.log.SystemKeys;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.redis.transfer.StagingKeys;
 import io.quorate.core.replica.state.OpenTransactions;
+import io.quorate.core.wire.EntryCodecV1;
 import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
 import io.quorate.core.wire.RecordCodecV1;
 import io.quorate.server.backup.ChangeSorter.Item;
@@ -46,8 +48,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reconstructs the keys and pages of some partitions at a restore point by applying later changes to each partition's full
- * backup. Incremental backups mix partitions, so all required ones are read once, up front. Transactions that are open
- * at the restore point are resolved. Keys are returned with wall-clock times. Not thread-safe.
+ * backup. Incremental backups mix partitions, so all required ones are read once, up front. Transactions and large
+ * writes that are open at the restore point are resolved, as a new leader would. Keys are returned with wall-clock times. Not thread-safe.
  */
 public final class Replay implements AutoCloseable {
     private static final long SORT_BYTES = 16 << 20;
@@ -88,6 +90,8 @@ public final class Replay implements AutoCloseable {
         /** The entries read so far, by distance from the full backup. */
         final BitSet read = new BitSet();
 
+        final SystemRecords system = new SystemRecords();
+
         /** Whether any key that has been merged owns pages. */
         boolean hasPages;
 
@@ -104,6 +108,7 @@ public final class Replay implements AutoCloseable {
                 offset = entry.clockOffset();
             }
             read.set(distance);
+            system.add(entry);
             logTimeMillis = Math.max(logTimeMillis, entry.logTimeMillis());
             for (Change change : entry.changes()) {
                 if (change instanceof Change.Clear(KeyRanges cleared)) {
@@ -164,6 +169,7 @@ public final class Replay implements AutoCloseable {
             for (int number : selected) {
                 long afterEnd = point.positions().get(number).index() + 1;
                 transactions.unapplied(number).forEach(change -> apply(number, afterEnd, change));
+                resolveStagedWrite(catalog, number, afterEnd);
             }
             keys.sort();
             pages.sort();
@@ -199,13 +205,13 @@ public final class Replay implements AutoCloseable {
             Coverage.Chain chain = catalog.coverage()
                     .chainTo(number, point.positions().get(number))
                     .orElseThrow(() -> gap(catalog, number));
-            found.put(number, new Partition(chain));
-            archive.records(
-                            chain.base(),
-                            Space.SYSTEM,
-                            SystemKeys.ofTransaction(0),
-                            SystemKeys.ofTransaction(1 << Short.SIZE))
-                    .forEach(row -> transactions.add(number, row.key(), row.record()));
+            Partition partition = new Partition(chain);
+            found.put(number, partition);
+            archive.records(chain.base(), Space.SYSTEM, SystemRecords.FIRST_ID, SystemRecords.LAST_ID)
+                    .forEach(row -> {
+                        transactions.add(number, row.key(), row.record());
+                        partition.system.add(row);
+                    });
         }
         Predicate<EntryRange> isNeeded = range -> found.containsKey(range.partition())
                 && found.get(range.partition()).chain.overlaps(range);
@@ -225,6 +231,55 @@ public final class Replay implements AutoCloseable {
             }
         });
         return found;
+    }
+
+    /** Applies the remaining parts of a large write that is decided, or drops the new pages of one that is not. */
+    private void resolveStagedWrite(Catalog catalog, int number, long afterEnd) {
+        Partition partition = partition(number);
+        StagedParts staged = partition.system.staged();
+        staged.freshIds().forEach(id -> apply(number, afterEnd, new Change.DeletePage(id)));
+        if (!staged.isDecided()) {
+            return;
+        }
+        Map<Bytes, Integer> remaining = new HashMap<>();
+        IntStream.range(staged.first(), staged.end()).forEach(part -> remaining.put(SystemKeys.ofPart(part), part));
+        readParts(catalog, number, staged, (id, stored) -> {
+            Integer part = remaining.remove(id);
+            if (part != null) {
+                EntryCodecV1.decodeChanges(stored.value().bytes())
+                        .forEach(change -> apply(number, afterEnd + part, change));
+            }
+        });
+        if (!remaining.isEmpty()) {
+            throw gap(catalog, number);
+        }
+    }
+
+    /** Reads the files with the staged parts again. Each write reuses their IDs, so only the last versions count. */
+    private void readParts(Catalog catalog, int number, StagedParts staged, BiConsumer<Bytes, Record> each) {
+        Partition partition = partition(number);
+        Bytes first = SystemKeys.ofPart(staged.first());
+        Bytes last = SystemKeys.ofPart(staged.end() - 1);
+        long firstIndex = partition.system.indexOf(first);
+        long lastIndex = partition.system.indexOf(last);
+        if (firstIndex == SystemRecords.IN_FULL_BACKUP) {
+            archive.records(partition.chain.base(), Space.SYSTEM, first, last)
+                    .forEach(row -> each.accept(row.key(), row.record()));
+        }
+        Predicate<EntryRange> hasParts = range -> range.partition() == number
+                && partition.chain.overlaps(range)
+                && range.last().index() >= firstIndex
+                && range.first().index() <= lastIndex;
+        archive.entries(catalog.increments(hasParts), (of, entry) -> {
+            for (Change change : entry.changes()) {
+                if (change instanceof Change.PutSystem(Bytes id, Record part)
+                        && of == number
+                        && partition.chain.contains(entry.position())
+                        && entry.index() == partition.system.indexOf(id)) {
+                    each.accept(id, part);
+                }
+            }
+        });
     }
 
     private void apply(int number, Entry entry) {
@@ -248,8 +303,8 @@ public final class Replay implements AutoCloseable {
     }
 
     /**
-     * Returns the records of one partition in snapshot order: the keys, then the pages. Partitions must be requested
-     * in ascending order.
+     * Returns the records of one partition in snapshot order: the keys, its settings, then the pages. Partitions must
+     * be requested in ascending order.
      *
      * <p>An expired key that owns pages is included, so that the restored cluster removes both. So is garbage.
      */
@@ -263,7 +318,8 @@ public final class Replay implements AutoCloseable {
                 .map(each -> PageKeys.isGarbage(each.key())
                         ? new KeyRecord(Space.PAGES, each.key(), each.record().withTimes(0, ALREADY_EXPIRED_MILLIS))
                         : each);
-        return Stream.concat(kept, keptPages).iterator();
+        return Stream.concat(Stream.concat(kept, partition.system.settings()), keptPages)
+                .iterator();
     }
 
     /** Returns all unexpired keys, ordered by partition and key. Pass those of collections to {@link #open}. */
@@ -321,12 +377,23 @@ public final class Replay implements AutoCloseable {
      * can no longer be opened. It keeps the pages that it has read, so open a large one again for each part.
      */
     public StoredCollection open(KeyedRecord collection) {
+        loadPages(collection);
+        return StoredCollection.open(collection.record().value(), pageFile);
+    }
+
+    /** Returns the stored size of a value that {@link #records} has just returned, with its pages. */
+    public long valueBytes(KeyedRecord each) {
+        loadPages(each);
+        Bytes id = StoredCollection.idOf(each.record().value());
+        return each.record().value().bytes().length() + (id.isEmpty() ? 0 : pageFile.bytesOf(id));
+    }
+
+    private void loadPages(KeyedRecord collection) {
         int number = partitioning.of(collection.key());
         if (number != partitionInFile && ownsPages(collection.record())) {
             pageFile.fill(untilEmpty(new Merge(number, pages)::next).iterator());
             partitionInFile = number;
         }
-        return StoredCollection.open(collection.record().value(), pageFile);
     }
 
     private static boolean ownsPages(Record record) {

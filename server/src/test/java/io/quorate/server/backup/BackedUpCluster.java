@@ -65,6 +65,11 @@ final class BackedUpCluster {
     Spool spool;
     int copies;
 
+    /** The settings of the restore points; empty for a cluster of release 0.5.0. */
+    Optional<RedisConfig> redis = Optional.empty();
+
+    RedisConfig labelled = RedisConfig.NONE;
+
     private final Path directory;
     private final long spoolBytes;
     private final Random random;
@@ -88,7 +93,7 @@ final class BackedUpCluster {
     }
 
     Archive.Label label() {
-        return new Archive.Label(new UUID(7, 7), token, AccessRules.NONE, RedisConfig.NONE);
+        return new Archive.Label(new UUID(7, 7), token, AccessRules.NONE, labelled);
     }
 
     void failover() {
@@ -162,7 +167,9 @@ final class BackedUpCluster {
                         problem),
                 now);
         rounds.received(
-                new BackupMessage.CommitPositions(token, nanos, Map.of(0, positions.get(0), 1, positions.get(1))), now);
+                new BackupMessage.CommitPositions(token, nanos, Map.of(0, positions.get(0), 1, positions.get(1))),
+                redis,
+                now);
         states.put(
                 List.copyOf(positions),
                 IntStream.range(0, PARTITIONS).boxed().flatMap(this::records).toList());
@@ -216,7 +223,7 @@ final class BackedUpCluster {
         return keys.get(partition).entrySet().stream().map(each -> new KeyedRecord(each.getKey(), each.getValue()));
     }
 
-    private ClusterMap map() {
+    ClusterMap map() {
         IntFunction<PartitionRoute> route = partition -> new PartitionRoute(
                 partition, term, Optional.of(WORKER), term, new Configuration(List.of(WORKER), 1), List.of());
         return new ClusterMap(

@@ -11,6 +11,7 @@ import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.backup.RestorePoint;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.log.Space;
@@ -113,7 +114,8 @@ class BackupFaultsTest {
     @Test
     void anHourLongTargetOutageLosesNoRestorePoint() {
         cluster.run(10).storage.away = true;
-        assertThat(cluster.run(3_600).rounds.problems()).containsExactly("worker w1: the target is unreachable");
+        assertThat(cluster.run(3_600).rounds.problems(cluster.map(), FeatureLevel.CURRENT))
+                .containsExactly("worker w1: the target is unreachable");
         cluster.storage.away = false;
         cluster.run(15);
         assertThat(spans()).singleElement().matches(span -> span.pointCount() > 3_600);

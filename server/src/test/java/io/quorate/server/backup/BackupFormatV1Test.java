@@ -82,9 +82,9 @@ class BackupFormatV1Test {
     @Test
     void aNewerFormatIsNotReportedAsCorruption() {
         assertThatThrownBy(() -> PLAIN.open(
-                        "a", forged(PLAIN.seal("a", CONTENT.toArray(), BackupFormatV1.VERSION_WITH_REDIS), 4)))
+                        "a", forged(PLAIN.seal("a", CONTENT.toArray(), BackupFormatV1.VERSION_WITH_POINT_SETTINGS), 4)))
                 .isExactlyInstanceOf(BackupException.class)
-                .hasMessageContaining("has format version 4");
+                .hasMessageContaining("has format version 5");
     }
 
     @ParameterizedTest
@@ -94,7 +94,8 @@ class BackupFormatV1Test {
         archive.storage.create(List.of(Archive.CATALOG));
         String name = "catalog/0-1";
         var page = new CatalogPage(
-                List.of(), List.of(new RestorePoint(1, 2, List.of(new LogPosition(3, 5)), partitioner)));
+                List.of(),
+                List.of(new RestorePoint(1, 2, List.of(new LogPosition(3, 5)), partitioner, Optional.empty())));
         archive.writePage(name, page);
 
         Bytes file = archive.storage.get(name).orElseThrow();

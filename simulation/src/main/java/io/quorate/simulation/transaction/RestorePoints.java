@@ -5,8 +5,10 @@ import io.quorate.api.Partitioning;
 import io.quorate.api.Record;
 import io.quorate.core.backup.BackupPlan;
 import io.quorate.core.backup.RoundId;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Space;
+import io.quorate.core.log.StagedParts;
 import io.quorate.core.log.SystemKeys;
 import io.quorate.core.message.BackupMessage;
 import io.quorate.core.replica.state.Effect;
@@ -30,6 +32,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Runs backup rounds, and checks what a restore to each complete one would contain. */
 public final class RestorePoints {
@@ -87,10 +90,8 @@ public final class RestorePoints {
     }
 
     public void add(Effect.ReportCommitPosition report) {
-        if (invariants
-                .committed(report.partition())
-                .staged(report.position().index())
-                .isPartlyApplied()) {
+        if (!keepsWritesWhole(
+                invariants.committed(report.partition()), report.position().index())) {
             throw new Violation(
                     Invariant.LARGE_WRITES_ARE_ATOMIC,
                     "partition %d: the restore point at %s divides a large write"
@@ -104,6 +105,19 @@ public final class RestorePoints {
                 check(round);
             }
         }
+    }
+
+    /** From feature level 7, a restore completes a decided write from the parts that are stored at its position. */
+    private boolean keepsWritesWhole(CommittedLog log, long index) {
+        StagedParts staged = log.staged(index);
+        boolean isResolved = cluster.workers().stream()
+                .flatMap(worker -> worker.core().stream())
+                .anyMatch(core -> core.level() >= FeatureLevel.V0_6);
+        return isResolved
+                ? IntStream.range(staged.first(), staged.end())
+                        .allMatch(part -> log.state(new StateKey(Space.SYSTEM, SystemKeys.ofPart(part)), index)
+                                .isPresent())
+                : !staged.isPartlyApplied();
     }
 
     private void check(Round round) {

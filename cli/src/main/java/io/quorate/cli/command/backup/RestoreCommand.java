@@ -80,11 +80,11 @@ public final class RestoreCommand extends RemoteCommand {
     @Override
     protected void execute(ControllerOption cluster, Output out) throws RequestFailedException, CommandFailedException {
         try (AdminClient admin = cluster.client()) {
-            restore(cluster, new BackupOperations(admin, out::note), out);
+            restore(cluster, admin, out);
         }
     }
 
-    private void restore(ControllerOption cluster, BackupOperations operations, Output out)
+    private void restore(ControllerOption cluster, AdminClient admin, Output out)
             throws RequestFailedException, CommandFailedException {
         if (prefix == null && (overwrite || !keyPrefix.isEmpty())) {
             throw CommandFailedException.usage(
@@ -92,6 +92,7 @@ public final class RestoreCommand extends RemoteCommand {
         }
         Optional<Instant> time =
                 at == null ? Optional.empty() : Optional.of(Timestamps.parse("--at", at, ZoneId.systemDefault()));
+        BackupOperations operations = new BackupOperations(admin, out::note);
         time.ifPresent(operations::flushFor);
         Catalog catalog = secrets.open(target, Catalog.Check.EXISTS);
         RestorePoints.Restorable point =
@@ -102,7 +103,13 @@ public final class RestoreCommand extends RemoteCommand {
         if (prefix == null) {
             operations.restore(BackupSecretOptions.absolute(target), point.location());
             out.print("restored to " + point.time(), BackupTargetCommands.json(point));
+            catalog.latestRedisConfig()
+                    .filter(latest ->
+                            point.point().redis().isEmpty() && !latest.limits().isEmpty())
+                    .ifPresent(latest -> new LimitCheck(admin, out::note).noteOmitted(latest));
         } else {
+            new LimitCheck(admin, out::note)
+                    .checkRoom(catalog, point.point(), Bytes.utf8(prefix), Bytes.utf8(keyPrefix));
             write(catalog, point, Bytes.utf8(prefix), cluster, out);
         }
         if (users) {

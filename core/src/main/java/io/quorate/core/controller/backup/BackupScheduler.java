@@ -9,16 +9,17 @@ import io.quorate.core.backup.Coverage;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.PartitionRoute;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.message.BackupMessage.CommitPositions;
 import io.quorate.core.message.BackupMessage.Round;
 import io.quorate.core.message.BackupMessage.Stored;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +27,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -40,19 +41,25 @@ public final class BackupScheduler {
     /** Entries that have not reached an available target after this long are considered lost. */
     static final long GAP_MILLIS = 6_000;
 
-    /** How many recent restore points are checked for having become restorable. */
+    /** How many restore points are checked for having become restorable. */
     private static final int TRACKED_POINTS = 16;
 
     private static final int MAX_WRITTEN_FILES = 1_024;
 
-    /** A partition that misses more rounds than this is reported. An election takes fewer. */
+    /** More rounds than this without a restore point are reported. An election takes fewer. */
     private static final int MAX_MISSED_ROUNDS = 5;
 
     private static final int MAX_NAMED_PARTITIONS = 8;
 
     private static final class Partition {
-        /** The rounds since a leader last reported the end of its log. */
-        int missedRounds;
+        /** Whether a leader has reported the end of its log since the current round began. */
+        boolean hasReplied = true;
+
+        /** Whether it has left a round without a reply since the last restore point. */
+        boolean hasMissedRound;
+
+        /** Whether only a full backup can make it restorable again. */
+        boolean hasLostEntries;
 
         /** The last commit position that a leader reported. */
         LogPosition end = LogPosition.START;
@@ -72,10 +79,11 @@ public final class BackupScheduler {
     private final long token;
     private final List<Partition> partitions;
     private final RestorePointBuffer restorePoints;
-    private final Deque<RestorePoint> tracked = new ArrayDeque<>();
+    private final List<RestorePoint> tracked = new ArrayList<>();
     private final Map<String, Report> reports = new TreeMap<>();
     private final Set<String> catalogued = new TreeSet<>();
     private Coverage coverage = new Coverage();
+    private int incompleteRounds;
     private boolean labelled;
     private boolean writable;
     private Optional<RestorePoint> newest = Optional.empty();
@@ -103,7 +111,11 @@ public final class BackupScheduler {
 
     /** The next round, by worker. */
     public Map<String, Round> nextRound(ClusterMap map, RoundId id, Now now) {
-        partitions.forEach(partition -> partition.missedRounds++);
+        incompleteRounds++;
+        for (Partition partition : partitions) {
+            partition.hasMissedRound |= !partition.hasReplied;
+            partition.hasReplied = false;
+        }
         reports.values().removeIf(report -> now.hasElapsed(report.receivedNanos(), GAP_MILLIS));
         boolean blocked = !writable
                 || stored().anyMatch(each -> each.catchingUp() && each.problem().isEmpty());
@@ -154,6 +166,8 @@ public final class BackupScheduler {
             partition.awaited = partition.end;
             partition.awaitedNanos = now.monotonicNanos();
         }
+        partition.hasLostEntries =
+                partition.fullBackupMillis.isPresent() && now.hasElapsed(partition.awaitedNanos, GAP_MILLIS);
     }
 
     private boolean needsFullBackup(Partition partition, Now now) {
@@ -162,12 +176,16 @@ public final class BackupScheduler {
                 || now.hasElapsed(partition.awaitedNanos, GAP_MILLIS);
     }
 
-    public void received(CommitPositions reply, Now now) {
+    /** @param redis the settings that are in force now; empty below feature level 7 */
+    public void received(CommitPositions reply, Optional<RedisConfig> redis, Now now) {
         reply.positions().forEach((partition, end) -> {
             if (reply.token() == token && partition < partitions.size()) {
                 partitions.get(partition).end = end;
-                partitions.get(partition).missedRounds = 0;
-                restorePoints.received(partition, reply.requestedNanos(), end, now);
+                partitions.get(partition).hasReplied = true;
+                if (restorePoints.received(partition, reply.requestedNanos(), end, redis, now)) {
+                    incompleteRounds = 0;
+                    partitions.forEach(each -> each.hasMissedRound = false);
+                }
             }
         });
     }
@@ -203,15 +221,17 @@ public final class BackupScheduler {
         }
         restorePoints.written(added.restorePoints());
         tracked.addAll(added.restorePoints());
-        while (tracked.size() > TRACKED_POINTS) {
-            tracked.removeFirst();
-        }
         tracked.reversed().stream().filter(coverage::reaches).findFirst().ifPresent(this::reached);
+        // The oldest points stay, because uploads that are far behind reach them first.
+        while (tracked.size() > TRACKED_POINTS) {
+            tracked.remove(TRACKED_POINTS / 2);
+        }
     }
 
     /** Stops relying on files that the newest restorable point does not need, because they may be pruned. */
     private void reached(RestorePoint point) {
         newest = Optional.of(point);
+        tracked.subList(0, tracked.indexOf(point) + 1).clear();
         for (int number = 0; number < partitions.size(); number++) {
             coverage.chainTo(number, point.positions().get(number))
                     .ifPresent(chain -> coverage.discardBefore(chain.base()));
@@ -253,29 +273,58 @@ public final class BackupScheduler {
     }
 
     /** Returns one line for each problem that blocks uploads or restore points. */
-    public List<String> problems() {
+    public List<String> problems(ClusterMap map, int level) {
         List<String> workerProblems = reports.entrySet().stream()
                 .filter(each -> !canStore(each.getKey()))
                 .map(each -> "worker " + each.getKey() + ": "
                         + each.getValue().stored().problem())
                 .toList();
-        return workerProblems.isEmpty() ? unresponsivePartitions().stream().toList() : workerProblems;
+        if (!workerProblems.isEmpty()) {
+            return workerProblems;
+        }
+        Map<String, List<Integer>> byCause = new LinkedHashMap<>();
+        for (int number = 0; number < partitions.size(); number++) {
+            Optional<String> cause = causeOfGap(number, map, level);
+            if (cause.isPresent()) {
+                byCause.computeIfAbsent(cause.get(), _ -> new ArrayList<>()).add(number);
+            }
+        }
+        return byCause.entrySet().stream()
+                .map(each -> names(each.getValue()) + ": " + each.getKey())
+                .toList();
     }
 
-    /** A restore point needs a reply from every partition's leader. */
-    private Optional<String> unresponsivePartitions() {
-        List<String> unresponsive = IntStream.range(0, partitions.size())
-                .filter(number -> partitions.get(number).missedRounds > MAX_MISSED_ROUNDS)
-                .mapToObj(String::valueOf)
-                .toList();
-        int named = Math.min(MAX_NAMED_PARTITIONS, unresponsive.size());
-        return unresponsive.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        (named == 1 ? "partition " : "partitions ") + String.join(", ", unresponsive.subList(0, named))
-                                + (named < unresponsive.size() ? " and " + (unresponsive.size() - named) + " more" : "")
-                                + ": no restore point can be taken until every partition has a leader with a quorum;"
-                                + " 'quorate status' shows the cause and what to do");
+    /** A restore point needs replies from all leaders to the same round, and all entries up to them. */
+    private Optional<String> causeOfGap(int number, ClusterMap map, int level) {
+        Partition partition = partitions.get(number);
+        if (incompleteRounds <= MAX_MISSED_ROUNDS || !partition.hasMissedRound) {
+            return partition.hasLostEntries
+                    ? Optional.of("some changes have not reached the target, after a failover or a burst of writes;"
+                            + " restore points resume once a full backup is complete")
+                    : Optional.empty();
+        }
+        Optional<String> leader = Optional.ofNullable(map.routes().get(number))
+                .flatMap(PartitionRoute::leader)
+                .map(Member::worker);
+        String cause;
+        if (leader.isEmpty()) {
+            cause = "there is no leader";
+        } else if (!reports.containsKey(leader.get())) {
+            cause = "the leader, " + leader.get() + ", does not respond to the controller";
+        } else if (level < FeatureLevel.V0_6) {
+            cause = "the leader is applying large writes, which block restore points until every node runs release"
+                    + " 0.6.0, or it has no quorum";
+        } else {
+            cause = "the leader does not reach a quorum in time";
+        }
+        return Optional.of("no restore point can be taken, because " + cause + "; see 'quorate status'");
+    }
+
+    private static String names(List<Integer> numbers) {
+        int named = Math.min(MAX_NAMED_PARTITIONS, numbers.size());
+        return (named == 1 ? "partition " : "partitions ")
+                + numbers.stream().limit(named).map(String::valueOf).collect(Collectors.joining(", "))
+                + (named < numbers.size() ? " and " + (numbers.size() - named) + " more" : "");
     }
 
     private Stream<Stored> stored() {

@@ -4,6 +4,7 @@ import io.quorate.api.Partitioner;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.RedisConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,12 +12,13 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds restore points from the leaders' commit positions, and buffers them until they are in the catalog.
  *
  * <p>An idle cluster repeats the same positions every second. Such points are written in batches, because object stores
- * charge per request. A point with new positions is written at once, with all earlier ones.
+ * charge per request. A point with new positions or settings is written at once, with all earlier ones.
  */
 final class RestorePointBuffer {
     /** Above this many buffered positions, every second restore point is discarded. */
@@ -40,9 +42,9 @@ final class RestorePointBuffer {
     private final NavigableMap<Long, Map<Integer, LogPosition>> rounds = new TreeMap<>();
 
     private List<RestorePoint> buffered = new ArrayList<>();
-    private List<LogPosition> lastPositions = List.of();
+    private @Nullable RestorePoint last;
 
-    /** How many consecutive points have repeated {@link #lastPositions}. */
+    /** How many consecutive points have repeated the state of {@link #last}. */
     private long repeats;
 
     /** How many of the oldest buffered points must be written now. */
@@ -56,22 +58,27 @@ final class RestorePointBuffer {
         this.partitioner = partitioner;
     }
 
-    /** A restore point is complete once every partition has replied in the same round, which makes it a consistent cut. */
-    void received(int partition, long requestedNanos, LogPosition position, Now now) {
+    /**
+     * A restore point is complete once every partition has replied in the same round, which makes it a consistent cut.
+     * Returns whether this reply has completed one.
+     */
+    boolean received(int partition, long requestedNanos, LogPosition position, Optional<RedisConfig> redis, Now now) {
         Map<Integer, LogPosition> received = rounds.computeIfAbsent(requestedNanos, _ -> new TreeMap<>());
         received.put(partition, position);
         if (rounds.size() > MAX_OPEN_ROUNDS) {
             rounds.pollFirstEntry();
         }
         if (received.size() < partitions) {
-            return;
+            return false;
         }
         long tookMillis = now.millisSince(requestedNanos);
         List<LogPosition> positions = List.copyOf(received.values());
         // Both times are rounded outwards.
-        buffered.add(new RestorePoint(now.wallMillis() - tookMillis - 1, now.wallMillis() + 1, positions, partitioner));
-        repeats = positions.equals(lastPositions) ? repeats + 1 : 0;
-        lastPositions = positions;
+        RestorePoint point = new RestorePoint(
+                now.wallMillis() - tookMillis - 1, now.wallMillis() + 1, positions, partitioner, redis);
+        buffered.add(point);
+        repeats = last != null && point.hasStateOf(last) ? repeats + 1 : 0;
+        last = point;
         rounds.headMap(requestedNanos, true).clear();
         if (buffered.size() * partitions > MAX_BUFFERED_POSITIONS) {
             buffered = new ArrayList<>(IntStream.iterate(0, i -> i < buffered.size(), i -> i + 2)
@@ -82,6 +89,7 @@ final class RestorePointBuffer {
         if (repeats < UNBATCHED_POINTS || repeats % IDLE_BATCH_POINTS == 0) {
             due = buffered.size();
         }
+        return true;
     }
 
     boolean areDue() {
@@ -95,10 +103,10 @@ final class RestorePointBuffer {
         return due;
     }
 
-    /** Returns the last buffered point with the same positions as a written one. */
+    /** Returns the last buffered point with the same state as a written one. */
     Optional<RestorePoint> lastRepeating(RestorePoint written) {
         return buffered.stream()
-                .takeWhile(point -> !flushing && point.positions().equals(written.positions()))
+                .takeWhile(point -> !flushing && point.hasStateOf(written))
                 .reduce((_, later) -> later);
     }
 

@@ -65,10 +65,15 @@ public final class BackupStream {
     void fixPosition(boolean isEstablished) {
         if (context.round().isAfter(round)) {
             round = context.round();
-            cut = isEstablished && (staged.isWhole() || !context.rules.enforces(Rule.RESTORE_POINT_KEEPS_WRITE_WHOLE))
-                    ? replica.table().applied()
-                    : null;
+            cut = isEstablished && isRestorable() ? replica.table().applied() : null;
         }
+    }
+
+    /** A restore resolves a large write that is partly applied (ADR 104), but that of release 0.5.0 does not. */
+    private boolean isRestorable() {
+        return context.level() >= FeatureLevel.V0_6
+                || staged.isWhole()
+                || !context.rules.enforces(Rule.RESTORE_POINT_KEEPS_WRITE_WHOLE);
     }
 
     /** Reports the position once the lease confirms it; a deposed leader would omit acknowledged writes. */

@@ -20,6 +20,7 @@ import io.quorate.core.port.BackupService.Timeline;
 import io.quorate.core.port.ControllerService;
 import io.quorate.server.backup.Archive;
 import io.quorate.server.backup.BackupSecrets;
+import io.quorate.server.backup.RestoredSettings;
 import io.vertx.core.Vertx;
 import java.security.SecureRandom;
 import java.util.HashSet;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.Status;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +56,11 @@ final class BackupCoordinator implements BackupService {
     private Optional<RunningBackup> backup = Optional.empty();
     private Optional<RestoreScheduler> restore = Optional.empty();
     private boolean isRestoringConfig;
+
+    /** The restore whose Redis settings this controller has committed, and when. */
+    private @Nullable Restore configured;
+
+    private long configuredNanos;
     private long nextToken = new SecureRandom().nextLong();
 
     BackupCoordinator(Vertx vertx, ControllerLoop loop, ControllerService controller, BackupSecrets secrets) {
@@ -110,7 +117,10 @@ final class BackupCoordinator implements BackupService {
     void received(String worker, BackupMessage message) {
         switch (message) {
             case BackupMessage.CommitPositions positions ->
-                backup.ifPresent(running -> running.scheduler.received(positions, loop.now()));
+                backup.ifPresent(running -> running.scheduler.received(
+                        positions,
+                        Optional.of(state.redisConfig()).filter(_ -> state.level() >= FeatureLevel.V0_6),
+                        loop.now()));
             case BackupMessage.Stored stored ->
                 backup.ifPresent(running -> running.scheduler.received(worker, stored, loop.now()));
             case BackupMessage.Stopped _ -> stopped.add(worker);
@@ -124,41 +134,42 @@ final class BackupCoordinator implements BackupService {
 
     private void advanceRestore() {
         restore.filter(running -> state.backup().restore().equals(Optional.of(running.restore())))
+                .filter(running ->
+                        running.restore().stage() != Restore.Stage.INSTALLING || hasRedisConfig(running.restore()))
                 .flatMap(running -> running.next(loop.now()))
-                .ifPresent(next -> {
-                    BackupState after = state.backup().withRestore(next);
-                    Runnable advance = () -> propose(after, _ -> {});
-                    if (state.backup().restore().orElseThrow().stage() == Restore.Stage.INSTALLING) {
-                        restoreRedisConfig(next.target(), advance);
-                    } else {
-                        advance.run();
-                    }
-                });
+                .ifPresent(next -> propose(state.backup().withRestore(next), _ -> {}));
     }
 
-    /** Adopts the backup's Redis settings, if it has any. After a failure, the next round tries again. */
-    private void restoreRedisConfig(String target, Runnable then) {
-        if (isRestoringConfig) {
-            return;
+    /**
+     * Whether the workers have had the time to receive the restored Redis settings, so that no leader starts with the
+     * former limits. Restores them if necessary. After a failure, the next round tries again.
+     */
+    private boolean hasRedisConfig(Restore installing) {
+        if (installing.equals(configured)) {
+            return loop.now().hasElapsed(configuredNanos, BackupScheduler.ROUND_MILLIS);
         }
-        isRestoringConfig = true;
-        Consumer<Optional<String>> ended = problem -> {
-            isRestoringConfig = false;
-            problem.ifPresentOrElse(text -> LOG.warn("The restore of the Redis settings is blocked: {}", text), then);
-        };
-        runOnTarget(
-                target,
-                Archive::redisConfig,
-                found -> {
-                    if (found.isEmpty()) {
-                        LOG.warn("The backup has lost its label. If it had Redis settings, set them again.");
-                    }
-                    found.filter(config -> !config.equals(RedisConfig.NONE))
-                            .ifPresentOrElse(
-                                    config -> loop.submit(new AdminRequest.SetRedis(config), ended),
-                                    () -> ended.accept(Optional.empty()));
-                },
-                ended);
+        if (!isRestoringConfig) {
+            isRestoringConfig = true;
+            Consumer<Optional<String>> ended = problem -> {
+                isRestoringConfig = false;
+                problem.ifPresent(text -> LOG.warn("The restore of the Redis settings is blocked: {}", text));
+                configured = problem.isEmpty() ? installing : null;
+                configuredNanos = loop.now().monotonicNanos();
+            };
+            RedisConfig own = state.redisConfig();
+            runOnTarget(
+                    installing.target(),
+                    archive -> RestoredSettings.of(archive, installing.restorePoint(), own),
+                    config -> {
+                        if (config.equals(state.redisConfig())) {
+                            ended.accept(Optional.empty());
+                        } else {
+                            loop.submit(new AdminRequest.SetRedis(config), ended);
+                        }
+                    },
+                    ended);
+        }
+        return false;
     }
 
     private void propose(BackupState next, Consumer<Optional<String>> callback) {

@@ -158,30 +158,24 @@ final class RestoreRunner {
     private Stage checkRecords(Stage current, Catalog catalog, RestorePoint restorePoint, List<Integer> partitions) {
         try (Replay replay = new Replay(catalog, restorePoint, partitions, Bytes.EMPTY, disk.internal("."))) {
             partitions.forEach(
-                    partition -> storable(current, replay.snapshot(partition)).forEachRemaining(_ -> {}));
+                    partition -> storable(current, replay.snapshot(partition)).forEach(_ -> {}));
         }
         return current;
     }
 
     /** Returns the same records, but throws at a collection that this worker must not store. */
-    private Iterator<KeyRecord> storable(Stage current, Iterator<KeyRecord> records) {
-
-        return Stream.generate(() -> records)
-                .takeWhile(Iterator::hasNext)
-                .map(rest -> {
-                    KeyRecord next = rest.next();
-                    int level = StoredCollection.levelOf(next.record().value());
-                    Optional<String> unsupported = unsupportedReason(current, level);
-                    if (unsupported.isPresent()) {
-                        throw new BackupException("the backup has "
-                                + (level >= FeatureLevel.V0_4
-                                        ? "values in chunks or fields with TTLs"
-                                        : "Redis collections")
-                                + ", which " + unsupported.get());
-                    }
-                    return next;
-                })
-                .iterator();
+    private Stream<KeyRecord> storable(Stage current, Iterator<KeyRecord> records) {
+        return Stream.generate(() -> records).takeWhile(Iterator::hasNext).map(rest -> {
+            KeyRecord next = rest.next();
+            int level = StoredCollection.levelOf(next.record().value());
+            Optional<String> unsupported = unsupportedReason(current, level);
+            if (unsupported.isPresent()) {
+                throw new BackupException("the backup has "
+                        + (level >= FeatureLevel.V0_4 ? "values in chunks or fields with TTLs" : "Redis collections")
+                        + ", which " + unsupported.get());
+            }
+            return next;
+        });
     }
 
     /** Reads only the first record: client keys come first in a snapshot. */
@@ -211,8 +205,12 @@ final class RestoreRunner {
     }
 
     private void install(Stage current, int partition, Replay replay) {
-        ChunkedSnapshotSource chunks =
-                new ChunkedSnapshotSource(storable(current, replay.snapshot(partition)), 0, () -> {});
+        // All replicas must install the same records, and those of release 0.5.0 omit the settings.
+        boolean hasSettings = current.level >= FeatureLevel.V0_6;
+        Iterator<KeyRecord> records = storable(current, replay.snapshot(partition))
+                .filter(each -> hasSettings || each.space().isClientData())
+                .iterator();
+        ChunkedSnapshotSource chunks = new ChunkedSnapshotSource(records, 0, () -> {});
         LogPosition position = current.restore.position();
         transfer++;
         for (int sequence = 0; stage.equals(Optional.of(current)); sequence++) {

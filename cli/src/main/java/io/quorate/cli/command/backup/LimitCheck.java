@@ -1,0 +1,124 @@
+package io.quorate.cli.command.backup;
+
+import io.quorate.api.Bytes;
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.Sentence;
+import io.quorate.cli.client.AdminClient;
+import io.quorate.cli.client.RequestFailedException;
+import io.quorate.core.backup.RestorePoint;
+import io.quorate.core.cluster.RedisConfig;
+import io.quorate.core.cluster.SizeLimit;
+import io.quorate.core.redis.Databases;
+import io.quorate.server.backup.Catalog;
+import io.quorate.server.backup.Replay;
+import io.quorate.server.http.controller.AdminApi;
+import java.nio.ByteBuffer;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** Compares a backup with the size limits of the cluster that it is restored into. */
+final class LimitCheck {
+    /** About what a record takes besides its key and value. */
+    private static final int RECORD_BYTES = 32;
+
+    /** A database that evicts may hold this much of its limit, so its own backup is never refused. */
+    private static final double TOLERANCE = 1.1;
+
+    private final Map<Integer, AdminApi.Database> byStoredNumber = new TreeMap<>();
+    private final Consumer<String> notes;
+
+    /** Knows no limits if the user may not see them, or if the cluster's release has none. */
+    LimitCheck(AdminClient admin, Consumer<String> notes) {
+        this.notes = notes;
+        try {
+            int swapped = admin.settings()
+                    .redis()
+                    .filter(redis -> redis.profile().orElse(false))
+                    .flatMap(AdminApi.RedisSettings::database)
+                    .orElse(0);
+            admin.get("/admin/databases", AdminApi.DatabaseList.class).databases().stream()
+                    .filter(each -> each.maxBytes() > 0)
+                    .forEach(each -> byStoredNumber.put(RedisConfig.swapped(each.database(), swapped), each));
+        } catch (RequestFailedException unknown) {
+            notes.accept("The size limits of the databases were not checked: "
+                    + Sentence.terminated(String.valueOf(unknown.getMessage())));
+        }
+    }
+
+    /** Names the limits of a backup's label that a full restore has left out. */
+    void noteOmitted(RedisConfig latest) {
+        latest.limits().stream()
+                .filter(limit -> !byStoredNumber.containsKey(limit.database()))
+                .forEach(
+                        limit -> notes.accept(("Database %1$d has no size limit, because the backup does not record the"
+                                        + " limits of that time. To set its latest one, run 'quorate database limit %1$d %2$d"
+                                        + " --policy %3$s'.")
+                                .formatted(
+                                        latest.shown(limit.database()),
+                                        limit.maxBytes(),
+                                        limit.policy().label())));
+    }
+
+    /**
+     * Refuses keys that a database would evict while they are being restored, and warns if it may evict any.
+     *
+     * @param keyPrefix is prepended to each key
+     */
+    void checkRoom(Catalog catalog, RestorePoint point, Bytes prefix, Bytes keyPrefix) throws CommandFailedException {
+        if (byStoredNumber.values().stream().noneMatch(LimitCheck::evicts)) {
+            return;
+        }
+        Map<Integer, Long> restored = catalog.retryingWithoutLostFiles(() -> {
+            try (Replay replay = Replay.ofAll(catalog, point, prefix)) {
+                return bytesByDatabase(replay, keyPrefix);
+            }
+        });
+        for (Map.Entry<Integer, Long> each : restored.entrySet()) {
+            AdminApi.Database database = Objects.requireNonNull(byStoredNumber.get(each.getKey()));
+            String sizes = "about %s, and database %d evicts keys above %s"
+                    .formatted(size(each.getValue()), database.database(), size(database.maxBytes()));
+            if (each.getValue() > TOLERANCE * database.maxBytes()) {
+                throw new CommandFailedException("Nothing was restored: the keys take " + sizes + "."
+                        + earlierLimit(point, each.getKey()) + " Raise the limit with 'quorate database limit "
+                        + database.database() + " SIZE', or choose a longer prefix.");
+            }
+            if (each.getValue() + database.bytes().orElse(0L) > database.maxBytes()) {
+                notes.accept("Restored or existing keys may be evicted: the restore adds up to " + sizes + "."
+                        + earlierLimit(point, each.getKey()));
+            }
+        }
+    }
+
+    private static boolean evicts(AdminApi.Database database) {
+        return !database.policy().equals(SizeLimit.Policy.NOEVICTION.label());
+    }
+
+    private Map<Integer, Long> bytesByDatabase(Replay replay, Bytes keyPrefix) {
+        Map<Integer, Long> bytes = new TreeMap<>();
+        replay.records().forEachRemaining(each -> {
+            ByteBuffer key = ByteBuffer.allocate(keyPrefix.length() + each.key().length());
+            keyPrefix.putTo(key);
+            each.key().putTo(key);
+            int number = Databases.of(Bytes.wrap(key.array()));
+            AdminApi.Database database = byStoredNumber.get(number);
+            if (database != null && evicts(database)) {
+                bytes.merge(number, RECORD_BYTES + key.capacity() + replay.valueBytes(each), Long::sum);
+            }
+        });
+        return bytes;
+    }
+
+    private static String earlierLimit(RestorePoint point, int database) {
+        return point.redis()
+                .map(then -> then.limitOf(database).maxBytes())
+                .map(bytes -> " At the restore point, its limit was " + (bytes == 0 ? "none" : size(bytes)) + ".")
+                .orElse("");
+    }
+
+    private static String size(long bytes) {
+        return String.format(Locale.ROOT, "%,.1f MiB", bytes / (double) (1 << 20));
+    }
+}
