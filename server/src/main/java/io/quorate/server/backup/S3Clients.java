@@ -68,6 +68,7 @@ final class S3Clients {
                                 .map(S3Clients::restoringHost)
                                 .toList())
                         .addExecutionInterceptor(new ErrorPages())
+                        .addExecutionInterceptor(new S3Replies())
                         .scheduledExecutorService(TIMER)
                         .apiCallAttemptTimeout(REQUEST_TIMEOUT)
                         .retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()

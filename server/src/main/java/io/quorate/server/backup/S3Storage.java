@@ -6,15 +6,19 @@ import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.core.exception.ApiCallAttemptTimeoutException;
+import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -77,7 +81,12 @@ final class S3Storage implements Storage {
         String object = bucket + "/" + prefix + name;
         awaitRewriteInterval(object);
         try {
-            call(() -> upload(client, name, body));
+            // An entity tag need not be the MD5 digest, as with SSE-KMS, but a proxy's empty response has none.
+            if (call(() -> upload(client, name, body)).eTag() == null
+                    && !get(name).equals(Optional.of(content))) {
+                throw new BackupException(
+                        "s3://" + bucket + " has not stored " + name + ", although it reported success");
+            }
         } finally {
             if (name.startsWith(Archive.CATALOG) || name.startsWith(Archive.LABELS)) {
                 WRITTEN_NANOS.put(object, System.nanoTime());
@@ -108,6 +117,7 @@ final class S3Storage implements Storage {
                 ? rejected.statusCode() == UNAUTHORIZED
                 : causes(failure)
                         .noneMatch(cause -> cause instanceof SocketTimeoutException
+                                || cause instanceof RetryableException
                                 || cause instanceof ApiCallAttemptTimeoutException);
     }
 
@@ -147,20 +157,28 @@ final class S3Storage implements Storage {
 
     @Override
     public List<String> list(String directory) {
-        return call(() ->
-                retrying.listObjectsV2Paginator(list -> list.bucket(bucket).prefix(prefix + directory + "/")).stream()
-                        .flatMap(this::objects)
-                        .map(object -> object.key().substring(prefix.length()))
-                        .sorted()
-                        .toList());
+        String wanted = prefix + directory + "/";
+        Set<String> tokens = new HashSet<>();
+        return call(() -> retrying
+                .listObjectsV2Paginator(list -> list.bucket(bucket).prefix(wanted))
+                .stream()
+                .flatMap(page -> objects(page, wanted, tokens))
+                .map(object -> object.key().substring(prefix.length()))
+                .sorted()
+                .toList());
     }
 
     /** A server that knows only the first version of listings sends no token, and the SDK would stop silently. */
-    private Stream<S3Object> objects(ListObjectsV2Response page) {
-        if (Boolean.TRUE.equals(page.isTruncated())
-                && Objects.requireNonNullElse(page.nextContinuationToken(), "").isEmpty()) {
-            throw new BackupException("s3://" + bucket
-                    + " returned an incomplete listing without a continuation token: it must support ListObjectsV2");
+    private Stream<S3Object> objects(ListObjectsV2Response page, String wanted, Set<String> tokens) {
+        String token = Objects.requireNonNullElse(page.nextContinuationToken(), "");
+        if (token.isEmpty() ? Boolean.TRUE.equals(page.isTruncated()) : !tokens.add(token)) {
+            throw new BackupException(
+                    "s3://" + bucket
+                            + " returned an incomplete listing without a new continuation token: it must support ListObjectsV2");
+        }
+        if (!page.contents().stream()
+                .allMatch(object -> object.key() != null && object.key().startsWith(wanted))) {
+            throw new BackupException("s3://" + bucket + " returned a listing of other objects than " + wanted);
         }
         return page.contents().stream();
     }
@@ -172,7 +190,10 @@ final class S3Storage implements Storage {
             try {
                 retrying.deleteObject(delete -> delete.bucket(bucket).key(prefix + name));
             } catch (S3Exception rejected) {
-                if (rejected.statusCode() != NOT_FOUND || rejected instanceof NoSuchBucketException) {
+                AwsErrorDetails details = rejected.awsErrorDetails();
+                boolean isPage = details.errorCode() == null
+                        && !explanation(details.errorMessage()).isEmpty();
+                if (rejected.statusCode() != NOT_FOUND || rejected instanceof NoSuchBucketException || isPage) {
                     throw rejected;
                 }
             }
@@ -193,7 +214,11 @@ final class S3Storage implements Storage {
                                     : "the request",
                             rejected.statusCode(),
                             details.errorCode() == null ? "" : ", " + details.errorCode(),
-                            explanation(details)));
+                            explanation(details.errorMessage())));
+        } catch (RetryableException notItsResult) {
+            throw new BackupException(
+                    "s3://%s, or a proxy before it, reported success without the result of the request%s"
+                            .formatted(bucket, explanation(notItsResult.rawMessage())));
         } catch (SdkException | UncheckedIOException unreachable) {
             throw new BackupException(causes(unreachable)
                     .filter(CertificateException.class::isInstance)
@@ -214,8 +239,8 @@ final class S3Storage implements Storage {
     /**
      * Returns the server's message, if any. It omits the request ID, so that a persistent error is logged only once.
      */
-    private static String explanation(AwsErrorDetails details) {
-        String text = Objects.requireNonNullElse(details.errorMessage(), "")
+    private static String explanation(@Nullable String message) {
+        String text = Objects.requireNonNullElse(message, "")
                 .replaceAll("[\\s\\p{Cc}]+", " ")
                 .strip()
                 .replaceFirst("\\.$", "");

@@ -24,7 +24,11 @@ final class MockS3 implements AutoCloseable {
     /** @param hasMd5 whether the {@code Content-MD5} header matches the body */
     record Request(String method, String host, String path, boolean hasMd5, long nanos) {}
 
-    record Failure(int status, String body) {
+    record Failure(int status, String body, Map<String, String> headers) {
+        Failure(int status, String body) {
+            this(status, body, Map.of());
+        }
+
         static Optional<Failure> of(int status, String code, String message) {
             return Optional.of(new Failure(
                     status, "<Error><Code>%s</Code><Message>%s</Message></Error>".formatted(code, message)));
@@ -33,6 +37,13 @@ final class MockS3 implements AutoCloseable {
 
     final List<Request> requests = new CopyOnWriteArrayList<>();
     final Map<String, byte[]> objects = new ConcurrentHashMap<>();
+
+    /** The entity tag of every object; empty for a server that sends none. It is opaque, as with SSE-KMS. */
+    volatile String entityTag = "\"opaque\"";
+
+    /** By how much the body of each response ends early. */
+    volatile int missingBytes;
+
     volatile Function<Request, Optional<Failure>> failures = _ -> Optional.empty();
 
     private final HttpServer server;
@@ -73,9 +84,13 @@ final class MockS3 implements AutoCloseable {
             Optional<Failure> failure = failures.apply(request);
             byte[] response = failure.map(each -> each.body().getBytes(StandardCharsets.UTF_8))
                     .orElseGet(() -> apply(request, body));
+            failure.map(Failure::headers)
+                    .orElse(entityTag.isEmpty() ? Map.of() : Map.of("ETag", entityTag))
+                    .forEach(exchange.getResponseHeaders()::add);
             exchange.sendResponseHeaders(
                     failure.map(Failure::status).orElse(200), response.length == 0 ? -1 : response.length);
-            exchange.getResponseBody().write(response);
+            exchange.getResponseBody().write(response, 0, Math.max(0, response.length - missingBytes));
+            exchange.getResponseBody().flush();
         }
     }
 
