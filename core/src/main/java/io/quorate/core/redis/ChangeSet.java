@@ -86,6 +86,12 @@ public final class ChangeSet {
 
     /** Adds what follows from the records that the atomic command replaces. Call it once the command has run. */
     public void complete(PartitionView partition, KeyspaceEvents events, Budget budget) {
+        for (int index = 0; index < usedKeys.size(); index++) {
+            UsedKey used = usedKeys.get(index);
+            if (used.isChanged && !used.isChanged()) {
+                used.isWatched = partition.mayBeWatched(used.storedKey);
+            }
+        }
         if (events.has(KeyspaceEvents.EXPIRED) && !budget.isExceeded()) {
             notifyOverwrittenExpired(partition, events, budget);
         }

@@ -87,6 +87,11 @@ public interface PartitionView {
         return Revision.NONE;
     }
 
+    /** Whether {@link #watchRemoval} may have been called for the key. */
+    default boolean mayBeWatched(Bytes storedKey) {
+        return false;
+    }
+
     default Revision lastRemoval(Bytes storedKey) {
         return Revision.NONE;
     }

@@ -27,6 +27,9 @@ public final class UsedKey {
     long expiresBeforeMillis = Record.NEVER;
     boolean isChanged;
 
+    /** Whether a client may watch the key, and so must notice that it was created and deleted again. */
+    boolean isWatched;
+
     /** The ID of the pages of the value that the first change replaced; null if it saw no value. */
     @Nullable
     Bytes replacedId;
@@ -46,6 +49,7 @@ public final class UsedKey {
         wasCollection = false;
         expiresBeforeMillis = Record.NEVER;
         isChanged = false;
+        isWatched = false;
         replacedId = null;
         value = null;
         lifetime = KEEP;
@@ -61,9 +65,9 @@ public final class UsedKey {
         return existed && !isChanged;
     }
 
-    /** Whether the key must be written. A key that was created and deleted again need not. */
+    /** Whether the key must be written. A key that was created and deleted again need not, unless it is watched. */
     public boolean isChanged() {
-        return isChanged && (value != null || !isRead || existed);
+        return isChanged && (value != null || !isRead || existed || isWatched);
     }
 
     /** Whether the key has been read, and existed. */

@@ -3,6 +3,7 @@ package io.quorate.core.redis.command;
 import static io.quorate.core.redis.CommandFamily.KEY;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.core.cluster.FeatureLevel;
@@ -111,7 +112,7 @@ final class KeyCommands {
             Bytes stored = Databases.stored(keyspace.context().database(), key);
             Revision revision = keyspace.revision(stored);
             if (revision.equals(Revision.NONE) && keyspace.partition().level() >= FeatureLevel.V0_4) {
-                Revision removal = keyspace.partition().watchRemoval(stored);
+                Revision removal = latest(keyspace.partition().watchRemoval(stored), keyspace, stored);
                 revision = removal.equals(Revision.NONE)
                         ? removal
                         : new Revision(removal.term(), ABSENT + removal.index());
@@ -127,9 +128,17 @@ final class KeyCommands {
         return watched.index() < ABSENT
                 ? keyspace.revision(key).equals(watched)
                 : keyspace.revision(key).equals(Revision.NONE)
-                        && keyspace.partition()
-                                        .lastRemoval(key)
+                        && latest(keyspace.partition().lastRemoval(key), keyspace, key)
                                         .compareTo(new Revision(watched.term(), watched.index() - ABSENT))
                                 <= 0;
+    }
+
+    /** An absent key may also have been created and have expired, without having been removed yet. */
+    private static Revision latest(Revision removal, Keyspace keyspace, Bytes absentKey) {
+        return keyspace.partition()
+                .stored(absentKey)
+                .map(Record::revision)
+                .filter(expired -> expired.compareTo(removal) > 0)
+                .orElse(removal);
     }
 }

@@ -60,6 +60,9 @@ public final class OpenEntry {
     private Map<Bytes, Integer> replaceableRows = new HashMap<>();
     private final Set<Bytes> markers = new HashSet<>();
 
+    /** The absent keys whose watches have the revision of the open entry, and so would miss a change in it. */
+    private Set<Bytes> watched = new HashSet<>();
+
     private Consumer<Change> listener = _ -> {};
     private boolean mayHavePages;
     private long createdIds;
@@ -121,9 +124,11 @@ public final class OpenEntry {
         return !(tail.lookup(space, key) instanceof Lookup.NotInMemory);
     }
 
-    /** Whether the open entry changes the key. */
+    /** Whether the open entry changes the key, or cannot take a change of it for another reason. */
     public boolean changes(Space space, Bytes key) {
-        return !changes.isEmpty() && tail.isChangedBy(index(), space, key);
+        return !changes.isEmpty()
+                && (tail.isChangedBy(index(), space, key)
+                        || (!watched.isEmpty() && space == Space.KEYS && watched.contains(key)));
     }
 
     /** Whether a collection's change to the key can go into the open entry. */
@@ -148,6 +153,15 @@ public final class OpenEntry {
 
     public Removals removals() {
         return removals;
+    }
+
+    /** See {@link Removals#watch}. */
+    public Revision watchRemoval(Bytes key) {
+        Revision last = removals.watch(key);
+        if (last.index() == index()) {
+            watched.add(key);
+        }
+        return last;
     }
 
     public Bytes newCollectionId(Bytes databasePrefix) {
@@ -366,6 +380,9 @@ public final class OpenEntry {
         closedMillis = logTimeMillis;
         closedOffset = offset;
         changes.clear();
+        if (!watched.isEmpty()) {
+            watched = new HashSet<>();
+        }
         replaceableKeys = emptied(replaceableKeys);
         replaceablePages = emptied(replaceablePages);
         replaceableRows = emptied(replaceableRows);

@@ -20,6 +20,7 @@ import io.quorate.core.replica.evaluation.CommandEvaluator.NeedsLocks;
 import io.quorate.core.replica.evaluation.CommandEvaluator.TooLarge;
 import io.quorate.core.replica.lock.Footprint;
 import io.quorate.core.replica.state.LongTask;
+import io.quorate.core.replica.state.Removals;
 import io.quorate.core.wire.RedisCodecV1;
 import java.util.BitSet;
 import java.util.List;
@@ -59,11 +60,16 @@ public final class LongEvaluation implements LongTask {
     private final RedisBatch request;
     private final Entry start;
     private final Footprint footprint;
+    private final Removals removals;
     private final long partBytes;
     private Optional<Result> result = Optional.empty();
 
-    /** @param start the entry whose state and time the command sees */
-    public LongEvaluation(Input input, Entry start, Footprint footprint, long partBytes) {
+    /**
+     * @param start the entry whose state and time the command sees
+     * @param removals a copy as of that entry
+     */
+    public LongEvaluation(Input input, Entry start, Footprint footprint, Removals removals, long partBytes) {
+        this.removals = removals;
         this.footprint = footprint;
         this.input = input;
         this.request = input.request();
@@ -79,7 +85,7 @@ public final class LongEvaluation implements LongTask {
     @Override
     public void run(Host host) {
         Budget budget = new Budget(host);
-        StoredView view = new StoredView(input, host, start, footprint, budget);
+        StoredView view = new StoredView(input, host, start, footprint, removals, budget);
         var context = new Keyspace.Context(
                 request.database(),
                 start.clockOffset().toWallTime(start.logTimeMillis()),

@@ -26,6 +26,7 @@ import io.quorate.core.replica.lock.Claim;
 import io.quorate.core.replica.lock.Footprint;
 import io.quorate.core.replica.state.LongTask;
 import io.quorate.core.replica.state.Positions;
+import io.quorate.core.replica.state.Removals;
 import io.quorate.core.replica.table.MemoryRange;
 import io.quorate.core.replica.table.ScannedPage;
 import io.quorate.core.wire.CopyCommandsV1;
@@ -75,7 +76,11 @@ public final class SnapshotRead implements LongTask {
             reply = Optional.of(CopyCommandsV1.encode(list(input.request(), host)));
         } else {
             var read = new LongEvaluation(
-                    input, start, new Footprint(Claim.toClear(), List.of(), start.logTimeMillis()), 0);
+                    input,
+                    start,
+                    new Footprint(Claim.toClear(), List.of(), start.logTimeMillis()),
+                    new Removals(start.term()),
+                    0);
             read.run(host);
             reply = read.result().map(LongEvaluation.Result::reply);
         }

@@ -3,6 +3,7 @@ package io.quorate.core.replica.evaluation;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
+import io.quorate.api.Revision;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.log.Entry;
@@ -14,6 +15,7 @@ import io.quorate.core.redis.PartitionView;
 import io.quorate.core.replica.lock.Footprint;
 import io.quorate.core.replica.state.LongTask;
 import io.quorate.core.replica.state.Positions;
+import io.quorate.core.replica.state.Removals;
 import io.quorate.core.replica.table.MemoryRange;
 import io.quorate.core.replica.table.ScannedPage;
 import java.util.ArrayList;
@@ -37,11 +39,19 @@ final class StoredView implements PartitionView {
     private final LongTask.Host store;
     private final Entry start;
     private final Footprint footprint;
+    private final Removals removals;
     private final Budget budget;
     private final List<Bytes> createdIds = new ArrayList<>();
     private long serial = FIRST_SERIAL;
 
-    StoredView(LongEvaluation.Input input, LongTask.Host store, Entry start, Footprint footprint, Budget budget) {
+    StoredView(
+            LongEvaluation.Input input,
+            LongTask.Host store,
+            Entry start,
+            Footprint footprint,
+            Removals removals,
+            Budget budget) {
+        this.removals = removals;
         this.footprint = footprint;
         this.budget = budget;
         this.partition = input.request().partition();
@@ -90,6 +100,21 @@ final class StoredView implements PartitionView {
     @Override
     public Optional<Bytes> collectionPage(Bytes pageKey) {
         return store.read(Space.PAGES, pageKey).map(record -> record.value().bytes());
+    }
+
+    @Override
+    public Revision watchRemoval(Bytes key) {
+        return removals.last();
+    }
+
+    @Override
+    public boolean mayBeWatched(Bytes key) {
+        return removals.mayBeWatched(key);
+    }
+
+    @Override
+    public Revision lastRemoval(Bytes key) {
+        return removals.lastOf(key);
     }
 
     @Override

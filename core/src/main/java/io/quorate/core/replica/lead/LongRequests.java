@@ -6,6 +6,7 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.message.ClientReply;
+import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.RedisBatch;
@@ -19,6 +20,7 @@ import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.LeaderComponent;
 import io.quorate.core.replica.state.LongTask;
 import io.quorate.core.replica.state.Origin;
+import io.quorate.core.replica.state.Removals;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
 import java.util.ArrayList;
@@ -62,12 +64,12 @@ final class LongRequests implements LeaderComponent {
         boolean sharesMemory;
         boolean isWriting;
 
-        Run(Request request, Entry start, Claim locked, List<Claim> others, WorkerContext context) {
+        Run(Request request, Entry start, Claim locked, List<Claim> others, Removals removals, WorkerContext context) {
             this.request = request;
             this.index = start.index();
             this.locksPartition = locked.isPartition();
             this.footprint = new Footprint(locked, others, start.logTimeMillis());
-            this.task = new LongEvaluation(request.input(), start, footprint, context.settings.appendBytes());
+            this.task = new LongEvaluation(request.input(), start, footprint, removals, context.settings.appendBytes());
             this.startedNanos = context.nanos();
             this.changed = batch().writes() && !locksPartition ? new LinkedHashSet<>() : null;
         }
@@ -131,7 +133,13 @@ final class LongRequests implements LeaderComponent {
         leader.openEntry().close();
         Entry start = replica.log().entryAt(replica.log().last().index());
         List<Claim> others = awaitsSources() ? leader.locks().others(start.index()) : List.of();
-        Run run = new Run(request, start, locked, others, context);
+        Removals removals = leader.openEntry().removals();
+        // The keys of a long WATCH are too many to be registered on the event loop.
+        if (request.input().request().atomicCommands().getFirst() instanceof Arguments command
+                && command.keyword(0).equals("WATCH")) {
+            removals.watchAll();
+        }
+        Run run = new Run(request, start, locked, others, removals.copy(), context);
         runs.add(run);
         runs.forEach(each -> each.sharesMemory |= runs.size() > 1);
         locks.hold(run.index, locked);

@@ -319,7 +319,7 @@ final class Participant implements LeaderComponent {
                     .filter(record -> !record.expiredAt(openEntry.logTimeMillis()))
                     .isEmpty()) {
                 if (!use.changes() && use.need() == KeyUse.Need.VERSION) {
-                    openEntry.removals().watch(use.key());
+                    openEntry.watchRemoval(use.key());
                 }
                 Revision removal = openEntry.removals().lastOf(use.key());
                 last = removal.compareTo(last) > 0 ? removal : last;

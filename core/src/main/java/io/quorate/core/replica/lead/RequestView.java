@@ -217,7 +217,12 @@ final class RequestView implements PartitionView {
 
     @Override
     public Revision watchRemoval(Bytes key) {
-        return remote.has(key) ? remote.lastRemoval(key) : openEntry.removals().watch(key);
+        return remote.has(key) ? remote.lastRemoval(key) : openEntry.watchRemoval(key);
+    }
+
+    @Override
+    public boolean mayBeWatched(Bytes key) {
+        return remote.has(key) || openEntry.removals().mayBeWatched(key);
     }
 
     @Override
