@@ -2,10 +2,14 @@ package io.quorate.core.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.Bytes;
+import io.quorate.api.ScanDetail;
+import io.quorate.api.ScanRequest;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Budget;
+import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.RedisOutcome;
@@ -18,6 +22,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What other requests can do while long ones run. A transaction that ends with {@link #LONG} is a long request. */
 class KeyLocksTest extends RedisScenario {
@@ -173,6 +179,30 @@ class KeyLocksTest extends RedisScenario {
         start("read", "SORT_RO names BY nosort GET *" + LONG);
         endTasks();
         assertThat(replyTo("read")).isEqualTo("[[2] PONG]");
+    }
+
+    /** The next such request would lock its keys before the first one has released its own, and so on. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSnapshotOrListingIsNotOvertakenByWritesOfUndeclaredKeys(boolean isSnapshot) {
+        start("first", "INCR c" + LONG);
+        if (isSnapshot) {
+            start("waiting", "QUORATE.SNAPSHOT s {redis:1} 60000");
+        } else {
+            var scan = new ScanRequest(0, Databases.prefix(1), Bytes.EMPTY, 10, ScanRequest.MAX_BYTES, ScanDetail.KEYS);
+            cluster.submit("waiting", "w3", new ClientRequest.Scan(scan), TIMEOUT_NANOS);
+            run("settle");
+        }
+        start("delete", DELETE_MANY);
+        run("release w1");
+        for (int round = 0; round < 100 && cluster.result("waiting").equals("pending"); round++) {
+            assertThat(replyTo("delete")).isEqualTo("pending");
+            run("settle", "hold w1 tasks", "wait 5ms", "settle");
+        }
+        assertThat(cluster.result("waiting")).isNotEqualTo("pending");
+        assertThat(replyTo("delete")).isEqualTo("pending");
+        endTasks();
+        assertThat(replyTo("delete")).isEqualTo("[2 PONG]");
     }
 
     @Test

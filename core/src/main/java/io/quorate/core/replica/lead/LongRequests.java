@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,10 +117,22 @@ final class LongRequests implements LeaderComponent {
                 .orElseGet(() -> Claim.declaredBy(batch.atomicCommands().getFirst(), batch.database()));
         Claim claim = awaitsSources() ? wanted : wanted.exclusivePart();
         boolean isLocked = leader.locks().blocks(claim);
-        if (!locks.admits(origin, claim) || (isLocked && !locks.isEmpty())) {
+        if (!locks.admits(origin, claim) || (!locks.isEmpty() && (isLocked || wouldOvertakeListing(origin, batch)))) {
             return new Next.Refuse(claim, true);
         }
         return isLocked ? new Next.AwaitLocks(claim) : new Next.AwaitTurn(_ -> start(request, claim.exclusivePart()));
+    }
+
+    /**
+     * A listing, a count or a snapshot waits until no key with its prefix is locked. Overlapping writes of undeclared keys
+     * would never let that happen.
+     */
+    private boolean wouldOvertakeListing(Origin origin, RedisBatch batch) {
+        Bytes database = Databases.prefix(batch.database());
+        return batch.writes()
+                && Stream.concat(leader.locks().wantedPrefixes(), locks.prefixesWantedBefore(origin))
+                        .map(Claim.Prefix::start)
+                        .anyMatch(prefix -> prefix.startsWith(database) || database.startsWith(prefix));
     }
 
     private boolean awaitsSources() {

@@ -96,6 +96,10 @@ public final class Locks implements LeaderComponent {
                 .toList();
     }
 
+    public Stream<Claim.Prefix> wantedPrefixes() {
+        return wantedPrefixes.stream();
+    }
+
     private boolean isWanted(Bytes key, Mode mode) {
         Mode earlier = wanted.get(key);
         return (earlier != null && earlier.conflictsWith(mode))

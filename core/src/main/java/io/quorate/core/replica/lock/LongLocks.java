@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * The locks of a partition's long requests, and the order of the requests that wait for them (ADR 68).
@@ -133,6 +134,13 @@ public final class LongLocks implements LeaderComponent {
             ahead += earlier.isLong && !blocks(earlier.claim) ? 1 : 0;
         }
         return ahead < (claim.isPartition() ? 1 : MAX_RUNNING) && !blocks(claim);
+    }
+
+    /** Returns the prefixes for which the requests with earlier tickets wait. */
+    public Stream<Claim.Prefix> prefixesWantedBefore(Origin origin) {
+        return tickets.entrySet().stream()
+                .takeWhile(each -> !each.getKey().equals(origin))
+                .flatMap(each -> each.getValue().claim.prefix().stream());
     }
 
     /** Returns what a long request claimed when it was last refused. */
