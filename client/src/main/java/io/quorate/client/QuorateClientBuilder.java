@@ -54,7 +54,7 @@ public final class QuorateClientBuilder {
     /** The default for {@link #maxAttempts}. */
     public static final int MAX_ATTEMPTS = 64;
 
-    /** The default for {@link #maxResponseBytes}: the largest value plus a margin. */
+    /** The default for {@link #maxResponseBytes}: a value of 64 MiB plus a margin. */
     public static final int MAX_RESPONSE_BYTES = Limits.MAX_LARGE_VALUE_BYTES + (64 << 10);
 
     /** The default for {@link #maxMapBytes}: enough for 16,384 partitions with seven replicas. */

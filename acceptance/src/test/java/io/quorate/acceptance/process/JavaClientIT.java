@@ -109,8 +109,6 @@ class JavaClientIT {
             assertThat(client.put(key, value)).isInstanceOf(Applied.class);
             assertThat(found(client, key).value()).isEqualTo(value);
         }
-        Value tooLong = Value.raw(Bytes.wrap(new byte[Limits.MAX_LARGE_VALUE_BYTES + 1]), "image/x");
-        assertRefused(client.put(key, tooLong), Problem.VALUE_TOO_LARGE);
         Command never = new Command.Put(key, text, new Condition.AnyOf(List.of()), Lifetime.FOREVER);
         assertThat(client.write(never)).isInstanceOf(ConditionFailed.class);
         assertThat(found(client, key).value()).isEqualTo(longest);

@@ -108,7 +108,7 @@ class LargeValuesIT {
         assertThat(http.send("c1", "GET", "/ui/api/collections/sparse").text())
                 .contains("{\"offset\":2097152,\"bytes\":\"x\"}");
         redis.setrange("sparse", 100 << 20, "x");
-        assertThat(http.send("w2", "GET", "/kv/sparse").text()).contains("which this response cannot contain");
+        assertThat(client.get(Bytes.utf8("sparse")).toString()).contains("which this response cannot contain");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.quorate.api.json;
 import io.quorate.api.Bytes;
 import io.quorate.api.Element;
 import io.quorate.api.Element.Kind;
+import io.quorate.api.Limits;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -14,7 +15,7 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JSON form of an {@link Element}: an object with a member for each part. A part that is not plain text is in the member
+ * The JSON form of an {@link Element}: an object with a member for each part. A part that is not plain text, or has more than 64 MiB, is in the member
  * {@code <name>Base64}, so no part more than doubles in size. A stream entry also has {@code fields}, an array of objects
  * like those of a hash.
  */
@@ -60,8 +61,10 @@ public final class ElementJson {
     }
 
     private static String member(String name, Bytes part) {
-        Optional<String> text =
-                part.asUtf8().filter(all -> all.chars().allMatch(c -> c >= ' ' || ESCAPED.indexOf(c) >= 0));
+        Optional<String> text = Optional.of(part)
+                .filter(all -> all.length() <= Limits.MAX_LARGE_VALUE_BYTES)
+                .flatMap(Bytes::asUtf8)
+                .filter(all -> all.chars().allMatch(c -> c >= ' ' || ESCAPED.indexOf(c) >= 0));
         if (text.isEmpty()) {
             return "\"" + name + BASE64 + "\":\"" + Base64.getEncoder().encodeToString(part.toArray()) + "\"";
         }
@@ -84,7 +87,7 @@ public final class ElementJson {
     /**
      * Returns the elements of a parsed JSON array; empty if it is anything else.
      *
-     * @param array made of {@link List}, {@link Map}, {@link String} and {@link Number}
+     * @param array made of {@link List}, {@link Map}, {@link String} and {@link Number}; Base64 may have been decoded to a {@code byte[]}
      */
     public static Optional<List<Element>> read(Object array) {
         try {
@@ -128,6 +131,9 @@ public final class ElementJson {
         }
         if (part instanceof Number number && (INTEGERS.contains(name) || name.equals("score"))) {
             return Bytes.utf8(number.toString());
+        }
+        if (object.get(name + BASE64) instanceof byte[] decoded) {
+            return Bytes.wrap(decoded);
         }
         if (object.get(name + BASE64) instanceof String encoded) {
             return Bytes.wrap(Base64.getDecoder().decode(encoded));

@@ -175,13 +175,13 @@ public final class RdbReader {
         Optional<Bytes> string =
                 new ValueReader(in, version, keepsElements ? counted.andThen(sink) : counted).read(type);
         if (isOversized) {
-            throw RdbException.unsupported("an element has more than " + Limits.MAX_LARGE_VALUE_BYTES + " bytes");
+            throw RdbException.unsupported("an element has more than " + Limits.MAX_STRING_BYTES + " bytes");
         }
         return string;
     }
 
     private boolean admit(long length) {
-        boolean fits = length <= Limits.MAX_LARGE_VALUE_BYTES;
+        boolean fits = length <= Limits.MAX_STRING_BYTES;
         isOversized |= !fits;
         pendingBytes += RdbInput.STRING_HEAP_BYTES + (fits ? length : 0);
         require(

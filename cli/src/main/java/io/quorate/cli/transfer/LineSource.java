@@ -14,11 +14,11 @@ public final class LineSource implements RecordSource {
     private static final int CHUNK_BYTES = 1 << 16;
     private static final Bytes BYTE_ORDER_MARK = Bytes.copyOf(new byte[] {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF});
 
-    /** A line of a collection may have a field and a value of the largest size, if the heap allows parsing it. */
-    private static final long MAX_ELEMENTS_BYTES = Math.clamp(
-            Runtime.getRuntime().maxMemory() / 12,
-            RecordLine.MAX_BYTES,
-            4L * Limits.MAX_LARGE_VALUE_BYTES + RecordLine.MAX_BYTES);
+    /** A line of a collection may have this part of the heap. */
+    private static final int TEXT_DIVISOR = 12;
+
+    /** Base64 is parsed with fewer copies. */
+    private static final int BASE64_DIVISOR = 8;
 
     private final InputStream in;
     private final Predicate<String> ignores;
@@ -47,10 +47,8 @@ public final class LineSource implements RecordSource {
             // An oversized line is only measured, not buffered.
             if (length <= limit) {
                 line.write(chunk, from, end - from);
-                if (length <= RecordLine.MAX_BYTES
-                        && line.size() > limit
-                        && line.toString(StandardCharsets.ISO_8859_1).contains("\"elements\":")) {
-                    limit = MAX_ELEMENTS_BYTES;
+                if (length <= RecordLine.MAX_BYTES && line.size() > limit) {
+                    limit = limitOf(line.toString(StandardCharsets.ISO_8859_1));
                 }
             }
             length += end - from;
@@ -61,6 +59,16 @@ public final class LineSource implements RecordSource {
         }
         number++;
         return Optional.of(new Entry("line " + number, parse(line, length, limit)));
+    }
+
+    private static long limitOf(String start) {
+        if (!start.contains("\"elements\":")) {
+            return RecordLine.MAX_BYTES;
+        }
+        return Math.clamp(
+                Runtime.getRuntime().maxMemory() / (start.contains("Base64\":") ? BASE64_DIVISOR : TEXT_DIVISOR),
+                RecordLine.MAX_BYTES,
+                2L * Limits.MAX_STRING_BYTES);
     }
 
     private boolean fill() throws IOException {

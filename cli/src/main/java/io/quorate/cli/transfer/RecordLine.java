@@ -26,7 +26,6 @@ import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
-import tools.jackson.databind.util.RawValue;
 
 /**
  * Encodes and decodes a record as a JSON object with the members {@code key} or {@code keyBase64}, {@code value} or
@@ -75,12 +74,15 @@ public final class RecordLine {
             if (parts > 1) {
                 line.put("part", part).put("more", part < parts - 1);
             }
+            byte[] members = MAPPER.writeValueAsString(line).getBytes(StandardCharsets.UTF_8);
+            out.write(members, 0, members.length - 1);
+            // The mapper would copy a large element several times.
             if (whole.elements().isPresent()) {
-                line.putRawValue(
-                        "elements",
-                        new RawValue(ElementJson.write(whole.elements().get().chunk(part))));
+                out.write(",\"elements\":".getBytes(StandardCharsets.UTF_8));
+                out.write(ElementJson.write(whole.elements().get().chunk(part)).getBytes(StandardCharsets.UTF_8));
             }
-            out.write((MAPPER.writeValueAsString(line) + "\n").getBytes(StandardCharsets.UTF_8));
+            out.write('}');
+            out.write('\n');
         }
     }
 
@@ -100,14 +102,17 @@ public final class RecordLine {
     }
 
     static ParseResult read(Bytes line, Predicate<String> ignores) {
-        Optional<String> text = line.asUtf8();
-        if (text.isEmpty()) {
-            return new ParseResult.Malformed("invalid UTF-8");
-        }
-        if (text.get().isBlank()) {
-            return new ParseResult.Blank();
-        }
         try {
+            if (line.length() > MAX_BYTES) {
+                return read(JsonDocuments.only(JsonDocuments.ofElements(line)), ignores);
+            }
+            Optional<String> text = line.asUtf8();
+            if (text.isEmpty()) {
+                return new ParseResult.Malformed("invalid UTF-8");
+            }
+            if (text.get().isBlank()) {
+                return new ParseResult.Blank();
+            }
             return read(JsonDocuments.only(text.get()), ignores);
         } catch (MalformedJsonException malformed) {
             return new ParseResult.Malformed("not a JSON object: " + malformed.getMessage() + EXAMPLE);

@@ -39,10 +39,12 @@ final class ReadState<T> {
     }
 
     Optional<T> onTooLarge(int limitBytes) {
-        return onRejected(new Refusal(
-                Problem.VALUE_TOO_LARGE.type(),
-                false,
-                "The response exceeds this client's limit of " + limitBytes + " bytes."));
+        return onRejected(
+                new Refusal(
+                        Problem.VALUE_TOO_LARGE.type(),
+                        false,
+                        "The response exceeds this client's limit of " + limitBytes
+                                + " bytes. Raise maxResponseBytes, or the heap of the quorate command (QUORATE_JAVA_OPTS=-Xmx)."));
     }
 
     /** Records an error, and returns the result unless the error is retryable. */

@@ -1,6 +1,7 @@
 package io.quorate.client.call;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Limits;
 import io.quorate.api.Problem;
 import io.quorate.client.http.Header;
 import io.quorate.client.http.Transport;
@@ -111,7 +112,7 @@ final class RetryLoop {
             int maxBodyBytes = BatchRequests.isBatch(request)
                     ? Math.max(settings.maxResponseBytes(), BatchRequests.MAX_RESPONSE_BYTES)
                     : call.maxBodyBytes(settings.maxResponseBytes());
-            reply = transport.send(worker.address(), request, timeoutMillis, maxBodyBytes);
+            reply = transport.send(worker.address(), withLimit(request), timeoutMillis, maxBodyBytes);
         } catch (InterruptedException e) {
             call.onReply(new WireReply.Lost("the thread was interrupted while waiting for the response"));
             throw e;
@@ -121,6 +122,13 @@ final class RetryLoop {
             router.invalidate();
         }
         return reply;
+    }
+
+    /** A worker sends a string that exceeds the default limit only to a client that asks for it. */
+    private WireRequest withLimit(WireRequest request) {
+        return settings.maxResponseBytes() > Limits.MAX_LARGE_VALUE_BYTES + Limits.MAX_VALUE_BYTES
+                ? request.withHeader("Quorate-Max-Bytes", Integer.toString(settings.maxResponseBytes()))
+                : request;
     }
 
     /** Whether the worker is unreachable, failed, or is not the leader. */

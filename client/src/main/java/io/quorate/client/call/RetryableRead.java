@@ -20,11 +20,15 @@ final class RetryableRead<T> implements Retryable<T> {
         LONG_RUNNING
     }
 
+    /** A page that has been lost this often may have an element that takes longer than an attempt. */
+    private static final int MAX_SHORT_ATTEMPTS = 2;
+
     private final WireRequest request;
     private final Kind kind;
     private final Function<WireReply.Response, Optional<T>> reader;
     private final Function<Refusal, T> notServed;
     private final ReadState<T> state;
+    private int lostAttempts;
 
     /**
      * @param reader parses a response; returns empty for an error or a malformed response
@@ -56,6 +60,7 @@ final class RetryableRead<T> implements Retryable<T> {
             return state.onTooLarge(tooLarge.limitBytes());
         }
         if (reply instanceof WireReply.Lost lost) {
+            lostAttempts++;
             state.onLost(lost.detail());
         } else if (reply instanceof WireReply.NotSent notSent) {
             state.onNotSent(notSent.detail());
@@ -83,7 +88,7 @@ final class RetryableRead<T> implements Retryable<T> {
 
     @Override
     public boolean isLongRunning() {
-        return kind == Kind.LONG_RUNNING;
+        return kind == Kind.LONG_RUNNING || (kind == Kind.ELEMENTS && lostAttempts >= MAX_SHORT_ATTEMPTS);
     }
 
     @Override

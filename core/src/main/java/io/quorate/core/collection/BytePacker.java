@@ -2,6 +2,7 @@ package io.quorate.core.collection;
 
 import io.quorate.api.Bytes;
 import java.util.Arrays;
+import java.util.List;
 
 /** Builds the byte strings in pages. A varint is unsigned LEB128, and a string is preceded by its length. */
 public final class BytePacker {
@@ -11,6 +12,13 @@ public final class BytePacker {
 
     public BytePacker(int expectedBytes) {
         data = new byte[expectedBytes];
+    }
+
+    public static Bytes join(List<Bytes> pieces) {
+        BytePacker packer =
+                new BytePacker(pieces.stream().mapToInt(Bytes::length).sum());
+        pieces.forEach(packer::raw);
+        return packer.toBytes();
     }
 
     /** Returns the bytes that {@link #string} appends. */

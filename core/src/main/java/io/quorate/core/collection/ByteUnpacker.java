@@ -47,8 +47,8 @@ public final class ByteUnpacker {
         return start == position ? Bytes.EMPTY : data.slice(start, position);
     }
 
-    /** Returns a string as a view, which must not outlive the command. */
-    Bytes stringInPlace() {
+    /** Returns a string as a view, which keeps all of the data in memory. */
+    public Bytes stringInPlace() {
         int start = skipString();
         return data.view(start, position);
     }

@@ -101,6 +101,8 @@ public final class TreeBuilder {
         }
         if (!open.isEmpty()) {
             tree.root(Page.of(open.getLast().content.toBytes()));
+            // A large root is counted again when it moves into a page.
+            pages.hold(-open.getLast().capacity);
         }
     }
 

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Above one and a half times the limit, whatever cannot wait is refused.
  *   <li>Above twice the limit, the connection that holds the most is closed.
  * </ul>
+ *
+ * <p>A value that the heap allows may be larger than that. Its connection then uses the {@link Reserve}, or waits for it.
  */
 public final class ClientMemory {
 
@@ -33,6 +35,25 @@ public final class ClientMemory {
 
     /** A turn ends when its connection frees memory, or else after this time. */
     private static final long TURN_MILLIS = 1_000;
+
+    /** The reserve is not in this event loop's care, so a connection that waits for it tries again after this time. */
+    private static final long RESERVE_POLL_MILLIS = 50;
+
+    /** Memory beside the limit for one large value. One connection of the process has it at a time (ADR 108). */
+    public interface Reserve {
+        Reserve NONE = new Reserve() {};
+
+        /** The size of the largest command. A reply, or a body in Base64, may be half as large again. */
+        default long requestBytes() {
+            return 0;
+        }
+
+        default boolean tryAcquire() {
+            return false;
+        }
+
+        default void release() {}
+    }
 
     public interface Timer {
         /** Runs the step on the event loop after a delay of at least 1 ms. */
@@ -64,6 +85,13 @@ public final class ClientMemory {
 
     private final long limitBytes;
     private final long allowanceBytes;
+
+    /** The largest request and the largest reply that need no reserve. The latter is a little less than what closes its connection. */
+    private final long requestBytes;
+
+    private final long replyBytes;
+    private final Reserve reserve;
+    private final long reserveBytes;
     private final Timer timer;
     private final Set<Account> accounts = new LinkedHashSet<>();
     private final SequencedSet<Account> waiting = new LinkedHashSet<>();
@@ -76,6 +104,14 @@ public final class ClientMemory {
     private long evicted;
 
     public ClientMemory(long limitBytes, Timer timer) {
+        this(limitBytes, Reserve.NONE, timer);
+    }
+
+    public ClientMemory(long limitBytes, Reserve reserve, Timer timer) {
+        this.reserve = reserve;
+        this.reserveBytes = reserve.requestBytes() + reserve.requestBytes() / 2;
+        this.requestBytes = Math.min(MAX_REQUEST_BYTES, limitBytes + limitBytes / 2);
+        this.replyBytes = 2 * limitBytes - limitBytes / 8;
         this.limitBytes = limitBytes;
         this.allowanceBytes = Math.min(MAX_ALLOWANCE_BYTES, limitBytes / (MIN_LIMIT_BYTES / MAX_ALLOWANCE_BYTES));
         this.timer = timer;
@@ -89,12 +125,17 @@ public final class ClientMemory {
 
     /** The memory of the largest command or transaction. */
     public long maxRequestBytes() {
-        return Math.min(MAX_REQUEST_BYTES, limitBytes + limitBytes / 2);
+        return Math.max(requestBytes, reserve.requestBytes());
     }
 
-    /** The memory of the largest reply: a little less than what closes its connection. */
+    /** Names what limits a request or reply, for an error message. */
+    public String limitName() {
+        return reserveBytes > 0 ? "the heap (QUORATE_JAVA_OPTS=-Xmx) or CLIENT_MEMORY" : "CLIENT_MEMORY";
+    }
+
+    /** The memory of the largest reply. */
     public long maxReplyBytes() {
-        return 2 * limitBytes - limitBytes / 8;
+        return Math.max(replyBytes, reserveBytes);
     }
 
     /** Other threads may call it, and then get approximate values. */
@@ -154,6 +195,9 @@ public final class ClientMemory {
         private final Holder holder;
         private long bytes;
         private long wantedBytes;
+        private long announcedBytes;
+        private boolean hasReserve;
+        private boolean isPolling;
         private boolean isClosed;
 
         private Account(Holder holder) {
@@ -168,7 +212,45 @@ public final class ClientMemory {
             }
         }
 
-        private void set(long now) {
+        /** Declares the size of the request that is being received, or 0. An {@link #update} must follow. */
+        public void announce(long requestSize) {
+            announcedBytes = requestSize > requestBytes && requestSize <= reserveBytes ? requestSize : 0;
+        }
+
+        /** Whether the announced request has to wait for the reserve. If so, {@link Holder#resume} is called later. */
+        public boolean awaitsReserve() {
+            return announcedBytes > 0 && !acquireReserve();
+        }
+
+        public boolean hasReserve() {
+            return hasReserve;
+        }
+
+        private boolean acquireReserve() {
+            hasReserve = hasReserve || (!isClosed && reserve.tryAcquire());
+            if (!hasReserve && !isClosed && !isPolling) {
+                isPolling = true;
+                timer.after(RESERVE_POLL_MILLIS, () -> {
+                    isPolling = false;
+                    holder.resume();
+                });
+            }
+            return hasReserve;
+        }
+
+        /** Takes or returns the reserve, and returns the bytes that it does not cover. */
+        private long outsideReserve(long held) {
+            if (hasReserve && (isClosed || (announcedBytes == 0 && held <= requestBytes))) {
+                hasReserve = false;
+                reserve.release();
+            } else if (!hasReserve && !isClosed && (announcedBytes > 0 || held > replyBytes)) {
+                hasReserve = reserve.tryAcquire();
+            }
+            return hasReserve ? Math.max(0, held - reserveBytes) : held;
+        }
+
+        private void set(long held) {
+            long now = outsideReserve(held);
             if (turn == this && (isClosed || now < bytes - allowanceBytes)) {
                 turn = null;
             }
@@ -184,6 +266,9 @@ public final class ClientMemory {
 
         /** Returns whether the connection may hold this much more. If not, {@link Holder#resume} is called later. */
         public boolean acquire(long more) {
+            if (more > replyBytes && more <= reserveBytes) {
+                return acquireReserve();
+            }
             if (turn == this
                     || resuming == this
                     || bytes + more <= allowanceBytes

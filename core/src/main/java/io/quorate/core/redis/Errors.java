@@ -6,6 +6,7 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.api.ScanOutcome;
 import io.quorate.core.access.Denial;
+import io.quorate.core.cluster.FeatureLevel;
 import java.util.Locale;
 
 /** Error replies, using Redis's wording where it has an equivalent. */
@@ -58,12 +59,23 @@ public final class Errors {
         return new CommandException("WRONGTYPE Operation against a key holding the wrong kind of value");
     }
 
-    public static void checkLength(Bytes value, int maxValueBytes) throws CommandException {
-        if (value.length() > maxValueBytes) {
+    public static void checkSetting(long length, int maxValueBytes) throws CommandException {
+        if (length > maxValueBytes) {
             throw CommandException.limit("ERR the value is longer than " + maxValueBytes + " bytes (MAX_VALUE_BYTES)");
         }
-        if (value.length() > Limits.MAX_LARGE_VALUE_BYTES) {
-            throw CommandException.limit("ERR the value is longer than " + Limits.MAX_LARGE_VALUE_BYTES + " bytes");
+    }
+
+    /** Release 0.5.0 cannot export, import or restore an element of more than {@link Limits#MAX_LARGE_VALUE_BYTES}. */
+    public static void checkHeap(long length, int maxArgumentBytes, int level) throws CommandException {
+        if (length > maxArgumentBytes) {
+            throw CommandException.limit("ERR the value is longer than " + maxArgumentBytes + " bytes"
+                    + (length > Limits.MAX_STRING_BYTES
+                            ? ""
+                            : ": raise the workers' heap with QUORATE_JAVA_OPTS=-Xmx"));
+        }
+        if (length > Limits.MAX_LARGE_VALUE_BYTES && level < FeatureLevel.V0_6) {
+            throw CommandException.limit("ERR the value is longer than " + Limits.MAX_LARGE_VALUE_BYTES
+                    + " bytes, which is the limit until every node runs release 0.6.0");
         }
     }
 

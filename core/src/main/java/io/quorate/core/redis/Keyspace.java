@@ -190,6 +190,19 @@ public final class Keyspace {
         }
     }
 
+    /** Rejects a value, element or message that is too long to be written as a whole. */
+    public void checkLength(long length) throws CommandException {
+        Errors.checkSetting(length, context.maxValueBytes());
+        checkHeap(length);
+    }
+
+    /** Like {@link #checkLength}, for what MAX_VALUE_BYTES does not limit. */
+    public void checkHeap(long length) throws CommandException {
+        if (length > Limits.MAX_LARGE_VALUE_BYTES) {
+            Errors.checkHeap(length, context.environment().maxArgumentBytes(), partition.level());
+        }
+    }
+
     /** Like {@link #collection}, but returns an empty collection if the key does not exist. */
     public StoredCollection collectionOrEmpty(Bytes key, CollectionType type) throws CommandException {
         StoredCollection existing = open(key, type);

@@ -114,6 +114,19 @@ public interface RedisEnvironment {
         return Limits.MAX_VALUE_BYTES;
     }
 
+    /**
+     * The size of the largest value or element that the heap allows to be written, read, replaced and exported; at least
+     * {@link Limits#MAX_LARGE_VALUE_BYTES}.
+     */
+    default int maxArgumentBytes() {
+        return Limits.MAX_STRING_BYTES;
+    }
+
+    /** The size of the largest message that a worker with these settings can deliver to its subscribers. */
+    default long maxMessageBytes() {
+        return Limits.MAX_STRING_BYTES;
+    }
+
     /** Whether the store may have the record {@code SystemKeys.READ_ONLY}. It is asked once in each term. */
     default boolean storesReadOnly(int partition) {
         return false;

@@ -9,12 +9,21 @@ import java.util.TreeMap;
 /** Joins the fragments of large pub/sub messages, which are consecutive among the messages of their partition. */
 public final class MessageAssembler {
 
+    /** By default, Redis disconnects the subscribers of a larger message. */
+    private static final long REDIS_MESSAGE_BYTES = 32 << 20;
+
     private final long maxBytes;
     private final Map<Integer, byte[]> byPartition = new TreeMap<>();
     private long bytes;
 
-    public MessageAssembler(long maxBytes) {
-        this.maxBytes = maxBytes;
+    /** @param unsentBytes the limit on the unsent messages of the worker's subscribers */
+    public MessageAssembler(long unsentBytes) {
+        this.maxBytes = maxMessageBytes(unsentBytes);
+    }
+
+    /** Beside its unsent messages, a worker can hold one of three times that size, which is the size of its largest request. */
+    public static long maxMessageBytes(long unsentBytes) {
+        return Math.max(unsentBytes, Math.min(3 * unsentBytes, REDIS_MESSAGE_BYTES));
     }
 
     /**

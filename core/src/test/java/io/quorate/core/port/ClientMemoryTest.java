@@ -14,9 +14,32 @@ class ClientMemoryTest {
 
     private final Deque<Runnable> wakeups = new ArrayDeque<>();
     private final Deque<Runnable> timeouts = new ArrayDeque<>();
-    private final ClientMemory memory =
-            new ClientMemory(16 * MIB, (millis, step) -> (millis == 1 ? wakeups : timeouts).add(step));
+    private boolean isReserveFree = true;
+    private long reserveBytes;
+    private ClientMemory memory = newMemory();
     private final List<String> events = new ArrayList<>();
+
+    private ClientMemory newMemory() {
+        var reserve = new ClientMemory.Reserve() {
+            @Override
+            public long requestBytes() {
+                return reserveBytes;
+            }
+
+            @Override
+            public boolean tryAcquire() {
+                boolean isAcquired = isReserveFree && reserveBytes > 0;
+                isReserveFree = false;
+                return isAcquired;
+            }
+
+            @Override
+            public void release() {
+                isReserveFree = true;
+            }
+        };
+        return new ClientMemory(16 * MIB, reserve, (millis, step) -> (millis == 1 ? wakeups : timeouts).add(step));
+    }
 
     private final class Connection implements ClientMemory.Holder {
         final ClientMemory.Account account = memory.open(this);
@@ -58,6 +81,33 @@ class ClientMemoryTest {
         while (!wakeups.isEmpty()) {
             wakeups.removeFirst().run();
         }
+    }
+
+    @Test
+    void oneConnectionAtATimeHoldsAValueThatExceedsTheLimit() {
+        reserveBytes = 80 * MIB;
+        memory = newMemory();
+        assertThat(memory.maxRequestBytes()).isEqualTo(80 * MIB);
+        Connection first = new Connection("first", 0);
+        Connection second = new Connection("second", 0);
+        Connection reader = new Connection("reader", 0);
+        first.account.announce(80 * MIB);
+        second.account.announce(80 * MIB);
+        assertThat(first.account.awaitsReserve()).isFalse();
+        assertThat(second.account.awaitsReserve()).isTrue();
+        assertThat(reader.account.acquire(80 * MIB)).isFalse();
+
+        first.account.announce(0);
+        first.hold(80 * MIB);
+        assertThat(new Connection("small", MIB).account.acquire(MIB)).isTrue();
+        assertThat(second.account.awaitsReserve()).isTrue();
+
+        first.hold(0);
+        timeouts.forEach(Runnable::run);
+        assertThat(events).containsExactly("second resumes", "reader resumes");
+        assertThat(second.account.awaitsReserve()).isFalse();
+        second.account.close();
+        assertThat(reader.account.acquire(80 * MIB)).isTrue();
     }
 
     @Test

@@ -20,7 +20,7 @@ class MessageAssemblerTest {
             new Publication(Bytes.utf8("c"), Bytes.utf8("0123456".repeat(200_000)), true, Optional.empty());
     private static final List<Publication> FRAGMENTS = WHOLE.fragments().toList();
 
-    private final MessageAssembler assembler = new MessageAssembler(2L * WHOLE.totalBytes());
+    private final MessageAssembler assembler = new MessageAssembler(Math.ceilDiv(2L * WHOLE.totalBytes(), 3));
 
     @Test
     void interleavedMessagesAreJoinedWhileThereIsMemory() {

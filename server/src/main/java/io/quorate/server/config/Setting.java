@@ -340,7 +340,7 @@ public enum Setting {
     MAX_VALUE_BYTES(
             new Size(1, Limits.MAX_STRING_BYTES),
             "512MiB",
-            "Maximum size of a value. One argument or request body has at most 64MiB. Can only be lowered.",
+            "Maximum size of a value. The heap also limits one that is written as a whole. Can only be lowered.",
             WORKER,
             CLUSTER),
     /** The minimum exceeds every number and HyperLogLog, whose commands read only one record. */

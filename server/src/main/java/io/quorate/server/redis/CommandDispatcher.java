@@ -146,7 +146,8 @@ final class CommandDispatcher {
                 null,
                 Errors.failure("OOM the command needs more than "
                         + client.settings().memory().maxRequestBytes()
-                        + " bytes of memory; nothing was changed. Raise CLIENT_MEMORY"));
+                        + " bytes of memory; nothing was changed. Raise "
+                        + client.settings().memory().limitName()));
     }
 
     /** Only a command that runs at a leader, or in slices, may be large. */

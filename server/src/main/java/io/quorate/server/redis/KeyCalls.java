@@ -93,7 +93,7 @@ final class KeyCalls {
             return whole(command);
         }
         if (spec.step() == 2) {
-            Values.checkPairs(arguments, cluster.maxValueBytes());
+            cluster.checkLength(Values.longestOfPairs(arguments));
         }
         Splitter splitter = new Splitter(command);
         int keys = (arguments.count() - 1) / spec.step();

@@ -1,6 +1,8 @@
 package io.quorate.server.redis;
 
 import io.netty.buffer.ByteBuf;
+import io.quorate.api.Bytes;
+import io.quorate.core.collection.BytePacker;
 import io.quorate.core.port.ClientMemory;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.redis.Arguments;
@@ -21,6 +23,7 @@ import io.vertx.core.Context;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -272,6 +275,7 @@ final class RedisConnection implements ClientMemory.Holder, SocketWriter.Listene
         int buffered = decoder.bufferedBytes();
         return switch (decoder.next()) {
             case Decoded.Complete(Arguments command, int bytes) -> {
+                memory.announce(0);
                 if (PubSubCommands.changesSubscriptions(command.at(0))) {
                     int rest = decoder.bufferedBytes();
                     boolean isFollowed = PubSubCommands.changesSubscriptions(decoder.nextName());
@@ -286,10 +290,16 @@ final class RedisConnection implements ClientMemory.Holder, SocketWriter.Listene
                 dispatcher.rejectOversized();
                 yield true;
             }
+            case Decoded.Pieces(List<Bytes> pieces) -> {
+                join(pieces);
+                yield false;
+            }
             case Decoded.NeedsMore _ -> {
-                if (decoder.announcedBytes() > shared.settings().memory().maxRequestBytes()) {
+                if (!decoder.isJoining()
+                        && decoder.announcedBytes() > shared.settings().memory().maxRequestBytes()) {
                     decoder.skip();
                 }
+                memory.announce(decoder.announcedBytes());
                 yield false;
             }
             case Decoded.Malformed(String reason) -> {
@@ -299,6 +309,18 @@ final class RedisConnection implements ClientMemory.Holder, SocketWriter.Listene
         };
     }
 
+    private void join(List<Bytes> pieces) {
+        shared.context().executeBlocking(() -> BytePacker.join(pieces)).onComplete(joined -> {
+            if (joined.succeeded()) {
+                decoder.joined(joined.result());
+                processInput();
+            } else {
+                fail(new IllegalStateException(joined.cause()));
+                closed();
+            }
+        });
+    }
+
     private void applyBackpressure() {
         updatePermits();
         memory.update();
@@ -306,6 +328,8 @@ final class RedisConnection implements ClientMemory.Holder, SocketWriter.Listene
         needsMemory = needsMemory && !(pipeline.isEmpty() ? memory.acquire(0) : memory.fits(0));
         // A blocked connection keeps reading, or it would not notice that the client has closed it.
         boolean full = needsMemory
+                || decoder.isJoining()
+                || memory.awaitsReserve()
                 || (client.blocking().isBlocked()
                         ? decoder.bufferedBytes() >= shared.limits().waitingBytes()
                         : waitsForPermit || !pipeline.hasCapacity());
@@ -380,7 +404,7 @@ final class RedisConnection implements ClientMemory.Holder, SocketWriter.Listene
 
     private void closeIfDone() {
         if (!isConnected
-                && ((pipeline.isEmpty() && !waitsForPermit)
+                && ((pipeline.isEmpty() && !waitsForPermit && !decoder.isJoining())
                         || client.blocking().isBlocked()
                         || client.cluster().disconnect().isAbandoned())) {
             closed();
@@ -410,7 +434,8 @@ final class RedisConnection implements ClientMemory.Holder, SocketWriter.Listene
         if (client.blocking().isBlocked() && !out.isWriting()) {
             stalledSinceNanos = nowNanos;
         }
-        boolean holdsMemory = pipeline.isEmpty() && client.transaction().isPresent() && !memory.fits(0);
+        boolean holdsMemory =
+                pipeline.isEmpty() && client.transaction().isPresent() && (!memory.fits(0) || memory.hasReserve());
         boolean waitsForClient = out.isWriting() || (!paused && (decoder.hasPartialCommand() || holdsMemory));
         if (waitsForClient
                 && nowNanos - stalledSinceNanos

@@ -1,9 +1,13 @@
 package io.quorate.server.text;
 
+import io.quorate.api.Bytes;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.Reader;
 import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import tools.jackson.core.Base64Variants;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -15,6 +19,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.util.ByteBufferBackedInputStream;
 
 /**
  * Reads a sequence of JSON documents, or the elements of a top-level array. A non-string member {@code value} is
@@ -33,6 +38,7 @@ public final class JsonDocuments implements AutoCloseable {
 
     private final RecordingReader text;
     private final JsonParser parser;
+    private boolean decodesBase64;
     private boolean begun;
     private boolean inArray;
     private long nodesLeft = Long.MAX_VALUE;
@@ -49,7 +55,24 @@ public final class JsonDocuments implements AutoCloseable {
 
     /** Parses text that contains exactly one document. */
     public static JsonNode only(String text) throws MalformedJsonException {
-        try (JsonDocuments json = new JsonDocuments(new StringReader(text), Integer.MAX_VALUE)) {
+        return only(new JsonDocuments(new StringReader(text), Integer.MAX_VALUE));
+    }
+
+    /**
+     * Reads UTF-8 text with the elements of a collection. The members of nested objects whose names end in {@code Base64}
+     * become binary nodes, which takes a third of the memory that their text would.
+     */
+    public static JsonDocuments ofElements(Bytes text) {
+        var reader = new InputStreamReader(
+                new ByteBufferBackedInputStream(text.asBuffer()), StandardCharsets.UTF_8.newDecoder());
+        JsonDocuments json = new JsonDocuments(reader, Integer.MAX_VALUE);
+        json.decodesBase64 = true;
+        return json;
+    }
+
+    /** Like {@link #only(String)}; closes the input. */
+    public static JsonNode only(JsonDocuments json) throws MalformedJsonException {
+        try (json) {
             if (json.parser.nextToken() == null) {
                 throw new MalformedJsonException("the input is empty");
             }
@@ -115,11 +138,25 @@ public final class JsonDocuments implements AutoCloseable {
         ObjectNode object = NODES.objectNode();
         for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
-            if (object.replace(name, name.equals("value") ? value() : node()) != null) {
+            if (object.replace(name, member(name)) != null) {
                 throw new MalformedJsonException("duplicate member '" + name + "'");
             }
         }
         return object;
+    }
+
+    private JsonNode member(String name) throws MalformedJsonException {
+        if (decodesBase64
+                && name.endsWith("Base64")
+                && parser.currentToken() == JsonToken.VALUE_STRING
+                && parser.streamReadContext().getNestingDepth() > 1) {
+            text.keepsEarlier(false);
+            byte[] bytes =
+                    parser.getBinaryValue(Base64Variants.getDefaultVariant().withPaddingAllowed());
+            text.keepsEarlier(true);
+            return NODES.binaryNode(bytes);
+        }
+        return name.equals("value") ? value() : node();
     }
 
     private ArrayNode array() throws MalformedJsonException {

@@ -9,6 +9,7 @@ final class RecordingReader extends Reader {
     private final int maxChars;
     private final StringBuilder recorded = new StringBuilder();
     private long recordedFrom;
+    private boolean keepsEarlier = true;
 
     /** @param maxChars the limit on the recorded text */
     RecordingReader(Reader reader, int maxChars) {
@@ -23,6 +24,9 @@ final class RecordingReader extends Reader {
         }
         int count = reader.read(into, from, length);
         if (count > 0) {
+            if (!keepsEarlier) {
+                discardBefore(recordedFrom + recorded.length());
+            }
             recorded.append(into, from, count);
         }
         return count;
@@ -31,6 +35,11 @@ final class RecordingReader extends Reader {
     /** Returns the text between two offsets, counted from the start of the input. */
     String between(long from, long to) {
         return recorded.substring((int) (from - recordedFrom), (int) (to - recordedFrom));
+    }
+
+    /** While this is false, only the characters of the last read stay recorded. */
+    void keepsEarlier(boolean keeps) {
+        keepsEarlier = keeps;
     }
 
     void discardBefore(long index) {

@@ -2,6 +2,7 @@ package io.quorate.cli.command.key;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
+import io.quorate.api.Limits;
 import io.quorate.api.WriteRequest;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.FileFailure;
@@ -34,7 +35,7 @@ final class BatchInput implements AutoCloseable {
 
     /** Parsing an object needs several bytes of heap for each character. */
     private static final int MAX_OBJECT_CHARS =
-            (int) Math.min(ValueFile.MAX_BYTES, Runtime.getRuntime().maxMemory() / 16);
+            (int) Math.min(Limits.MAX_LARGE_VALUE_BYTES, Runtime.getRuntime().maxMemory() / 16);
 
     private static final Set<String> MEMBERS = Set.of("atomic", "items");
 

@@ -1,5 +1,6 @@
 package io.quorate.cli.command.key;
 
+import io.quorate.api.Limits;
 import io.quorate.api.Problem;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Sentence;
@@ -31,6 +32,10 @@ import tools.jackson.databind.JsonNode;
 /** Configures the Java client for commands that process many keys: they retry across a failover, and report why they wait. */
 public final class BulkClient {
     private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(10);
+
+    /** A page of elements may be twice as large, and is copied several times as it is parsed. */
+    private static final int MAX_RESPONSE_BYTES =
+            Math.clamp(Runtime.getRuntime().maxMemory() / 14, Limits.MAX_LARGE_VALUE_BYTES, Limits.MAX_STRING_BYTES);
 
     /** Connection failures count against this limit for each worker, so it is far above {@link Retries#ATTEMPTS}. */
     private static final int MAX_REQUESTS = 100_000;
@@ -78,6 +83,7 @@ public final class BulkClient {
             throws RequestFailedException, CommandFailedException {
         Consumer<QuorateClientBuilder> settings = builder -> builder.deadline(QuorateClientBuilder.MAX_DEADLINE)
                 .attemptTimeout(ATTEMPT_TIMEOUT)
+                .maxResponseBytes(MAX_RESPONSE_BYTES)
                 .maxAttempts(MAX_REQUESTS)
                 .retryPolicy(new Retries(notes));
         return new WorkerOption().client(cluster, settings);

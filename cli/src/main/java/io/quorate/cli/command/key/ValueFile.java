@@ -1,6 +1,7 @@
 package io.quorate.cli.command.key;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Limits;
 import io.quorate.api.Problem;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.FileFailure;
@@ -22,8 +23,9 @@ import java.util.Set;
 
 /** A file that holds a value. The path {@code -} means standard input or output. */
 record ValueFile(String path) {
-    /** The largest value that a command reads or prints, regardless of the cluster's limit. */
-    static final int MAX_BYTES = 64 << 20;
+    /** The largest value that a command reads or prints, regardless of the cluster's limit. It is copied a few times. */
+    static final int MAX_BYTES =
+            Math.clamp(Runtime.getRuntime().maxMemory() / 7, Limits.MAX_LARGE_VALUE_BYTES, Limits.MAX_STRING_BYTES);
 
     private static final int CHUNK_BYTES = 1 << 16;
 
@@ -33,7 +35,9 @@ record ValueFile(String path) {
         try (InputStream in = open()) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
-                throw tooLong(MAX_BYTES, "");
+                throw tooLong(
+                        MAX_BYTES,
+                        MAX_BYTES < Limits.MAX_STRING_BYTES ? " Raise its heap with QUORATE_JAVA_OPTS=-Xmx." : "");
             }
             return Bytes.wrap(bytes);
         } catch (IOException | InvalidPathException e) {
@@ -61,7 +65,8 @@ record ValueFile(String path) {
     }
 
     private List<byte[]> chunks() throws IOException, CommandFailedException {
-        long maxBytes = Math.min(MAX_BYTES, Runtime.getRuntime().maxMemory() / 3);
+        long maxBytes =
+                Math.min(Limits.MAX_LARGE_VALUE_BYTES, Runtime.getRuntime().maxMemory() / 3);
         List<byte[]> chunks = new ArrayList<>();
         long bytes = 0;
         try (InputStream in = open()) {

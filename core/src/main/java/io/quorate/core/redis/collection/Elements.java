@@ -34,7 +34,7 @@ public final class Elements {
     /** Rejects fields, members or values that are too long to be stored. */
     public static void checkLengths(List<Bytes> elements, Keyspace keyspace) throws CommandException {
         for (Bytes element : elements) {
-            Errors.checkLength(element, keyspace.context().maxValueBytes());
+            keyspace.checkLength(element.length());
         }
     }
 

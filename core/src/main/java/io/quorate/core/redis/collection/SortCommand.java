@@ -104,7 +104,7 @@ public final class SortCommand {
         StoredCollection list = keyspace.newCollection(CollectionType.LIST);
         TreeBuilder builder = new TreeBuilder(list.primary());
         for (Optional<Bytes> value : values) {
-            Errors.checkLength(value.orElse(Bytes.EMPTY), keyspace.context().maxValueBytes());
+            keyspace.checkLength(value.orElse(Bytes.EMPTY).length());
             builder.add(Bytes.EMPTY, value.orElse(Bytes.EMPTY));
         }
         builder.finish();

@@ -72,9 +72,8 @@ final class AssignmentCommands {
         WriteOptions options =
                 WriteOptions.of(arguments, 2 + 2 * keys.size(), arguments.count(), List.of("NX", "XX", "KEEPTTL"));
         Lifetime lifetime = options.lifetime(arguments, keyspace);
-        Values.checkPairs(
-                new Arguments(arguments.argv().subList(1, 2 + 2 * keys.size())),
-                keyspace.context().maxValueBytes());
+        keyspace.checkLength(Values.longestOfPairs(
+                new Arguments(arguments.argv().subList(1, 2 + 2 * keys.size()))));
         if (!keys.stream().allMatch(key -> options.admits(keyspace, key))) {
             return Reply.ZERO;
         }
@@ -107,7 +106,7 @@ final class AssignmentCommands {
     }
 
     private static Reply setAll(Arguments arguments, Keyspace keyspace) throws CommandException {
-        Values.checkPairs(arguments, keyspace.context().maxValueBytes());
+        keyspace.checkLength(Values.longestOfPairs(arguments));
         for (int index = 1; index < arguments.count(); index += 2) {
             put(keyspace, arguments.at(index), Values.parse(arguments.at(index + 1), keyspace), Lifetime.FOREVER);
         }
@@ -115,7 +114,7 @@ final class AssignmentCommands {
     }
 
     private static Reply setAllIfAbsent(Arguments arguments, Keyspace keyspace) throws CommandException {
-        Values.checkPairs(arguments, keyspace.context().maxValueBytes());
+        keyspace.checkLength(Values.longestOfPairs(arguments));
         for (int index = 1; index < arguments.count(); index += 2) {
             if (keyspace.exists(arguments.at(index))) {
                 return Reply.ZERO;

@@ -66,7 +66,12 @@ public final class KeylessCommands {
             if (arguments.at(1).length() > Limits.MAX_KEY_BYTES) {
                 throw CommandException.limit("ERR the channel name is longer than " + Limits.MAX_KEY_BYTES + " bytes");
             }
-            Errors.checkLength(arguments.at(2), keyspace.context().maxValueBytes());
+            keyspace.checkLength(arguments.at(2).length());
+            long maxBytes = keyspace.context().environment().maxMessageBytes();
+            if (arguments.at(2).length() > maxBytes) {
+                throw CommandException.limit("ERR the message is longer than " + maxBytes
+                        + " bytes, so no subscriber could receive it: raise CLIENT_MEMORY to twice its size");
+            }
             keyspace.budget().admit(Usage.MESSAGE_BYTES, arguments.at(2).length());
             return new Reply.Int(keyspace.publish(arguments.at(1), arguments.at(2), isShard));
         };

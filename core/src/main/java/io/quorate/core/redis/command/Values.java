@@ -18,18 +18,20 @@ public final class Values {
     private Values() {}
 
     static Value parse(Bytes bytes, Keyspace keyspace) throws CommandException {
-        Errors.checkLength(bytes, keyspace.context().maxValueBytes());
+        keyspace.checkLength(bytes.length());
         return Value.raw(bytes, Value.OCTET_STREAM);
     }
 
-    /** Validates arguments that are keys, each followed by its value. */
-    public static void checkPairs(Arguments arguments, int maxValueBytes) throws CommandException {
+    /** Returns the length of the longest value of a command such as MSET. */
+    public static int longestOfPairs(Arguments arguments) throws CommandException {
         if (arguments.count() % 2 == 0) {
             throw Errors.arity(arguments.name());
         }
+        int longest = 0;
         for (int index = 2; index < arguments.count(); index += 2) {
-            Errors.checkLength(arguments.at(index), maxValueBytes);
+            longest = Math.max(longest, arguments.at(index).length());
         }
+        return longest;
     }
 
     /** Replaces the bytes of a value, preserving its TTL, form and content type, and publishes the keyspace event. */

@@ -65,8 +65,8 @@ public final class DumpCommands {
             Elements.Slice slice = Elements.read(collection, cursor, Elements.MAX_LIMIT);
             for (Element element : slice.elements()) {
                 bytes += element.bytes();
-                // A stream entry is copied into its parts and into a listpack before it reaches the payload.
-                int copies = element.kind() == Element.Kind.ENTRY ? 3 : 1;
+                // A stream entry is copied into a listpack before it reaches the payload.
+                int copies = element.kind() == Element.Kind.ENTRY ? 2 : 1;
                 keyspace.hold(copies * element.bytes() + (long) element.parts().size() * RdbInput.STRING_HEAP_BYTES);
             }
             if (!keyspace.budget().admit(Usage.READ_BYTES, bytes)) {

@@ -21,6 +21,9 @@ public final class RdbInput {
     static final int LENGTH_64 = 0x81;
     private static final int INTEGER = 0xC0;
     private static final int COMPRESSED = 0xC3;
+    /** Once this much of a string has been read, its length is believed. */
+    private static final int PROVEN_BYTES = 1 << 20;
+
     private static final String TOO_SHORT = "the data ends too early";
 
     private final Supplier<Bytes> chunks;
@@ -139,7 +142,13 @@ public final class RdbInput {
             return Bytes.EMPTY;
         }
         require(length <= Limits.MAX_STRING_BYTES, "a string is too long");
-        BytePacker packer = new BytePacker((int) Math.min(length, chunk.length() - at));
+        // A corrupt length must not take memory, and an array that doubles would take three times as much.
+        long first = Math.min(length, PROVEN_BYTES);
+        Bytes start = fill(new BytePacker((int) Math.min(first, chunk.length() - at)), first);
+        return first == length ? start : fill(new BytePacker((int) length).raw(start), length - first);
+    }
+
+    private Bytes fill(BytePacker packer, long length) {
         for (long end = position() + length; position() < end; ) {
             packer.raw(take(end - position()));
         }

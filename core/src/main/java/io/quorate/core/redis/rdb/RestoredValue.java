@@ -3,7 +3,6 @@ package io.quorate.core.redis.rdb;
 import io.quorate.api.Bytes;
 import io.quorate.api.Element;
 import io.quorate.api.Lifetime;
-import io.quorate.api.Limits;
 import io.quorate.api.Value;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.Item;
@@ -29,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 final class RestoredValue {
     private static final int BYTES_PER_WORK = 16;
 
-    /** A string is copied as it is assembled, and again as it is added. */
-    private static final int COPIES = 3;
+    /** The heap memory of a decoded string without its bytes, including what the reader derives from it. */
+    private static final int STRING_HEAP_BYTES = 4 * RdbInput.STRING_HEAP_BYTES;
 
     /** The heap memory of an element that is kept until the collection is built, without its bytes. */
     private static final int ELEMENT_HEAP_BYTES = 144;
@@ -74,19 +73,21 @@ final class RestoredValue {
         }
     }
 
-    private void checkLength(long length, int limit) {
-        int max = Math.min(limit, keyspace.context().maxValueBytes());
-        if (length > max) {
-            keyspace.budget()
-                    .stop("ERR the value is longer than " + max + " bytes" + (max < limit ? " (MAX_VALUE_BYTES)" : ""));
+    /** A string value is decoded in chunks, so the heap does not limit its length. */
+    private void checkLength(long length, boolean isChunked) {
+        try {
+            Errors.checkSetting(length, keyspace.context().maxValueBytes());
+            keyspace.checkHeap(isChunked ? 0 : length);
+        } catch (CommandException tooLong) {
+            keyspace.budget().stop(tooLong.reply().text());
         }
     }
 
     private boolean admit(long length) {
-        checkLength(length, Limits.MAX_LARGE_VALUE_BYTES);
-        pendingBytes += RdbInput.STRING_HEAP_BYTES + length;
+        checkLength(length, false);
+        pendingBytes += STRING_HEAP_BYTES + length;
         if (pendingBytes > heldBytes) {
-            keyspace.budget().hold(COPIES * (pendingBytes - heldBytes));
+            keyspace.budget().hold(pendingBytes - heldBytes);
             heldBytes = pendingBytes;
         }
         count(RdbInput.STRING_HEAP_BYTES + length);
@@ -94,18 +95,24 @@ final class RestoredValue {
     }
 
     private void add(Element element) {
+        long decodedBytes = pendingBytes;
         pendingBytes = 0;
         StoredCollection target = collection == null ? keyspace.newCollection(Elements.typeOf(element)) : collection;
         collection = target;
         if (element.kind() == Element.Kind.STRING_HEADER) {
-            checkLength(ValueWriter.number(element, "length"), Limits.MAX_STRING_BYTES);
+            checkLength(ValueWriter.number(element, "length"), true);
         }
         count(element.bytes());
         if (target.type() == CollectionType.STREAM || target.type() == CollectionType.STRING) {
+            // It is copied as it is added.
+            keyspace.budget().borrow(element.bytes());
             append(target, element);
+            keyspace.budget().borrow(-element.bytes());
             return;
         }
-        keyspace.budget().borrow(ELEMENT_HEAP_BYTES + element.bytes());
+        // The element keeps the strings, which are counted already.
+        heldBytes -= decodedBytes;
+        keyspace.budget().borrow(ELEMENT_HEAP_BYTES + element.bytes() - decodedBytes);
         Bytes first = element.parts().getFirst();
         if (target.type() == CollectionType.ZSET) {
             scored.add(new StoredSortedSet.Entry(first, score(element.parts().getLast())));
@@ -128,7 +135,7 @@ final class RestoredValue {
 
     private void append(StoredCollection target, Element element) {
         try {
-            Elements.append(target, List.of(element));
+            Elements.append(target, List.of(element), keyspace);
         } catch (CommandException rejected) {
             if (rejected.isLimit()) {
                 keyspace.budget().stop(rejected.reply().text());

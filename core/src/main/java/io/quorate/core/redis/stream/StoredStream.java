@@ -33,7 +33,7 @@ import java.util.Optional;
 final class StoredStream {
 
     /** Leaves room for other fields next to the largest value. */
-    private static final int MAX_ENTRY_BYTES = Limits.MAX_LARGE_VALUE_BYTES + Limits.MAX_VALUE_BYTES;
+    private static final int ENTRY_MARGIN_BYTES = Limits.MAX_VALUE_BYTES;
 
     /** The position of an ID, or a group's count of read entries, that deletions have made unknown. */
     static final long UNKNOWN = -1;
@@ -174,20 +174,17 @@ final class StoredStream {
     }
 
     /** Returns the stored size of the fields and values of an entry, unless it is too large. */
-    static int sizeOf(List<Bytes> fields) throws CommandException {
+    static int sizeOf(List<Bytes> fields, Keyspace keyspace) throws CommandException {
         long bytes = 0;
         for (Bytes field : fields) {
             bytes += BytePacker.sizeOf(field);
         }
-        if (bytes > MAX_ENTRY_BYTES) {
-            throw CommandException.limit(
-                    "ERR the fields and values of an entry have more than " + MAX_ENTRY_BYTES + " bytes");
-        }
+        keyspace.checkHeap(bytes - ENTRY_MARGIN_BYTES);
         return (int) bytes;
     }
 
     void append(StreamId id, List<Bytes> fields) throws CommandException {
-        int bytes = sizeOf(fields);
+        int bytes = sizeOf(fields, keyspace);
         keyspace.hold(bytes);
         BytePacker packer = new BytePacker(bytes);
         fields.forEach(packer::string);

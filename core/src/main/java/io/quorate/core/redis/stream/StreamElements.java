@@ -10,6 +10,7 @@ import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.collection.Tree;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Keyspace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,7 @@ public final class StreamElements {
         for (Item entry : stream.primary().range(Math.min(from, length), Math.min(to, length))) {
             List<Bytes> parts = new ArrayList<>(List.of(text(StreamId.of(entry))));
             for (ByteUnpacker fields = new ByteUnpacker(entry.value()); fields.hasRemaining(); ) {
-                parts.add(fields.string());
+                parts.add(fields.stringInPlace());
             }
             elements.add(new Element(Kind.ENTRY, parts));
         }
@@ -102,12 +103,12 @@ public final class StreamElements {
     }
 
     /** Adds an element, unless it would make the stream inconsistent. */
-    public void append(Element element) throws CommandException {
+    public void append(Element element, Keyspace keyspace) throws CommandException {
         if (element.kind() == Kind.ENTRY) {
             StreamId id = StreamId.parse(element.part("id"));
             require(id.isAfter(lastId), "the IDs of a stream's entries must ascend");
             List<Bytes> parts = element.parts().subList(1, element.parts().size());
-            BytePacker fields = new BytePacker(StoredStream.sizeOf(parts));
+            BytePacker fields = new BytePacker(StoredStream.sizeOf(parts, keyspace));
             parts.forEach(fields::string);
             stream.primary().put(id.toBytes(), fields.toBytes());
             lastId = id;

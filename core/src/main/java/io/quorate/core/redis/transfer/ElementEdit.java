@@ -69,7 +69,7 @@ public final class ElementEdit {
         if (type == CollectionType.LIST) {
             added.forEach(element -> collection.primary().insert(index, new Item(Bytes.EMPTY, element.part("value"))));
         } else {
-            Elements.append(collection, added);
+            Elements.append(collection, added, keyspace);
         }
         if (collection.length() < length + added.size()) {
             throw new CommandException("ERR the collection already has an element of the new name");

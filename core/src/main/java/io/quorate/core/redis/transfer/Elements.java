@@ -14,6 +14,7 @@ import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.collection.Scores;
 import io.quorate.core.redis.collection.StoredHash;
 import io.quorate.core.redis.collection.StoredSortedSet;
@@ -114,7 +115,8 @@ public final class Elements {
     }
 
     /** Adds elements. A field or member that exists is replaced. After an exception the collection must not be saved. */
-    public static void append(StoredCollection collection, List<Element> elements) throws CommandException {
+    public static void append(StoredCollection collection, List<Element> elements, Keyspace keyspace)
+            throws CommandException {
         List<Runnable> insertions = new ArrayList<>();
         for (Element element : elements) {
             if (!element.kind().type().equals(collection.type().label())) {
@@ -139,7 +141,7 @@ public final class Elements {
                     insertions.add(() -> new StoredSortedSet(collection).put(entry));
                 }
                 case LIST -> collection.primary().insert(collection.length(), new Item(Bytes.EMPTY, first));
-                case STREAM -> new StreamElements(collection).append(element);
+                case STREAM -> new StreamElements(collection).append(element, keyspace);
                 case STRING -> StringElements.append(new ChunkedString(collection), element);
             }
         }
@@ -165,14 +167,14 @@ public final class Elements {
         return packer.toBytes();
     }
 
-    /** The inverse of {@link #pack}. */
+    /** The inverse of {@link #pack}. The parts are views, so its time does not depend on their size. */
     public static List<Element> unpack(Bytes packed) {
         List<Element> elements = new ArrayList<>();
         for (ByteUnpacker from = new ByteUnpacker(packed); from.hasRemaining(); ) {
             Kind kind = KINDS.get((int) from.varint());
             List<Bytes> parts = new ArrayList<>();
             for (long left = from.varint(); left > 0; left--) {
-                parts.add(from.string());
+                parts.add(from.stringInPlace());
             }
             elements.add(new Element(kind, parts));
         }

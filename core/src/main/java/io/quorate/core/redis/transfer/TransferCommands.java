@@ -88,7 +88,7 @@ public final class TransferCommands {
         Elements.Slice slice = Elements.read(
                 found.get(), arguments.integer(2), Math.clamp(arguments.integer(3), 0, Elements.MAX_LIMIT));
         keyspace.hold(slice.elements().stream().mapToLong(Element::bytes).sum());
-        return new Reply.Array(Stream.of(
+        Reply page = new Reply.Array(Stream.of(
                         text(found.get().type().label()),
                         text(found.get().length()),
                         text(keyspace.revision(key)),
@@ -97,6 +97,7 @@ public final class TransferCommands {
                         text(slice.next()))
                 .<Reply>map(Reply.Bulk::new)
                 .toList());
+        return keyspace.budget().endCommand(page);
     }
 
     /** Decodes the reply to a {@link #read} that found a collection. */
@@ -153,10 +154,12 @@ public final class TransferCommands {
             staged.ifPresent(_ -> keyspace.delete(source));
             return CONDITION_FAILED;
         }
-        keyspace.hold(arguments.at(7).length());
         List<Element> elements = Elements.unpack(arguments.at(7));
         StoredCollection collection = staged.isPresent() ? staged.get() : create(keyspace, elements.getFirst(), isLast);
-        Elements.append(collection, elements);
+        // An import needs no more memory than the commands that wrote the elements, of which only XADD makes a copy.
+        keyspace.hold(
+                collection.type() == CollectionType.STREAM ? arguments.at(7).length() : 0);
+        Elements.append(collection, elements, keyspace);
         int maxBytes = keyspace.context().maxValueBytes();
         if (collection.type() == CollectionType.STRING && collection.length() > maxBytes) {
             throw new CommandException("ERR a value has at most " + maxBytes + " bytes (MAX_VALUE_BYTES)");
@@ -180,7 +183,7 @@ public final class TransferCommands {
         keyspace.delete(owner);
         keyspace.put(
                 target, value, expiresMillis == Record.NEVER ? Lifetime.FOREVER : new Lifetime.Until(expiresMillis));
-        return Reply.OK;
+        return keyspace.budget().endCommand(Reply.OK);
     }
 
     private static StoredCollection create(Keyspace keyspace, Element first, boolean isLast) throws CommandException {
@@ -206,7 +209,9 @@ public final class TransferCommands {
     private static Reply runLoad(Arguments arguments, Keyspace keyspace) throws CommandException {
         Value value = keyspace.stored(arguments.at(1)).orElse(null);
         if (value != null && Keyspace.isCollection(value)) {
-            value = Keyspace.isString(value) && StoredCollection.lengthOf(value) <= Limits.MAX_LARGE_VALUE_BYTES
+            value = Keyspace.isString(value)
+                            && StoredCollection.lengthOf(value)
+                                    <= keyspace.context().environment().maxArgumentBytes()
                     ? StoredString.load(keyspace, value)
                     : StoredCollection.summarize(Record.of(value, Revision.NONE, 0, 0))
                             .value();

@@ -35,6 +35,7 @@ final class PartitionFixture implements PartitionView, Budget.Allowance {
 
     final TreeMap<Bytes, Record> keys = new TreeMap<>();
     final TreeMap<Bytes, Bytes> pages = new TreeMap<>();
+    int database = 1;
     int maxValueBytes = 512 << 20;
     long memoryBytes = Long.MAX_VALUE;
     long readsUntilCancelled = Long.MAX_VALUE;
@@ -83,7 +84,8 @@ final class PartitionFixture implements PartitionView, Budget.Allowance {
         Budget budget = isLong ? new Budget(this) : new Budget();
         reservedBytes = 0;
         Keyspace keyspace = new Keyspace();
-        keyspace.begin(new Keyspace.Context(1, 0, maxValueBytes, KeyspaceEvents.NONE, environment), this, budget);
+        keyspace.begin(
+                new Keyspace.Context(database, 0, maxValueBytes, KeyspaceEvents.NONE, environment), this, budget);
         Reply reply =
                 new Interpreter(keyspace).run(command, new Interpreter.Scope("", Permissions.ALL, Map.of(), _ -> true));
         keyspace.changes().complete(this, KeyspaceEvents.NONE, budget);

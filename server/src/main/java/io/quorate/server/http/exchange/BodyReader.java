@@ -2,19 +2,30 @@ package io.quorate.server.http.exchange;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
+import io.quorate.core.collection.BytePacker;
 import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Buffers one request body up to a size limit. After a rejection, the rest of the body is discarded as it arrives. */
 final class BodyReader {
+    private static final int PIECE_BYTES = 256 << 10;
+    private static final int MAX_JOINED_ON_LOOP_BYTES = 8 << 20;
+
     private final Exchange exchange;
     private final int limitBytes;
     private final Supplier<ProblemException> tooLarge;
     private final Consumer<Bytes> callback;
 
     private @Nullable Buffer received;
+
+    /** The bytes before {@link #received}. A buffer that kept growing would be copied again and again. */
+    private final List<Bytes> pieces = new ArrayList<>();
+
+    private long declaredBytes;
     private int reservedBytes;
     private boolean aborted;
 
@@ -26,7 +37,8 @@ final class BodyReader {
     }
 
     void start() {
-        if (exchange.declaredBodyBytes() > limitBytes) {
+        declaredBytes = exchange.declaredBodyBytes();
+        if (declaredBytes > limitBytes) {
             exchange.reject(tooLarge.get());
             return;
         }
@@ -39,7 +51,7 @@ final class BodyReader {
         }
         if (reservedBytes + chunk.length() > limitBytes) {
             reject(tooLarge.get());
-        } else if (!exchange.connection().receiving(reservedBytes + chunk.length())) {
+        } else if (!exchange.connection().receiving(reservedBytes + chunk.length(), declaredBytes)) {
             reject(
                     ProblemException.of(
                             Problem.OVERLOADED,
@@ -47,6 +59,9 @@ final class BodyReader {
         } else {
             reservedBytes += chunk.length();
             received = received == null ? chunk : received.appendBuffer(chunk);
+            if (received.length() >= PIECE_BYTES) {
+                pieces.add(take());
+            }
         }
     }
 
@@ -54,8 +69,29 @@ final class BodyReader {
         if (aborted) {
             return;
         }
+        if (pieces.isEmpty()) {
+            deliver(take());
+            return;
+        }
+        pieces.add(take());
+        if (reservedBytes <= MAX_JOINED_ON_LOOP_BYTES) {
+            deliver(BytePacker.join(pieces));
+        } else {
+            List<Bytes> all = List.copyOf(pieces);
+            exchange.offload(() -> BytePacker.join(all), this::release, this::deliver);
+        }
+    }
+
+    private Bytes take() {
+        Bytes taken = received == null ? Bytes.EMPTY : Bytes.wrap(received.getBytes());
+        received = null;
+        return taken;
+    }
+
+    private void deliver(Bytes body) {
+        pieces.clear();
         release();
-        callback.accept(received == null ? Bytes.EMPTY : Bytes.wrap(received.getBytes()));
+        callback.accept(body);
     }
 
     private void abort() {
@@ -73,6 +109,7 @@ final class BodyReader {
         reservedBytes = 0;
         if (aborted) {
             received = null;
+            pieces.clear();
         }
     }
 }

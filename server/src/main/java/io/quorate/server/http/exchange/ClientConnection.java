@@ -19,6 +19,9 @@ final class ClientConnection implements ClientMemory.Holder {
     /** Above this many unsent bytes, the client's further requests are paused. */
     private static final long CONGESTED_BYTES = 256 << 10;
 
+    /** The timeouts for a body apply to each part of this size, so that a large one can cross a slow link. */
+    static final int PROGRESS_BYTES = 1 << 20;
+
     private static final int ESTIMATED_HEADER_BYTES = 512;
 
     private final Runnable abort;
@@ -63,14 +66,24 @@ final class ClientConnection implements ClientMemory.Holder {
     }
 
     /** Counts the part of a body that has arrived; returns whether there is memory for it. */
-    boolean receiving(long bodyBytes) {
+    boolean receiving(long bodyBytes, long declaredBytes) {
+        if (bodyBytes / PROGRESS_BYTES > receivedBytes / PROGRESS_BYTES) {
+            deadlineNanos = after(limits.bodyMillis());
+        }
         receivedBytes = bodyBytes;
+        memory.announce(declaredBytes);
         return memory.mayKeep();
     }
 
     void received() {
         receivedBytes = 0;
+        memory.announce(0);
         memory.update();
+    }
+
+    /** Another {@link #PROGRESS_BYTES} of a response have been written. */
+    void progressed() {
+        deadlineNanos = after(limits.writeMillis());
     }
 
     Caller anonymous() {

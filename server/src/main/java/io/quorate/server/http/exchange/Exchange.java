@@ -10,7 +10,11 @@ import io.quorate.core.access.Caller;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.WorkerService;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
@@ -32,6 +36,9 @@ import tools.jackson.core.JsonGenerator;
 
 /** One HTTP request and its response. Confined to the event loop. */
 public final class Exchange {
+    /** Netty copies whatever is written on the event loop, so a larger body is written in slices. */
+    private static final int MAX_WHOLE_BODY_BYTES = 8 << 20;
+
     private static final Logger LOG = LoggerFactory.getLogger(Exchange.class);
     /** The session cookie of the web console. */
     public static final String SESSION_COOKIE = "quorate-session";
@@ -128,7 +135,8 @@ public final class Exchange {
         return Query.parse(target.query(), supported);
     }
 
-    @Nullable public String header(CharSequence name) {
+    @Nullable
+    public String header(CharSequence name) {
         return request.getHeader(name);
     }
 
@@ -290,9 +298,54 @@ public final class Exchange {
         if (method().equals("HEAD")) {
             response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length()));
             finish(response.end(), 0);
+        } else if (body.length() > MAX_WHOLE_BODY_BYTES) {
+            response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length()));
+            Promise<Void> written = Promise.promise();
+            writeSlices(body, written);
+            finish(written.future(), body.length());
         } else {
-            finish(response.end(BufferInternal.buffer(Unpooled.wrappedBuffer(body.asBuffer()))), body.length());
+            finish(response.end(wrap(body)), body.length());
         }
+    }
+
+    private static Buffer wrap(Bytes bytes) {
+        return BufferInternal.buffer(Unpooled.wrappedBuffer(bytes.asBuffer()));
+    }
+
+    private void writeSlices(Bytes rest, Promise<Void> written) {
+        int size = ClientConnection.PROGRESS_BYTES;
+        if (rest.length() <= size) {
+            response.end(wrap(rest)).onComplete(written);
+            return;
+        }
+        response.write(wrap(rest.view(0, size))).onFailure(written::fail).onSuccess(_ -> {
+            connection.progressed();
+            // Unlike a task, a timer lets the event loop poll its sockets first.
+            context().owner().setTimer(1, _ -> writeSlices(rest.view(size, rest.length()), written));
+        });
+    }
+
+    private static Context context() {
+        return Objects.requireNonNull(Vertx.currentContext());
+    }
+
+    /**
+     * Runs a step that is too slow for the event loop on another thread, and continues on the loop.
+     *
+     * @param always runs after the step, even if that has failed or the client has left
+     */
+    public <T> void offload(Supplier<T> step, Runnable always, Consumer<T> next) {
+        context()
+                .executeBlocking(step::get)
+                .andThen(_ -> always.run())
+                .onComplete(this.<AsyncResult<T>>guarded(result -> {
+                    if (result.failed()) {
+                        throw result.cause() instanceof ProblemException problem
+                                ? problem
+                                : new IllegalStateException(result.cause());
+                    }
+                    next.accept(result.result());
+                })::accept);
     }
 
     /** Starts a streaming response, which nginx is told not to buffer. The headers are sent with the first chunk. */

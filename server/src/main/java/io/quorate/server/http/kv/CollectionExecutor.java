@@ -12,15 +12,13 @@ import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
+import io.quorate.server.config.MemoryBudget;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.HttpSettings;
 import io.quorate.server.http.exchange.ProblemException;
 import io.quorate.server.http.exchange.Problems;
 import io.quorate.server.http.exchange.ResponseJson;
-import io.vertx.core.AsyncResult;
-import io.vertx.core.Vertx;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -34,6 +32,13 @@ final class CollectionExecutor {
 
     /** Converting to or from JSON takes more copies, but of one value at a time. */
     private static final long MAX_JSON_BYTES = Math.max(16 << 20, MAX_IN_FLIGHT_BYTES / 2);
+
+    /** What a page may have beside its largest element. */
+    private static final long PAGE_BYTES = 6 << 20;
+
+    /** The largest element in Base64, which is decoded without those copies, and the other elements of its page. */
+    static final long MAX_ELEMENTS_BYTES =
+            Math.max(MAX_JSON_BYTES, MemoryBudget.AFFORDABLE_VALUE_BYTES * 4 / 3 + PAGE_BYTES);
 
     private final WorkerService service;
     private final HttpSettings settings;
@@ -63,15 +68,22 @@ final class CollectionExecutor {
     int maxValueBytes() {
         return service.level() < FeatureLevel.V0_4
                 ? settings.maxSmallValueBytes()
-                : Math.min(settings.maxValueBytes(), Limits.MAX_LARGE_VALUE_BYTES);
+                : Math.min(
+                        settings.maxValueBytes(),
+                        service.level() < FeatureLevel.V0_6
+                                ? Limits.MAX_LARGE_VALUE_BYTES
+                                : MemoryBudget.MAX_ARGUMENT_BYTES);
     }
 
     /** Buffers a body with such a value. In JSON, a large one may take twice its size. */
     void readBody(Exchange exchange, ValueForm form, Consumer<Bytes> callback) {
+        readBody(exchange, form, form == ValueForm.RAW ? MAX_IN_FLIGHT_BYTES : MAX_JSON_BYTES, callback);
+    }
+
+    void readBody(Exchange exchange, ValueForm form, long affordable, Consumer<Bytes> callback) {
         int max = maxValueBytes();
         int limit =
                 form == ValueForm.RAW ? max : settings.maxJsonBodyBytes() + 2 * (max - settings.maxSmallValueBytes());
-        long affordable = form == ValueForm.RAW ? MAX_IN_FLIGHT_BYTES : MAX_JSON_BYTES;
         exchange.readBody(
                 (int) Math.min(limit, affordable),
                 () -> affordable < limit ? tooLargeForHeap(affordable) : Representations.tooLarge(max),
@@ -84,25 +96,15 @@ final class CollectionExecutor {
             next.accept(conversion.get());
             return;
         }
-        if (bytes > MAX_JSON_BYTES) {
-            throw tooLargeForHeap(MAX_JSON_BYTES);
-        }
         reserve(bytes);
-        Objects.requireNonNull(Vertx.currentContext())
-                .executeBlocking(conversion::get)
-                .onComplete(exchange.<AsyncResult<T>>guarded(converted -> {
-                    inFlightBytes -= bytes;
-                    if (converted.failed()) {
-                        throw converted.cause() instanceof ProblemException problem
-                                ? problem
-                                : new IllegalStateException(converted.cause());
-                    }
-                    next.accept(converted.result());
-                })::accept);
+        exchange.offload(conversion, () -> inFlightBytes -= bytes, next);
     }
 
     /** Responds with a JSON object whose values have about this size. */
     void respond(Exchange exchange, long bytes, Consumer<JsonGenerator> members) {
+        if (bytes > MAX_JSON_BYTES + PAGE_BYTES) {
+            throw tooLargeForHeap(MAX_JSON_BYTES);
+        }
         convert(exchange, bytes, () -> ResponseJson.object(members), body -> exchange.json(200, body));
     }
 
@@ -193,7 +195,9 @@ final class CollectionExecutor {
                 ProblemException.badRequest(
                         "Key '" + key + "' holds a string, not a collection. Read it with GET /kv/{key}.");
             default -> {
-                Problem ofWrite = error.contains(" at most ") || error.contains(Budget.READS_TOO_MUCH)
+                Problem ofWrite = error.contains(" at most ")
+                                || error.contains("the value is longer than ")
+                                || error.contains(Budget.READS_TOO_MUCH)
                         ? Problem.VALUE_TOO_LARGE
                         : Problem.BAD_REQUEST;
                 yield ProblemException.of(

@@ -27,7 +27,7 @@ import io.quorate.server.text.JsonDocuments;
 import io.quorate.server.text.MalformedJsonException;
 import io.vertx.core.http.HttpHeaders;
 import java.io.IOException;
-import java.io.StringReader;
+import java.nio.charset.CharacterCodingException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -76,13 +76,14 @@ public final class CollectionWrites {
         Bytes target = hasMore ? stagingKey(key, query, part + 1) : key;
         int maxBytes = executor.maxValueBytes();
         boolean isUpgraded = executor.isUpgraded();
-        executor.readBody(exchange, ValueForm.JSON, body -> {
+        executor.readBody(exchange, ValueForm.JSON, CollectionExecutor.MAX_ELEMENTS_BYTES, body -> {
+            int bodyBytes = body.length();
             Supplier<AtomicCommand> parse = () -> TransferCommands.write(
                     key, source, target, expected, ttl, elements(body, part, maxBytes, isUpgraded));
-            executor.convert(exchange, body.length(), parse, write -> {
+            executor.convert(exchange, bodyBytes, parse, write -> {
                 List<AtomicCommand> atomicCommands =
                         hasMore ? List.of(write) : List.of(write, TransferCommands.read(key, 0, 0));
-                executor.run(exchange, key, true, body.length(), atomicCommands, replies -> respond(exchange, replies));
+                executor.run(exchange, key, true, bodyBytes, atomicCommands, replies -> respond(exchange, replies));
             });
         });
     }
@@ -153,13 +154,14 @@ public final class CollectionWrites {
     private List<Element> elements(Bytes body, int part, int max, boolean isUpgraded) {
         JsonNode document;
         try {
-            String text = body.asUtf8().orElse("");
-            document = body.length() > settings.maxJsonBodyBytes() ? withFewNodes(text) : JsonDocuments.only(text);
+            document = body.length() > settings.maxJsonBodyBytes()
+                    ? withFewNodes(body)
+                    : JsonDocuments.only(body.asUtf8().orElse(""));
+        } catch (MalformedJsonException | CharacterCodingException malformed) {
+            throw ProblemException.badRequest("The JSON body is malformed. " + USAGE);
         } catch (IOException tooManyNodes) {
             throw ProblemException.of(
                     Problem.VALUE_TOO_LARGE, "The body has too many elements for its size. Send it in parts.");
-        } catch (MalformedJsonException malformed) {
-            throw ProblemException.badRequest("The JSON body is malformed. " + USAGE);
         }
         JsonNode array = document.path("elements");
         if (document.size() != 1 || !array.isArray() || array.size() > MAX_ELEMENTS || (array.isEmpty() && part == 0)) {
@@ -180,8 +182,8 @@ public final class CollectionWrites {
     }
 
     /** A tree is much larger than its text, so a large body must consist of a few large elements. */
-    private static JsonNode withFewNodes(String text) throws IOException, MalformedJsonException {
-        try (JsonDocuments json = new JsonDocuments(new StringReader(text), Integer.MAX_VALUE)) {
+    private static JsonNode withFewNodes(Bytes body) throws IOException, MalformedJsonException {
+        try (JsonDocuments json = JsonDocuments.ofElements(body)) {
             Optional<JsonNode> first = json.next();
             return first.isPresent() && json.next().isEmpty() ? first.get() : MAPPER.missingNode();
         }

@@ -31,6 +31,8 @@ final class KvHeaders {
     static final CharSequence EXISTED = HttpHeaders.createOptimized("Quorate-Existed");
 
     /** The TTL to set, or the remaining TTL. */
+    static final CharSequence MAX_BYTES = HttpHeaders.createOptimized("Quorate-Max-Bytes");
+
     static final CharSequence TTL = HttpHeaders.createOptimized("Quorate-TTL");
 
     static final CharSequence IDEMPOTENCY_KEY = HttpHeaders.createOptimized("Idempotency-Key");

@@ -3,7 +3,6 @@ package io.quorate.server.http.kv;
 import io.quorate.api.Bytes;
 import io.quorate.api.CollectionSummary;
 import io.quorate.api.Condition;
-import io.quorate.api.Limits;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.api.ReadOutcome;
@@ -84,14 +83,14 @@ final class KvReads {
     /** A replica returns only the summary of a chunked string. The key is then read again, at the leader. */
     private void load(Read read, ReadOutcome outcome) {
         if (outcome instanceof ReadOutcome.Found(Record summarized, Served served)
-                && bytesToLoad(summarized) > 0
+                && bytesToLoad(summarized, read.exchange()) > 0
                 && !KvHandler.MINIMAL.equals(read.exchange().header("Prefer"))) {
             Bytes key = read.request().key();
             executor.run(
                     read.exchange(),
                     key,
                     false,
-                    bytesToLoad(summarized),
+                    bytesToLoad(summarized, read.exchange()),
                     List.of(TransferCommands.load(key)),
                     replies -> respond(
                             read,
@@ -103,11 +102,11 @@ final class KvReads {
         }
     }
 
-    private static long bytesToLoad(Record record) {
+    private static long bytesToLoad(Record record, Exchange exchange) {
         return CollectionSummary.of(record.value())
                 .filter(Representations::isChunkedString)
                 .map(CollectionSummary::length)
-                .filter(length -> length <= Limits.MAX_LARGE_VALUE_BYTES)
+                .filter(length -> length <= Representations.maxStringBytes(exchange))
                 .orElse(0L);
     }
 

@@ -39,11 +39,14 @@ final class LargeWrites {
     }
 
     void put(Exchange exchange, WriteParameters parameters, Command.Put put) {
+        exchange.offload(() -> checksum(put.value().bytes()), () -> {}, sum -> stage(exchange, parameters, put, sum));
+    }
+
+    private void stage(Exchange exchange, WriteParameters parameters, Command.Put put, Bytes checksum) {
         Bytes key = put.key();
         Value value = put.value();
         // Each attempt has another root, so a checksum stands for the value when a retry is recognized.
-        WriteRequest named =
-                parameters.request(with(put, new Value(checksum(value.bytes()), value.contentType(), value.form())));
+        WriteRequest named = parameters.request(with(put, new Value(checksum, value.contentType(), value.form())));
         Bytes staging = StagingKeys.of(key, ThreadLocalRandom.current().nextLong(), 1, executor.partitioning());
         executor.run(
                 exchange,

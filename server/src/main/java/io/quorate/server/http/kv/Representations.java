@@ -8,6 +8,7 @@ import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
 import io.quorate.core.collection.CollectionType;
+import io.quorate.server.config.MemoryBudget;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.MediaTypes;
 import io.quorate.server.http.exchange.ProblemException;
@@ -19,6 +20,8 @@ import tools.jackson.core.JsonGenerator;
 
 /** The two HTTP representations of a value: a member of a JSON object, or the raw body. */
 public final class Representations {
+    private static final String JDK_AGENT = "Java-http-client/";
+
     private Representations() {}
 
     /** How to interpret the body of a write. */
@@ -73,10 +76,15 @@ public final class Representations {
                 Problem.VALUE_TOO_LARGE,
                 "The value exceeds the limit of " + maxValueBytes
                         + switch (maxValueBytes) {
-                            case Limits.MAX_LARGE_VALUE_BYTES -> " bytes.";
+                            case Limits.MAX_STRING_BYTES -> " bytes.";
+                            case Limits.MAX_LARGE_VALUE_BYTES ->
+                                " bytes. A larger one needs a heap of twelve times its size (QUORATE_JAVA_OPTS=-Xmx), release 0.6.0 on every node, and a MAX_VALUE_BYTES that allows it.";
                             case Limits.MAX_VALUE_BYTES ->
                                 " bytes (MAX_VALUE_BYTES). If that setting is higher, write the value with PUT /kv/{key} once every node runs release 0.4.0.";
-                            default -> " bytes (MAX_VALUE_BYTES).";
+                            default ->
+                                maxValueBytes == MemoryBudget.MAX_ARGUMENT_BYTES
+                                        ? " bytes that this worker's heap allows. Raise it with QUORATE_JAVA_OPTS=-Xmx."
+                                        : " bytes (MAX_VALUE_BYTES).";
                         });
     }
 
@@ -150,9 +158,10 @@ public final class Representations {
                                 "Key '" + key + "' holds a "
                                         + (isChunkedString(summary)
                                                 ? "string of " + summary.length()
-                                                        + " bytes in chunks, which this response cannot contain. Read up to "
+                                                        + " bytes in chunks, which this response cannot contain. GET /kv/{key} returns as much as the worker's heap"
+                                                        + " (QUORATE_JAVA_OPTS=-Xmx) and the Java client's maxResponseBytes allow, but only "
                                                         + Limits.MAX_LARGE_VALUE_BYTES
-                                                        + " bytes with GET /kv/{key}, and more with GET /collections/{key} or GETRANGE."
+                                                        + " bytes to a client before release 0.6.0. Read more with GET /collections/{key} or GETRANGE."
                                                 : summary.type()
                                                         + ", not a string. Read it with GET /collections/{key} or with Redis commands.")));
     }
@@ -163,12 +172,25 @@ public final class Representations {
      */
     public static Optional<ProblemException> unreadable(Exchange exchange, Bytes key, Value value) {
         return CollectionSummary.of(value)
-                .filter(summary -> isChunkedString(summary)
-                        && String.valueOf(exchange.header(HttpHeaders.USER_AGENT))
-                                .startsWith("Java-http-client/"))
+                .filter(summary -> isChunkedString(summary) && hasAgent(exchange, JDK_AGENT))
                 .map(summary -> ProblemException.badRequest("Key '" + key + "' holds a string of " + summary.length()
                         + " bytes in chunks, which this client cannot read. Upgrade the Java client to release 0.4.0."
                         + " Other programs receive a summary if they set their own User-Agent."));
+    }
+
+    private static boolean hasAgent(Exchange exchange, String prefix) {
+        return String.valueOf(exchange.header(HttpHeaders.USER_AGENT)).startsWith(prefix);
+    }
+
+    /** The length of the longest string that a response may contain. A Java client has to say that it accepts a large one. */
+    static long maxStringBytes(Exchange exchange) {
+        String accepted = String.valueOf(exchange.header(KvHeaders.MAX_BYTES));
+        if (accepted.matches("\\d{1,10}")) {
+            return Math.min(Long.parseLong(accepted), MemoryBudget.MAX_ARGUMENT_BYTES);
+        }
+        return hasAgent(exchange, JDK_AGENT) || hasAgent(exchange, "quorate-java")
+                ? Limits.MAX_LARGE_VALUE_BYTES
+                : MemoryBudget.MAX_ARGUMENT_BYTES;
     }
 
     static boolean isChunkedString(CollectionSummary summary) {

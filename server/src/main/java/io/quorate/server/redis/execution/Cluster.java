@@ -24,6 +24,7 @@ import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.core.replica.state.Responder;
 import io.quorate.core.transaction.TransactionReply;
+import io.quorate.server.config.MemoryBudget;
 import io.quorate.server.fault.InjectedFaults;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -115,6 +116,12 @@ public final class Cluster {
         return acceptsLargeRequests()
                 ? settings.maxValueBytes()
                 : Math.min(settings.maxValueBytes(), Limits.MAX_VALUE_BYTES);
+    }
+
+    /** Rejects a value that a leader with the same heap would reject. */
+    public void checkLength(int length) throws CommandException {
+        Errors.checkSetting(length, maxValueBytes());
+        Errors.checkHeap(length, MemoryBudget.MAX_ARGUMENT_BYTES, service.level());
     }
 
     public ClusterMap map() {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An incremental decoder for RESP requests, which are either arrays of bulk strings ({@code
@@ -20,6 +21,12 @@ public final class CommandDecoder {
 
         /** The end of a command that was {@linkplain #skip skipped}. */
         record Skipped() implements Decoded {}
+
+        /**
+         * A large argument has arrived. Joining its pieces would delay an event loop, so the caller does that, and passes
+         * the result to {@link #joined}.
+         */
+        record Pieces(List<Bytes> pieces) implements Decoded {}
 
         /** The rest of a command has not arrived yet. */
         record NeedsMore() implements Decoded {}
@@ -36,6 +43,9 @@ public final class CommandDecoder {
 
     /** The maximum size of an inline command or a length header. */
     static final int MAX_LINE_BYTES = 64 << 10;
+
+    /** A longer argument is collected in {@link Decoded.Pieces}, and not in a buffer that doubles. */
+    private static final int MAX_BUFFERED_BULK_BYTES = 16 << 20;
 
     private static final Decoded NEEDS_MORE = new Decoded.NeedsMore();
     private static final int MIN_CAPACITY = 1 << 10;
@@ -58,6 +68,11 @@ public final class CommandDecoder {
     private int argumentsLeft;
     private boolean isSkipping;
     private int bulkBytes = NO_LINE;
+
+    /** What has arrived of a large argument; null for any other. It counts in {@link #frameBytes}, and not in {@link #bulkBytes}. */
+    private @Nullable List<Bytes> pieces;
+
+    private boolean isJoining;
     private Optional<Decoded.Malformed> error = Optional.empty();
 
     public CommandDecoder(int maxFrameBytes) {
@@ -134,12 +149,24 @@ public final class CommandDecoder {
     /** Discards the partly received command up to its end. Most clients read no error before they have sent it all. */
     public void skip() {
         isSkipping = true;
+        pieces = null;
         args = new ArrayList<>();
         frameBytes = 0;
     }
 
     public boolean hasPartialCommand() {
         return end > start || argumentsLeft > 0;
+    }
+
+    /** Whether decoding waits for {@link #joined}. */
+    public boolean isJoining() {
+        return isJoining;
+    }
+
+    /** Continues after {@link Decoded.Pieces}. */
+    public void joined(Bytes argument) {
+        args.add(argument);
+        isJoining = false;
     }
 
     public Decoded next() {
@@ -230,17 +257,17 @@ public final class CommandDecoder {
 
     /** Decodes the next array element; empty if decoding should continue. */
     private Optional<Decoded> argument() {
+        if (pieces != null && bulkBytes == NO_LINE) {
+            return endOfPieces();
+        }
         if (bulkBytes == NO_LINE) {
             Optional<Decoded> notYet = argumentLength();
             if (notYet.isPresent()) {
                 return notYet;
             }
         }
-        if (isSkipping) {
-            int skipped = Math.min(end - start, bulkBytes);
-            start += skipped;
-            scanned = start;
-            bulkBytes -= skipped;
+        if (isSkipping || pieces != null) {
+            takeAvailable();
         }
         if (end - start < bulkBytes + 2) {
             return Optional.of(NEEDS_MORE);
@@ -248,6 +275,9 @@ public final class CommandDecoder {
         int contentEnd = start + bulkBytes;
         if (buffer[contentEnd] != '\r' || buffer[contentEnd + 1] != '\n') {
             return Optional.of(protocolError("an argument does not end where its length says"));
+        }
+        if (pieces != null) {
+            return handOver(pieces);
         }
         boolean keepsBuffer = !isBorrowed && buffer.length - bulkBytes < bulkBytes / 4;
         if (!isSkipping) {
@@ -261,6 +291,39 @@ public final class CommandDecoder {
         if (keepsBuffer) {
             shrink();
         }
+        return Optional.empty();
+    }
+
+    /** Moves what has arrived of the argument out of the buffer, unless that would be a small piece. */
+    private void takeAvailable() {
+        int count = Math.min(end - start, bulkBytes);
+        if (pieces != null) {
+            if (count == 0 || count < Math.min(bulkBytes, MAX_LINE_BYTES / 2)) {
+                return;
+            }
+            pieces.add(Bytes.copyOf(buffer, start, count));
+            frameBytes += count;
+        }
+        start += count;
+        scanned = start;
+        bulkBytes -= count;
+    }
+
+    private Optional<Decoded> handOver(List<Bytes> complete) {
+        start += 2;
+        scanned = start;
+        bulkBytes = NO_LINE;
+        pieces = List.of();
+        isJoining = true;
+        return Optional.of(new Decoded.Pieces(complete));
+    }
+
+    private Optional<Decoded> endOfPieces() {
+        if (isJoining) {
+            return Optional.of(NEEDS_MORE);
+        }
+        pieces = null;
+        argumentsLeft--;
         return Optional.empty();
     }
 
@@ -292,6 +355,9 @@ public final class CommandDecoder {
             return Optional.of(protocolError("invalid bulk length"));
         }
         bulkBytes = length;
+        if (length > MAX_BUFFERED_BULK_BYTES && !isSkipping) {
+            pieces = new ArrayList<>();
+        }
         start = lineEnd + 1;
         scanned = start;
         return Optional.empty();
@@ -346,6 +412,7 @@ public final class CommandDecoder {
     private Decoded protocolError(String reason) {
         start = end;
         args.clear();
+        pieces = null;
         frameBytes = 0;
         return new Decoded.Malformed("Protocol error: " + reason);
     }

@@ -13,6 +13,7 @@ import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.replica.state.LongTask;
 import io.quorate.core.worker.WorkerCore;
+import io.quorate.server.config.MemoryBudget;
 import io.quorate.server.redis.peers.SharedScripts.Killed;
 import io.quorate.server.threads.BackgroundThreads;
 import io.quorate.server.wiring.Clock;
@@ -53,8 +54,7 @@ public final class LongTaskRunner {
     private static final int MAX_CHANNELS = 4_096;
 
     /** The workers of a process share it, as they share the heap. */
-    private static final AtomicLong FREE_BYTES =
-            new AtomicLong(Runtime.getRuntime().maxMemory() / 3);
+    private static final AtomicLong FREE_BYTES = new AtomicLong(MemoryBudget.LONG_REQUEST_BYTES);
 
     private final KeyValueStore store;
     private final StoreExecutor.Core core;
@@ -245,6 +245,16 @@ public final class LongTaskRunner {
         @Override
         public int chunkStringsAboveBytes() {
             return onLoop.chunkStringsAboveBytes();
+        }
+
+        @Override
+        public int maxArgumentBytes() {
+            return onLoop.maxArgumentBytes();
+        }
+
+        @Override
+        public long maxMessageBytes() {
+            return onLoop.maxMessageBytes();
         }
 
         @Override

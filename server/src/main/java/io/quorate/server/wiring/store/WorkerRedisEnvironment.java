@@ -16,6 +16,7 @@ import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.ScriptEngine;
+import io.quorate.server.config.MemoryBudget;
 import io.quorate.server.redis.ServerCalls;
 import io.quorate.server.redis.execution.SharedState;
 import io.quorate.server.redis.peers.ScanPositions.Position;
@@ -59,6 +60,7 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
     private final Counters counters;
     private final WorkerRedisConfig config;
     private final ServerCalls serverCalls;
+    private final long maxMessageBytes;
 
     public WorkerRedisEnvironment(
             KeyValueStore store,
@@ -66,7 +68,9 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
             SharedState shared,
             Counters counters,
             WorkerRedisConfig config,
-            Supplier<ClusterMap> map) {
+            Supplier<ClusterMap> map,
+            long maxMessageBytes) {
+        this.maxMessageBytes = maxMessageBytes;
         this.config = config;
         this.serverCalls = new ServerCalls(shared.subscriptions().counts(), map, Release.SOFTWARE.version());
         this.sharedScripts = shared.scripts();
@@ -187,6 +191,16 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
     @Override
     public int chunkStringsAboveBytes() {
         return acceptsCollections() ? config.chunkStringsAboveBytes() : Limits.MAX_VALUE_BYTES;
+    }
+
+    @Override
+    public int maxArgumentBytes() {
+        return MemoryBudget.MAX_ARGUMENT_BYTES;
+    }
+
+    @Override
+    public long maxMessageBytes() {
+        return maxMessageBytes;
     }
 
     @Override

@@ -1,8 +1,10 @@
 package io.quorate.server.wiring.worker;
 
+import io.quorate.api.Limits;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.ClientMemory;
 import io.quorate.core.replica.rules.WorkerSettings;
+import io.quorate.server.config.MemoryBudget;
 import io.quorate.server.config.Setting;
 import io.quorate.server.http.exchange.HttpSettings;
 import io.quorate.server.http.outgoing.ScanPositionClient;
@@ -25,10 +27,32 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 
 /** A worker's HTTP server and its optional Redis server. */
 final class ClientServers {
     private static final int HEAP_DIVISOR = 10;
+
+    /** The workers and loops of a process share it, as they share the heap. */
+    private static final ClientMemory.Reserve RESERVE = new ClientMemory.Reserve() {
+        private final Semaphore permit = new Semaphore(1);
+
+        @Override
+        public long requestBytes() {
+            // The margin is for the key and the other arguments.
+            return MemoryBudget.AFFORDABLE_VALUE_BYTES + 2L * Limits.MAX_VALUE_BYTES;
+        }
+
+        @Override
+        public boolean tryAcquire() {
+            return permit.tryAcquire();
+        }
+
+        @Override
+        public void release() {
+            permit.release();
+        }
+    };
 
     private final WorkerHttp http;
     private final Optional<WorkerRedis> redis;
@@ -49,8 +73,10 @@ final class ClientServers {
             AccessService access,
             SharedState shared) {
         this.service = service;
-        this.memory =
-                new ClientMemory(clientMemoryBytes(options), (millis, step) -> vertx.setTimer(millis, _ -> step.run()));
+        this.memory = new ClientMemory(
+                clientMemoryBytes(options),
+                options.settings().isGiven(Setting.CLIENT_MEMORY) ? ClientMemory.Reserve.NONE : RESERVE,
+                (millis, step) -> vertx.setTimer(millis, _ -> step.run()));
         this.migrations = shared.migrations();
         this.pubSub = shared.subscriptions().metrics();
         HttpSettings settings = HttpSettings.of(options.host(), options.httpPort())

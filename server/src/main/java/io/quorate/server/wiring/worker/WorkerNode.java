@@ -11,6 +11,7 @@ import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.rules.WorkerSettings;
+import io.quorate.core.watch.MessageAssembler;
 import io.quorate.core.wire.MessageCodecV1;
 import io.quorate.core.worker.HealthMonitor;
 import io.quorate.core.worker.WorkerCore;
@@ -225,11 +226,17 @@ public final class WorkerNode {
     private Future<ClientServers.Bound> startServers(WorkerInstrumentation instrumentation, PeerLinks opened) {
         LocalWorkerService service = new LocalWorkerService(
                 loop, store, disk::identity, health, secure, authenticator, activity, monitor, Caller.ANONYMOUS);
-        SharedState shared = new RedisPeers(context, loop, opened)
-                .createState(id(), scripts, ClientServers.clientMemoryBytes(options) / 2);
+        long unsentBytes = ClientServers.clientMemoryBytes(options) / 2;
+        SharedState shared = new RedisPeers(context, loop, opened).createState(id(), scripts, unsentBytes);
         events.attach(shared.peers());
         var environment = new WorkerRedisEnvironment(
-                disk.store(), authenticator, shared, redisCounters, health.redis(), service::map);
+                disk.store(),
+                authenticator,
+                shared,
+                redisCounters,
+                health.redis(),
+                service::map,
+                MessageAssembler.maxMessageBytes(unsentBytes));
         loop.core().attach(environment);
         store.tasks.attach(environment);
         ClientServers created = new ClientServers(

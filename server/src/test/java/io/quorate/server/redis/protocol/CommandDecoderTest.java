@@ -3,12 +3,14 @@ package io.quorate.server.redis.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.collection.BytePacker;
 import io.quorate.core.redis.Arguments;
 import io.quorate.server.redis.protocol.CommandDecoder.Decoded;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -113,6 +115,34 @@ class CommandDecoderTest {
         }
 
         assertThat(names).containsExactly("BCD", "", "F", "");
+    }
+
+    @Test
+    void aLargeArgumentArrivesInPiecesThatTheCallerJoins() {
+        byte[] value = new byte[17 << 20];
+        new Random(1).nextBytes(value);
+        byte[] sent = BytePacker.join(List.of(
+                        Bytes.utf8("*3\r\n$1\r\nS\r\n$" + value.length + "\r\n"),
+                        Bytes.wrap(value),
+                        Bytes.utf8("\r\n$1\r\nx\r\nPING\r\n")))
+                .toArray();
+        CommandDecoder decoder = new CommandDecoder(Integer.MAX_VALUE);
+        Decoded last = decoder.next();
+        for (int at = 0; at < sent.length; at += 10_007) {
+            assertThat(last).isInstanceOf(Decoded.NeedsMore.class);
+            add(decoder, Arrays.copyOfRange(sent, at, Math.min(sent.length, at + 10_007)));
+            last = decoder.next();
+        }
+        assertThat(last).isInstanceOf(Decoded.Pieces.class);
+        assertThat(decoder.bufferedBytes()).isGreaterThan(value.length);
+        assertThat(decoder.next()).isInstanceOf(Decoded.NeedsMore.class);
+
+        decoder.joined(BytePacker.join(((Decoded.Pieces) last).pieces()));
+        List<Bytes> command = ((Decoded.Complete) decoder.next()).command().argv();
+        assertThat(command.equals(List.of(Bytes.utf8("S"), Bytes.wrap(value), Bytes.utf8("x"))))
+                .isTrue();
+        assertThat(words(all(decoder))).containsExactly(List.of("PING"));
+        assertThat(decoder.bufferedBytes()).isZero();
     }
 
     private static CommandDecoder whole(String text) {
