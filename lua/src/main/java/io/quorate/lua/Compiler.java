@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.luaj.vm2.Lua;
 import org.luaj.vm2.LuaValue;
 import org.luaj.vm2.compiler.LuaC;
 
@@ -28,11 +29,30 @@ import org.luaj.vm2.compiler.LuaC;
  */
 final class Compiler extends InputStream {
 
-    /** The limit of a script's tokens. A token counts once more for each function around it, as name resolution does. */
-    static final int MAX_TOKENS = 50_000;
+    /**
+     * The limits of a script.
+     *
+     * @param tokens each counts once more for each function around it, as name resolution does
+     * @param branches the uses of {@code and}, {@code or}, {@code elseif} and {@code break}, each of which extends a list of jumps
+     */
+    record Bounds(int tokens, int branches) {
+        static final Bounds ON_LOOP = new Bounds(50_000, 2_000);
+        static final Bounds LONG_REQUEST = new Bounds(1_000_000, 20_000);
+    }
 
-    /** The limit of {@code and}, {@code or}, {@code elseif} and {@code break}, each of which extends a list of jumps. */
-    static final int MAX_BRANCHES = 2_000;
+    /** A script exceeds its {@link Bounds}, or the work for its numbers. */
+    static final class OutOfBounds extends Exception {
+        OutOfBounds(String message) {
+            super(message, null, false, false);
+        }
+
+        CommandException error() {
+            return CommandException.limit(String.valueOf(getMessage()));
+        }
+    }
+
+    /** An instruction can address no more constants, and LuaJ does not check that. It adds nil and the booleans. */
+    private static final int MAX_LITERALS = Lua.MAXARG_Bx - 8;
 
     /** The limit of the commas in unfinished lists other than table constructors. */
     private static final int MAX_COMMAS = 300;
@@ -65,6 +85,7 @@ final class Compiler extends InputStream {
     private record Scope(String opener, int commas, int functions) {}
 
     private final Lexer lexer;
+    private final Bounds bounds;
     private final String chunk;
     private final boolean mentionsArg;
     private final List<Object> literals = new ArrayList<>();
@@ -81,20 +102,25 @@ final class Compiler extends InputStream {
     private int functions;
     private boolean isInParameters;
     private boolean isTooLarge;
+    private boolean isOutOfBounds;
 
-    private Compiler(String source, String chunk, Meter meter) {
+    private Compiler(String source, String chunk, Meter meter, Bounds bounds) {
+        this.bounds = bounds;
         this.lexer = new Lexer(source, chunk, meter);
         this.chunk = chunk;
         this.mentionsArg = MENTIONS_ARG.matcher(source).find();
     }
 
-    static Bytecode compile(String source) throws CommandException {
-        Compiler compiler = new Compiler(source, "user_script", new Meter(new Budget(), 0));
+    static Bytecode compile(String source, Bounds bounds, Budget budget) throws CommandException, OutOfBounds {
+        Compiler compiler = new Compiler(source, "user_script", new Meter(budget, 0), bounds);
         try {
             return compiler.compile();
         } catch (LuaError error) {
             String message = "ERR Error compiling script (new function): "
                     + Values.toLine(error.value().toString());
+            if (compiler.isOutOfBounds) {
+                throw new OutOfBounds(message);
+            }
             throw compiler.isTooLarge ? CommandException.limit(message) : new CommandException(message);
         }
     }
@@ -103,7 +129,7 @@ final class Compiler extends InputStream {
     static Bytecode compile(String source, String chunk, Meter meter) {
         meter.charge(CHUNK_WORK + 2L * source.length());
         meter.allocateString(source.length());
-        Compiler compiler = new Compiler(source, chunk, meter);
+        Compiler compiler = new Compiler(source, chunk, meter, Bounds.ON_LOOP);
         try {
             return compiler.compile();
         } catch (LuaError error) {
@@ -120,7 +146,7 @@ final class Compiler extends InputStream {
         } catch (org.luaj.vm2.LuaError error) {
             throw lexer.error(reword(String.valueOf(error.getMessage())), token.text());
         } catch (Meter.Exceeded _) {
-            throw tooLarge("script has too many numbers");
+            throw outOfBounds("script has too many numbers");
         } catch (LuaError error) {
             throw error;
         } catch (IOException | RuntimeException _) {
@@ -132,6 +158,11 @@ final class Compiler extends InputStream {
     private LuaError tooLarge(String message) {
         isTooLarge = true;
         return lexer.error(message, token.text());
+    }
+
+    private LuaError outOfBounds(String message) {
+        isOutOfBounds = true;
+        return tooLarge(message);
     }
 
     private String reword(String message) {
@@ -236,11 +267,14 @@ final class Compiler extends InputStream {
             }
             default -> {}
         }
-        if (tokens > MAX_TOKENS) {
-            throw tooLarge("script has more than " + MAX_TOKENS + " tokens");
+        if (tokens > bounds.tokens()) {
+            throw outOfBounds("script has more than " + bounds.tokens() + " tokens");
         }
-        if (branches > MAX_BRANCHES) {
-            throw tooLarge("script has more than " + MAX_BRANCHES + " uses of and, or, elseif and break");
+        if (branches > bounds.branches()) {
+            throw outOfBounds("script has more than " + bounds.branches() + " uses of and, or, elseif and break");
+        }
+        if (literals.size() > MAX_LITERALS) {
+            throw tooLarge("script has more than " + MAX_LITERALS + " different names and literals");
         }
         if (commas > MAX_COMMAS) {
             throw tooLarge("function or expression too complex");

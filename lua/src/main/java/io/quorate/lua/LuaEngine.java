@@ -20,8 +20,8 @@ public final class LuaEngine implements ScriptEngine {
 
     static final int MAX_CACHED_SCRIPTS = 4_096;
 
-    /** The limit of the cached sources. */
-    static final long MAX_CACHED_BYTES = 4L << 20;
+    /** The limit of the cached sources. The scripts that are {@linkplain #keep kept} have both limits again. */
+    static final long MAX_CACHED_BYTES = 2L * LargeScript.MAX_SOURCE_BYTES;
 
     /** The least recently used script is first. */
     private final LinkedHashMap<Bytes, Program> bySha1 = new LinkedHashMap<>(16, 0.75f, true);
@@ -29,15 +29,18 @@ public final class LuaEngine implements ScriptEngine {
     /** Saves computing the SHA-1 for each EVAL. */
     private final Map<Bytes, Program> bySource = new HashMap<>();
 
+    private final LinkedHashMap<Bytes, Program> kept = new LinkedHashMap<>(16, 0.75f, true);
+
     private final Values.StringCache strings = new Values.StringCache();
     private long cachedBytes;
+    private long keptBytes;
     private volatile int cachedScripts;
 
     @Override
     public Program load(Bytes source) throws CommandException {
         Program program = bySource.get(source);
         if (program == null) {
-            program = Script.compile(source, strings);
+            program = Script.load(source, strings);
             bySource.put(source, program);
             cachedBytes += source.length();
         }
@@ -52,15 +55,27 @@ public final class LuaEngine implements ScriptEngine {
     }
 
     @Override
+    public void keep(Program program) {
+        keptBytes +=
+                kept.put(program.sha1(), program) == null ? program.source().length() : 0;
+        while (kept.size() > MAX_CACHED_SCRIPTS || keptBytes > MAX_CACHED_BYTES) {
+            keptBytes -= kept.pollFirstEntry().getValue().source().length();
+        }
+    }
+
+    @Override
     public Optional<Program> find(Bytes sha1) {
-        return Optional.ofNullable(bySha1.get(sha1));
+        Program cached = bySha1.get(sha1);
+        return Optional.ofNullable(cached != null ? cached : kept.get(sha1));
     }
 
     @Override
     public void flush() {
         bySha1.clear();
         bySource.clear();
+        kept.clear();
         cachedBytes = 0;
+        keptBytes = 0;
         cachedScripts = 0;
     }
 

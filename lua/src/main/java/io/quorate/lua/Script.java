@@ -20,13 +20,29 @@ record Script(
         Values.StringCache strings)
         implements ScriptEngine.Program {
 
+    /** The limit of what is compiled on the event loop. */
     static final int MAX_SOURCE_BYTES = 256 << 10;
 
-    static Script compile(Bytes source, Values.StringCache strings) throws CommandException {
-        if (source.length() > MAX_SOURCE_BYTES) {
-            throw CommandException.limit(
-                    "ERR the script has more than " + MAX_SOURCE_BYTES + " bytes: pass data in ARGV instead");
+    /** Compiles a script if that is quick, and otherwise returns a {@link LargeScript}. */
+    static ScriptEngine.Program load(Bytes source, Values.StringCache strings) throws CommandException {
+        String tooLarge = "ERR the library has more than " + MAX_SOURCE_BYTES + " bytes: divide it into several";
+        if (source.length() <= MAX_SOURCE_BYTES) {
+            try {
+                return compile(source, strings, Compiler.Bounds.ON_LOOP, new Budget());
+            } catch (Compiler.OutOfBounds exceeded) {
+                tooLarge = exceeded.error().reply().text();
+            }
         }
+        // Every worker has to know the functions of a library.
+        String start = Values.fromBytes(source.view(0, Math.min(source.length(), MAX_SOURCE_BYTES)));
+        if (start.startsWith("#!") && start.lines().findFirst().orElse("").contains("name=")) {
+            throw CommandException.limit(tooLarge);
+        }
+        return new LargeScript(source, strings);
+    }
+
+    static Script compile(Bytes source, Values.StringCache strings, Compiler.Bounds bounds, Budget budget)
+            throws CommandException, Compiler.OutOfBounds {
         String text = Values.fromBytes(source);
         int bodyStart = text.startsWith("#!") ? text.indexOf('\n') : 0;
         if (bodyStart < 0) {
@@ -39,7 +55,7 @@ record Script(
                 && words.getFirst().equalsIgnoreCase("#!lua")
                 && words.getLast().startsWith("name=");
         List<String> flags = bodyStart > 0 && !isLibrary ? flags(words) : List.of();
-        Bytecode bytecode = Compiler.compile(text.substring(bodyStart));
+        Bytecode bytecode = Compiler.compile(text.substring(bodyStart), bounds, budget);
         return new Script(
                 sha1,
                 source,

@@ -23,7 +23,7 @@ final class FakeHost implements ScriptEngine.Host {
 
     final Map<Bytes, Bytes> data = new HashMap<>();
     int randomSeed;
-    private final Budget budget = new Budget();
+    Budget budget = new Budget();
     private boolean mayWrite = true;
 
     /** Runs a script with the key {@code k} and the arguments {@code a} and {@code 12}, and describes its reply. */

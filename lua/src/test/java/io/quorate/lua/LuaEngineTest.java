@@ -73,6 +73,18 @@ class LuaEngineTest {
     }
 
     @Test
+    void generatedScriptsDoNotEvictOneThatIsKept() throws CommandException {
+        Program kept = load("return 'a'");
+        engine.keep(kept);
+        for (int count = 0; count <= LuaEngine.MAX_CACHED_SCRIPTS; count++) {
+            load("return " + count);
+        }
+        assertThat(engine.find(kept.sha1())).isPresent();
+        engine.flush();
+        assertThat(engine.find(kept.sha1())).isEmpty();
+    }
+
+    @Test
     void theCachedSourcesAreLimitedInSize() throws CommandException {
         List<Program> programs = new ArrayList<>();
         for (int count = 0; count <= LuaEngine.MAX_CACHED_BYTES / Script.MAX_SOURCE_BYTES; count++) {

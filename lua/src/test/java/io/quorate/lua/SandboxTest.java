@@ -156,12 +156,12 @@ class SandboxTest {
     @Test
     void compilationIsBounded() throws Exception {
         Map<String, String> problems = Map.of(
-                " ".repeat(Script.MAX_SOURCE_BYTES + 1),
+                " ".repeat(LargeScript.MAX_SOURCE_BYTES + 1),
                 "the script has more than",
-                ";".repeat(Compiler.MAX_TOKENS + 1),
-                "tokens",
-                "return " + "x or ".repeat(Compiler.MAX_BRANCHES + 1) + "x",
-                "uses of and, or",
+                ";".repeat(Compiler.Bounds.ON_LOOP.tokens() + 1),
+                "too large",
+                "return " + "x or ".repeat(Compiler.Bounds.ON_LOOP.branches() + 1) + "x",
+                "too large",
                 "local a " + "a,".repeat(10_000) + "a = 1",
                 "too complex",
                 "return " + "(".repeat(10_000),
@@ -169,7 +169,7 @@ class SandboxTest {
                 numbered(201, index -> "local a" + index + " "),
                 "200 local variables",
                 "return {" + "5e-324,".repeat(10_000) + "}",
-                "too many numbers",
+                "too large",
                 "\033Lua",
                 "unexpected symbol near 'char(27)'");
         for (var problem : problems.entrySet()) {

@@ -227,6 +227,18 @@ public final class Budget {
         return true;
     }
 
+    /**
+     * Returns whether a script may run that only a long request compiles. An atomic command that cannot become long never
+     * may, so that its result does not depend on earlier ones.
+     */
+    public boolean admitLargeScript(boolean isCompiled) {
+        if (allowance == null && !(isCompiled && hasThresholds)) {
+            exceed("the script is too large for keys that span partitions: give them the same hash tag, or use one of"
+                    + " the databases 1 to 255");
+        }
+        return exceeded == null;
+    }
+
     /** Whether a total is within its limit, for work that can be left out. No threshold applies. */
     boolean allows(Usage usage, long total) {
         return fits(total, usage.max);

@@ -20,6 +20,11 @@ public interface ScriptEngine {
 
         Bytes source();
 
+        /** Whether only a long request compiles it, which a leader of release 0.5.0 does not do. */
+        default boolean isLarge() {
+            return false;
+        }
+
         /** Present if the source is a library. The first argument of a run then names the function to call. */
         default Optional<Library> library() {
             return Optional.empty();
@@ -61,6 +66,9 @@ public interface ScriptEngine {
 
     /** Compiles a script unless it is cached, and caches it. */
     Program load(Bytes source) throws CommandException;
+
+    /** Keeps a script of SCRIPT LOAD, whose client may never send it again, apart from those that come and go with EVAL. */
+    void keep(Program program);
 
     /** Returns a cached script. */
     Optional<Program> find(Bytes sha1);

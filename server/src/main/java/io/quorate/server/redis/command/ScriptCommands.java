@@ -64,6 +64,9 @@ final class ScriptCommands {
             throw new CommandException("ERR Unknown lua shebang option: name="
                     + program.library().get().name());
         }
+        if (program.isLarge() && !client.cluster().acceptsLargeScripts()) {
+            throw CommandException.limit("ERR the script is too large until every node runs release 0.6.0");
+        }
         return program;
     }
 
@@ -131,6 +134,7 @@ final class ScriptCommands {
         return switch (subcommand) {
             case "LOAD" -> {
                 ScriptEngine.Program program = compile(arguments.at(2), client);
+                scripts.engine().keep(program);
                 yield Prepared.deferredReply(
                         callback -> scripts.share(program, () -> callback.accept(new Reply.Bulk(program.sha1()))));
             }

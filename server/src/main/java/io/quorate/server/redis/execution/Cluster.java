@@ -118,6 +118,10 @@ public final class Cluster {
                 : Math.min(settings.maxValueBytes(), Limits.MAX_VALUE_BYTES);
     }
 
+    public boolean acceptsLargeScripts() {
+        return service.level() >= FeatureLevel.V0_6;
+    }
+
     /** Rejects a value that a leader with the same heap would reject. */
     public void checkLength(int length) throws CommandException {
         Errors.checkSetting(length, maxValueBytes());
