@@ -133,7 +133,7 @@ public final class TransactionPlan {
         return fits(keys, uses.size(), Math.max(requestBytes, keyBytes))
                 ? Optional.empty()
                 : Optional.of(
-                        "a transaction across partitions has at most %d keys, %d partitions and %d bytes, and this one has %d, %d and %d"
+                        "a transaction across partitions has at most %d keys, %d partitions and %d bytes, and this one has %d, %d and %d: divide it, give its keys the same hash tag, or use one of the Redis databases 1 to 255"
                                 .formatted(
                                         MAX_KEYS,
                                         MAX_PARTITIONS,
