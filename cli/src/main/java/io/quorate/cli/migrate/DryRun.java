@@ -205,8 +205,13 @@ public final class DryRun {
                         false,
                         key,
                         database.getKey(),
-                        "takes %,d bytes. A value or element of more than %,d bytes cannot be written"
-                                .formatted(size, maxBytes));
+                        "takes %,d bytes. A value or element of more than %,d bytes cannot be written%s"
+                                .formatted(
+                                        size,
+                                        maxBytes,
+                                        maxBytes < Limits.MAX_LARGE_VALUE_BYTES
+                                                ? ""
+                                                : " unless the workers' heap is twelve times as large"));
             } else if (size <= MAX_SAMPLE_BYTES && sampledTypes.add(type)) {
                 samples.add(key);
             }
