@@ -15,7 +15,7 @@ const MODES = {
 };
 
 /**
- * @typedef {{ security: string, roles: Record<string, string[]>, users: Record<string, { roles: string[], password: boolean }>,
+ * @typedef {{ security: string, roles: Record<string, string[]>, users: Record<string, { roles: string[], password: boolean, oldPassword?: boolean }>,
  *   tokens: Record<string, { user: string, ends: string }> }} Access
  */
 
@@ -40,8 +40,8 @@ function Users({ access: { users, tokens } }) {
   return html`<${Card} title="Users" aside=${html`<p class="hint">Change them with <code>quorate user</code></p>`}>
     ${Object.keys(users).length === 0 ? html`<p class="muted">There are no users.</p>` : html`
       <${Table} label="Users" columns=${["User", "Roles", "Password", "Tokens and console logins"]}>
-        ${Object.entries(users).map(([name, { roles, password }]) => html`<tr>
-          <th scope="row">${name}</th><td>${roles.join(", ") || "none"}</td><td>${password ? "set" : "none"}</td><td>${tokensOf(name)}</td>
+        ${Object.entries(users).map(([name, { roles, password, oldPassword }]) => html`<tr>
+          <th scope="row">${name}</th><td>${roles.join(", ") || "none"}</td><td>${oldPassword ? "current and old" : password ? "set" : "none"}</td><td>${tokensOf(name)}</td>
         </tr>`)}
       <//>`}
   <//>`;

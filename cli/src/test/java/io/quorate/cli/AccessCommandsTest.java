@@ -112,6 +112,21 @@ class AccessCommandsTest {
     }
 
     @Test
+    void aRotationRetainsAndThenDiscardsAPassword() throws IOException {
+        String file = Files.writeString(directory.resolve("password"), "new").toString();
+        response = ACCESS.replace("\"password\":true", "\"password\":true,\"oldPassword\":true");
+
+        assertThat(run("user", "set", "alice", "--retain-current-password", "--password-file", file))
+                .isZero();
+        assertThat(requests.getLast()).endsWith("{\"password\":\"new\",\"retainCurrentPassword\":true}");
+        assertThat(run("user", "list")).isZero();
+        assertThat(command.printed.toString()).contains("alice --discard-old-password", "current and old");
+
+        assertThat(run("user", "set", "alice", "--discard-old-password")).isZero();
+        assertThat(requests.getLast()).isEqualTo("PUT /admin/users/alice {\"discardOldPassword\":true}");
+    }
+
+    @Test
     void rolesAndTokensAreCreatedAndDeleted() {
         assertThat(run("role", "set", "app", "read:", "monitor")).isZero();
         assertThat(requests).containsExactly("PUT /admin/roles/app {\"grants\":[\"read:\",\"monitor\"]}");

@@ -40,6 +40,7 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** Role-based access control on a cluster that requires authentication. */
@@ -303,12 +304,14 @@ class AccessIT {
 
             ask("DELETE", "/admin/users/leaver", "", admin);
 
-            await("it is refused").atMost(Duration.ofSeconds(5)).until(() -> {
+            await("its connection is closed").atMost(Duration.ofSeconds(5)).until(() -> {
                 try {
                     client.get("app/leaver");
                     return false;
-                } catch (JedisDataException refused) {
-                    return String.valueOf(refused.getMessage()).startsWith("NOPERM");
+                } catch (JedisDataException inFlight) {
+                    return false;
+                } catch (JedisConnectionException closed) {
+                    return true;
                 }
             });
         }

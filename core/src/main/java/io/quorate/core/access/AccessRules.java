@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The users, roles and tokens of a cluster. Passwords and tokens are stored only as hashes.
@@ -67,10 +68,43 @@ public record AccessRules(
         tokens = Collections.unmodifiableSortedMap(new TreeMap<>(tokens));
     }
 
-    /** @param password the password hash; empty if the user has no password */
-    public record User(String password, List<String> roles) {
+    /**
+     * @param password the password hash; empty if the user has no password
+     * @param oldPassword the hash of the previous password, which stays valid during a rotation; otherwise empty
+     */
+    public record User(String password, String oldPassword, List<String> roles) {
+        public static final User NEW = new User("", List.of());
+
         public User {
             roles = List.copyOf(roles);
+        }
+
+        public User(String password, List<String> roles) {
+            this(password, "", roles);
+        }
+
+        /** Returns the hashes of the valid passwords, the current one first. */
+        public List<String> passwords() {
+            return Stream.of(password, oldPassword)
+                    .filter(hash -> !hash.isEmpty())
+                    .toList();
+        }
+
+        public boolean hasPassword(String hash) {
+            return !hash.isEmpty() && (hash.equals(password) || hash.equals(oldPassword));
+        }
+
+        /** @param retainCurrent whether the current password becomes the old one; otherwise only the new one is valid */
+        public User withPassword(String hash, boolean retainCurrent) {
+            return retainCurrent && hash.equals(password) ? this : new User(hash, retainCurrent ? password : "", roles);
+        }
+
+        public User withoutOldPassword() {
+            return new User(password, roles);
+        }
+
+        public User withRoles(List<String> others) {
+            return new User(password, oldPassword, others);
         }
 
         /** Keeps the hash out of logs. */
@@ -120,12 +154,12 @@ public record AccessRules(
         return new AccessRules(version, security, updated, users, tokens);
     }
 
-    /** Adds or replaces a user. A password change ends the user's web UI sessions. */
+    /** Adds or replaces a user. The user's web UI sessions end if a password ceases to be valid. */
     public AccessRules withUser(String name, User user) {
         SortedMap<String, User> updated = new TreeMap<>(users);
         User before = updated.put(name, user);
         SortedMap<String, Token> remaining = new TreeMap<>(tokens);
-        if (before != null && !before.password().equals(user.password())) {
+        if (before != null && !user.passwords().containsAll(before.passwords())) {
             remaining.keySet().removeAll(webSessionsOf(name));
         }
         return new AccessRules(version, security, roles, updated, remaining);
@@ -225,6 +259,10 @@ public record AccessRules(
                 ? Optional.of("no administrator would remain: at least one user needs a password and a role with the"
                         + " admin grant")
                 : Optional.empty();
+    }
+
+    public boolean hasOldPasswords() {
+        return users.values().stream().anyMatch(user -> !user.oldPassword().isEmpty());
     }
 
     /** Whether some user has both a password and the admin grant. */

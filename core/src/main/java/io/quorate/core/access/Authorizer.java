@@ -32,10 +32,16 @@ public final class Authorizer {
                 : permissionsByUser.computeIfAbsent(caller.user(), _ -> rules.permissions(user));
     }
 
+    /** Whether the caller's user and credential still exist. An anonymous caller has neither. */
+    public boolean isAuthenticated(Caller caller, long nowMillis) {
+        User user = rules.users().get(caller.user());
+        return user != null && hasValidCredential(caller, user, nowMillis);
+    }
+
     /** Whether the password or token with which the caller authenticated is still valid. */
     private boolean hasValidCredential(Caller caller, User user, long nowMillis) {
         return caller.credentialHash().isEmpty()
-                || caller.credentialHash().equals(user.password())
+                || user.hasPassword(caller.credentialHash())
                 || rules.tokens().values().stream()
                         .anyMatch(token -> token.hash().equals(caller.credentialHash())
                                 && token.user().equals(caller.user())

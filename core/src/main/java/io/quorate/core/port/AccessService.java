@@ -35,6 +35,14 @@ public interface AccessService {
     /** Returns the caller's current permissions. */
     Permissions of(Caller caller);
 
+    /** Whether the caller has to authenticate, for the first time or because its credential is no longer valid. */
+    default boolean needsAuthentication(Caller caller) {
+        return false;
+    }
+
+    /** Runs the listener after each change of the rules. */
+    default void onRulesChanged(Runnable listener) {}
+
     /**
      * Verifies credentials.
      *

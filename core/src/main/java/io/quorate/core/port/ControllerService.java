@@ -89,8 +89,12 @@ public interface ControllerService {
      */
     void access(UnaryOperator<AccessRules> change, Consumer<Optional<String>> callback);
 
-    /** Hashes a password off the event loop. */
-    void hash(String password, Consumer<String> callback);
+    /**
+     * Hashes a password off the event loop.
+     *
+     * @param known hashes to reuse if one belongs to the password, so that setting it again closes no connection
+     */
+    void hash(String password, List<String> known, Consumer<String> callback);
 
     /** Generates a random token. */
     NewToken newToken();

@@ -71,6 +71,21 @@ class AccessScenarioTest {
     }
 
     @Test
+    void anOldPasswordIsRetainedOnlyWhenEveryNodeCanReadIt() {
+        AccessRules rotating = FIRST.withUser("root", new User("new", "h", List.of("admin")));
+        TestCluster cluster = TestCluster.withOldData(3, 3, 2);
+        Software previous = new Software("1", FeatureLevel.V0_5, true);
+        cluster.workers.values().forEach(worker -> worker.software = previous);
+        cluster.run(1_000);
+        cluster.input(new ControllerInput.ControllersProbed(new TreeMap<>(Map.of("c1", CERTIFIED))));
+        assertThat(cluster.run(1_000).access(FIRST)).isEmpty();
+
+        assertThat(cluster.access(rotating.succeeding(FIRST)))
+                .hasValueSatisfying(reason -> assertThat(reason).contains("older release"));
+        assertThat(upgraded().access(rotating)).isEmpty();
+    }
+
+    @Test
     void securityIsNotRequiredWhileAWorkerIsUnreachable() {
         TestCluster cluster = upgraded();
         cluster.access(FIRST);

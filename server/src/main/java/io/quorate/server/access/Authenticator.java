@@ -12,6 +12,8 @@ import io.quorate.core.access.Security;
 import io.quorate.core.port.AccessService;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -37,6 +39,7 @@ public final class Authenticator implements AccessService {
     private static final String DEFAULT_USER = "default";
 
     private final Authorizer access = new Authorizer();
+    private final List<Runnable> listeners = new ArrayList<>();
     private final PasswordVerifier passwords;
     private final AuditLog audit;
     private final LongSupplier millis;
@@ -48,7 +51,7 @@ public final class Authenticator implements AccessService {
     public static Authenticator on(Vertx vertx, Context loop, AuditLog audit, String host) {
         return new Authenticator(
                 new PasswordVerifier(
-                        task -> loop.runOnContext(_ -> task.run()),
+                        PasswordVerifier.Hasher.inBackground(task -> loop.runOnContext(_ -> task.run())),
                         (delayMillis, task) -> vertx.setTimer(delayMillis, _ -> task.run()),
                         System::nanoTime),
                 audit,
@@ -75,6 +78,12 @@ public final class Authenticator implements AccessService {
 
     public void updateRules(AccessRules rules) {
         access.update(rules);
+        listeners.forEach(Runnable::run);
+    }
+
+    @Override
+    public void onRulesChanged(Runnable listener) {
+        listeners.add(listener);
     }
 
     /** Records that the cached rules are current, which keeps them valid for the given time. */
@@ -124,6 +133,11 @@ public final class Authenticator implements AccessService {
     }
 
     @Override
+    public boolean needsAuthentication(Caller caller) {
+        return hasValidRules() && !of(caller).allowsAnything() && !access.isAuthenticated(caller, millis.getAsLong());
+    }
+
+    @Override
     public void audit(String event, Caller caller, String what, String outcome) {
         if (AuditLog.isAttempt(event) && !of(caller).allowsAnything()) {
             audit.logUnauthenticated(event, caller, what, outcome);
@@ -170,7 +184,8 @@ public final class Authenticator implements AccessService {
     /** An unknown user name is not logged, because it may be a password typed into the wrong field. */
     private void audit(Credentials credentials, String source, AuthResult result) {
         if (result instanceof AuthResult.Authenticated(Caller known)) {
-            audit("sign-in", known, "", "right");
+            User user = access.rules().users().getOrDefault(known.user(), User.NEW);
+            audit("sign-in", known, known.credentialHash().equals(user.oldPassword()) ? "old password" : "", "right");
             return;
         }
         String user = access.rules().users().containsKey(credentials.user()) ? credentials.user() : "";
@@ -189,19 +204,11 @@ public final class Authenticator implements AccessService {
                     .orElseGet(AuthResult.InvalidCredentials::new));
             return;
         }
-        String hash = Optional.ofNullable(rules.users().get(credentials.user()))
-                .map(User::password)
-                .orElse("");
         passwords.check(
                 credentials,
-                hash,
+                rules.users().getOrDefault(credentials.user(), User.NEW).passwords(),
                 source,
-                result -> callback.accept(
-                        switch (result) {
-                            case VALID -> new AuthResult.Authenticated(new Caller(credentials.user(), hash, source));
-                            case INVALID -> new AuthResult.InvalidCredentials();
-                            case BUSY -> new AuthResult.Busy();
-                        }));
+                callback);
     }
 
     /** For compatibility, Redis clients may send any password for {@code default} while authentication is optional. */

@@ -6,6 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 
 /** Hashes of passwords and tokens. */
@@ -34,15 +37,24 @@ public final class Secrets {
         return OpenBSDBCrypt.generate(utf8, salt, COST);
     }
 
+    /** Returns the one of the known hashes that belongs to the password, or else a new hash. */
+    public static String hash(String password, List<String> known) {
+        return known.isEmpty() ? hash(password) : find(password, known).orElseGet(() -> hash(password));
+    }
+
     /**
-     * Whether the password matches the hash. An empty hash never matches but takes just as long.
+     * Returns the hash that the password matches. Without any hash, it takes as long as with one.
      *
-     * <p>A leading byte-order mark is ignored on both sides: stored hashes can include the mark of a password file, and
-     * clients that read such a file send it.
+     * <p>Clients often send all of a password file. So surrounding white space is ignored, and so is a leading byte-order
+     * mark, which a stored hash can include too.
      */
-    static boolean matches(String password, String hash) {
-        String other = password.startsWith(BYTE_ORDER_MARK) ? password.substring(1) : BYTE_ORDER_MARK + password;
-        return matchesExactly(password, hash) || matchesExactly(other, hash);
+    static Optional<String> find(String password, List<String> hashes) {
+        String otherMark = password.startsWith(BYTE_ORDER_MARK) ? password.substring(1) : BYTE_ORDER_MARK + password;
+        List<String> candidates = hashes.isEmpty() ? List.of("") : hashes;
+        return Stream.of(password, password.strip(), otherMark)
+                .distinct()
+                .flatMap(variant -> candidates.stream().filter(hash -> matchesExactly(variant, hash)))
+                .findFirst();
     }
 
     private static boolean matchesExactly(String password, String hash) {

@@ -81,6 +81,10 @@ final class CommandDispatcher {
         try {
             Permissions permissions = client.permissions();
             if (!permissions.allowsAnything() && !client.isAdmitted() && !ALLOWED_BEFORE_AUTH.contains(name)) {
+                if (client.checkRevoked()) {
+                    ended = true;
+                    return;
+                }
                 throw notAllowed(name);
             }
             if (spec == null) {

@@ -425,6 +425,7 @@ final class RedisConnection implements ClientMemory.Holder, SocketWriter.Listene
     /** Closes the connection if the client has stalled while sending, reading, or holding memory that others need. */
     void tick(long nowNanos) {
         deliveries.tick();
+        closeIfRevoked();
         if (!isConnected) {
             processInput();
         }
@@ -441,6 +442,12 @@ final class RedisConnection implements ClientMemory.Holder, SocketWriter.Listene
                 && nowNanos - stalledSinceNanos
                         > TimeUnit.MILLISECONDS.toNanos(shared.limits().stalledMillis())) {
             abort();
+        }
+    }
+
+    void closeIfRevoked() {
+        if (!closesWhenWritten && client.checkRevoked()) {
+            finish();
         }
     }
 

@@ -122,6 +122,7 @@ public final class WorkerRedis {
     public Future<Integer> start() {
         Promise<Integer> bound = Promise.promise();
         context.runOnContext(_ -> {
+            settings.access().onRulesChanged(() -> List.copyOf(connections).forEach(RedisConnection::closeIfRevoked));
             sweep();
             discover();
             Future<Integer> port = listen(settings);

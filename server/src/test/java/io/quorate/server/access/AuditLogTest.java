@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ObjIntConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,7 +55,7 @@ class AuditLogTest {
         try (AuditLog log = new AuditLog(file, AuditLog.Scope.ON)) {
             // No verification completes, so attempts beyond the queue limit fail immediately.
             Authenticator authenticator =
-                    new Authenticator(new PasswordVerifier(_ -> {}, (_, _) -> {}, () -> 0), log, () -> 0, "");
+                    new Authenticator(new PasswordVerifier((_, _, _) -> {}, (_, _) -> {}, () -> 0), log, () -> 0, "");
             authenticator.updateRules(AccessRules.NONE
                     .withUser("ann", new AccessRules.User("", List.of(AccessRules.ADMIN)))
                     .with(Security.REQUIRED));
@@ -75,6 +76,25 @@ class AuditLogTest {
                         AuditLog.MAX_UNAUTHENTICATED_PER_MINUTE, 2 * AuditLog.MAX_UNAUTHENTICATED_PER_MINUTE + 3);
         assertThat(lines.getFirst()).contains("\"event\":\"sign-in\"", "\"user\":\"ann\"");
         assertThat(lines.getLast()).contains("\"left-out\"");
+    }
+
+    @Test
+    void aSignInWithTheOldPasswordIsMarked() throws IOException {
+        Path file = directory.resolve("audit.log");
+        try (AuditLog log = new AuditLog(file, AuditLog.Scope.ON)) {
+            PasswordVerifier.Hasher plain = (password, _, callback) -> callback.accept(Optional.of(password));
+            Authenticator authenticator =
+                    new Authenticator(new PasswordVerifier(plain, (_, _) -> {}, () -> 0), log, () -> 0, "");
+            authenticator.updateRules(AccessRules.NONE
+                    .withUser("ann", new AccessRules.User("new", "old", List.of(AccessRules.ADMIN)))
+                    .with(Security.REQUIRED));
+            authenticator.authenticate(new Credentials("ann", "old"), "10.0.0.1", _ -> {});
+            authenticator.authenticate(new Credentials("ann", "new"), "10.0.0.2", _ -> {});
+        }
+
+        assertThat(Files.readAllLines(file))
+                .map(line -> line.contains("\"what\":\"old password\""))
+                .containsExactly(true, false);
     }
 
     @Test

@@ -38,7 +38,7 @@ class AuthenticatorTest {
     private long nowNanos;
     private final Authenticator authenticator = new Authenticator(
             new PasswordVerifier(
-                    loop::add,
+                    PasswordVerifier.Hasher.inBackground(loop::add),
                     (millis, step) -> {
                         pauses.add(millis);
                         nowNanos += TimeUnit.MILLISECONDS.toNanos(millis);
@@ -118,7 +118,7 @@ class AuthenticatorTest {
     void backoffAffectsOnlyTheFailingUserAndAddress() {
         authenticator.updateRules(RULES);
         for (int attempt = 0; attempt < 4; attempt++) {
-            signIn("ann", "wrong");
+            signIn("ann", "wrong" + attempt);
         }
         assertThat(pauses).hasSize(3).isSorted();
         assertThat(pauses.getLast()).isGreaterThan(200);
@@ -127,7 +127,7 @@ class AuthenticatorTest {
         signIn("bob", "right");
         assertThat(pauses).hasSize(3);
 
-        signIn("ann", "wrong");
+        signIn("ann", "another");
         assertThat(pauses).as("another user's correct password does not help").hasSize(4);
 
         signIn("ann", "right");
@@ -156,6 +156,41 @@ class AuthenticatorTest {
 
         authenticator.updateRules(RULES.withUser("ann", new User(Secrets.hash("other"), List.of())));
         assertThat(signIn("ann", "right")).isInstanceOf(AuthResult.InvalidCredentials.class);
+    }
+
+    @Test
+    void bothPasswordsAreValidDuringARotation() {
+        User rotating = new User(HASH, List.of()).withPassword(Secrets.hash("new"), true);
+        authenticator.updateRules(RULES.withUser("bob", rotating));
+        assertThat(List.of(signIn("bob", "right"), signIn("bob", "new")))
+                .allMatch(AuthResult.Authenticated.class::isInstance);
+
+        authenticator.updateRules(RULES.withUser("bob", rotating.withoutOldPassword()));
+        assertThat(signIn("bob", "right")).isInstanceOf(AuthResult.InvalidCredentials.class);
+        assertThat(signIn("bob", "new")).isInstanceOf(AuthResult.Authenticated.class);
+    }
+
+    @Test
+    void aPasswordThatWasRejectedBeforeItWasSetIsAccepted() {
+        authenticator.updateRules(RULES);
+        assertThat(signIn("bob", "new")).isInstanceOf(AuthResult.InvalidCredentials.class);
+
+        authenticator.updateRules(RULES.withUser("bob", new User(Secrets.hash("new"), List.of())));
+        assertThat(signIn("bob", "new")).isInstanceOf(AuthResult.Authenticated.class);
+    }
+
+    @Test
+    void aPasswordThatIsSetAgainKeepsItsHash() {
+        assertThat(Secrets.hash("right", List.of(HASH))).isEqualTo(HASH);
+        assertThat(Secrets.hash("other", List.of(HASH))).isNotEqualTo(HASH);
+    }
+
+    /** A pod that takes the password from a secret sends the newline that the controller has removed. */
+    @Test
+    void surroundingWhiteSpaceIsIgnored() {
+        authenticator.updateRules(RULES);
+
+        assertThat(signIn("ann", " right\n")).isInstanceOf(AuthResult.Authenticated.class);
     }
 
     @Test

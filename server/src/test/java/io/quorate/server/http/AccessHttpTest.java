@@ -458,6 +458,27 @@ class AccessHttpTest {
         }
     }
 
+    @Test
+    void aPasswordIsRotatedInTwoSteps() throws IOException {
+        String path = "/admin/users/bob";
+        String retain = "{\"password\":\"new\",\"retainCurrentPassword\":true}";
+        String discard = "{\"discardOldPassword\":true}";
+        assertThat(HttpFixture.putJson(controller, path, discard).text()).contains("does not exist");
+        HttpFixture.putJson(controller, path, "{\"password\":\"old\"}");
+        assertThat(HttpFixture.putJson(controller, path, "{\"retainCurrentPassword\":true}")
+                        .status())
+                .isEqualTo(400);
+
+        for (String body : List.of(retain, retain, "{\"roles\":[]}")) {
+            assertThat(HttpFixture.putJson(controller, path, body).text()).contains("\"oldPassword\":true");
+            assertThat(controllerService.rules.users())
+                    .containsEntry("bob", new User("hash of new", "hash of old", List.of()));
+        }
+
+        assertThat(HttpFixture.putJson(controller, path, discard).text()).doesNotContain("oldPassword");
+        assertThat(controllerService.rules.users()).containsEntry("bob", new User("hash of new", List.of()));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"p\\ufffdss", "p\\ud800ss", "p\\u0000ss"})
     void aPasswordThatWasDecodedWronglyCannotBeSet(String password) throws IOException {

@@ -105,7 +105,7 @@ final class FakeControllerService implements ControllerService {
     }
 
     @Override
-    public void hash(String password, Consumer<String> callback) {
+    public void hash(String password, List<String> known, Consumer<String> callback) {
         callback.accept("hash of " + password);
     }
 

@@ -4,6 +4,7 @@ import static io.quorate.server.http.HttpFixture.sendBody;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.access.AccessRules;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.message.Heartbeat;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -42,6 +44,26 @@ class HeartbeatHttpTest {
     private final HttpFixture fixture = new HttpFixture();
     private final FakeControllerService controller = new FakeControllerService();
     private final int port = fixture.controller(controller);
+
+    @Test
+    void anOldPasswordIsSentOnlyIfThereIsOne() {
+        var rules = ClusterSamples.access().withUser("bob", new AccessRules.User("new", "old", List.of()));
+        var response = new HeartbeatResponse.Accepted(
+                new UUID(1, 2),
+                1,
+                false,
+                Optional.empty(),
+                Optional.of(rules),
+                7,
+                Optional.empty(),
+                false,
+                RedisConfig.NONE);
+
+        assertThat(HeartbeatJson.write(response).asUtf8().orElseThrow())
+                .contains("\"ann\":{\"password\":\"hash\",\"roles\":[\"admin\"]}")
+                .contains("\"bob\":{\"password\":\"new\",\"oldPassword\":\"old\",\"roles\":[]}");
+        assertThat(HeartbeatJson.readResponse(HeartbeatJson.write(response))).contains(response);
+    }
 
     @AfterEach
     void close() {

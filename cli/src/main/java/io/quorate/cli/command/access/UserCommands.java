@@ -32,9 +32,15 @@ public final class UserCommands extends CommandGroup {
         protected void run(AdminClient admin, Output out) throws RequestFailedException {
             Map<String, Access.User> users = admin.access().users();
             Table table = new Table("USER", "ROLES", "PASSWORD");
-            users.forEach(
-                    (name, user) -> table.row(name, RoleCommands.listed(user.roles()), user.password() ? "yes" : "no"));
+            users.forEach((name, user) -> table.row(name, RoleCommands.listed(user.roles()), passwords(user)));
             out.print(table.toString(), users);
+        }
+
+        private static String passwords(Access.User user) {
+            if (user.oldPassword().orElse(false)) {
+                return "current and old";
+            }
+            return user.password() ? "yes" : "no";
         }
     }
 
@@ -42,7 +48,7 @@ public final class UserCommands extends CommandGroup {
             name = "set",
             description = {
                 "Creates a user, or changes a user's password or roles.",
-                "Prompts for a password if the user is new or no --role is given. --role replaces all roles."
+                "Prompts for a password unless the user exists and --role or --discard-old-password is given. --role replaces all roles."
             })
     static final class Set extends AdminCommand {
         @Parameters(index = "0", paramLabel = "NAME", description = "The user.")
@@ -54,23 +60,43 @@ public final class UserCommands extends CommandGroup {
         @Mixin
         private PasswordOption password = new PasswordOption();
 
+        @Option(
+                names = "--retain-current-password",
+                description = "Keeps the current password valid as the old password, until clients have the new one.")
+        private boolean retainCurrent;
+
+        @Option(
+                names = "--discard-old-password",
+                description = "Revokes the old password, and closes the connections that use it.")
+        private boolean discardOld;
+
         @Override
         protected void run(AdminClient admin, Output out) throws RequestFailedException, CommandFailedException {
             RoleCommands.require(
                     roles.size() <= AccessRules.MAX_LIST_LENGTH,
                     "A user can have at most " + AccessRules.MAX_LIST_LENGTH + " roles.");
             boolean exists = admin.access().users().containsKey(name);
-            boolean rolesOnly = exists && password.isInteractive() && !roles.isEmpty();
+            RoleCommands.require(
+                    !(retainCurrent && discardOld),
+                    "Give only one of --retain-current-password and --discard-old-password.");
+            boolean keepsPassword =
+                    password.isInteractive() && !retainCurrent && (discardOld || (exists && !roles.isEmpty()));
             AdminApi.UserUpdate update = new AdminApi.UserUpdate(
                     roles.isEmpty() ? Optional.empty() : Optional.of(roles),
-                    rolesOnly ? Optional.empty() : Optional.of(password.get(name)));
+                    keepsPassword ? Optional.empty() : Optional.of(password.get(name)),
+                    retainCurrent ? Optional.of(true) : Optional.empty(),
+                    discardOld ? Optional.of(true) : Optional.empty());
             Access.User user = Objects.requireNonNull(
                     admin.put("/admin/users", name, update).users().get(name));
             out.print(
                     name
                             + (user.roles().isEmpty()
                                     ? " has no role yet"
-                                    : " has the roles " + RoleCommands.listed(user.roles())),
+                                    : " has the roles " + RoleCommands.listed(user.roles()))
+                            + (user.oldPassword().orElse(false)
+                                    ? "\nThe old password is valid too, until you run 'quorate user set " + name
+                                            + " --discard-old-password'."
+                                    : ""),
                     user);
         }
     }

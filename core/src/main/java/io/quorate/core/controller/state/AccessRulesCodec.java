@@ -31,8 +31,17 @@ public final class AccessRulesCodec {
             .as(
                     Grant::text,
                     text -> Grant.parse(text).orElseThrow(() -> new IllegalArgumentException("invalid grant")));
-    private static final Codec<User> USER = record(f ->
-            new User(f.field(NAME, User::password), f.field(list(AccessRules.MAX_LIST_LENGTH, NAME), User::roles)));
+
+    /** From feature level 7, the hash of an old password may follow that of the current one, after a space. */
+    private static final Codec<User> USER = record(f -> {
+        String[] hashes =
+                f.field(NAME, user -> String.join(" ", user.passwords())).split(" ", 2);
+        return new User(
+                hashes[0],
+                hashes.length > 1 ? hashes[1] : "",
+                f.field(list(AccessRules.MAX_LIST_LENGTH, NAME), User::roles));
+    });
+
     private static final Codec<Token> TOKEN = record(
             f -> new Token(f.field(NAME, Token::user), f.field(NAME, Token::hash), f.field(LONG, Token::endsMillis)));
 

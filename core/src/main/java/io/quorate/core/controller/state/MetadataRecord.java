@@ -180,7 +180,7 @@ public sealed interface MetadataRecord {
     record AccessChanged(AccessRules rules) implements MetadataRecord {
         @Override
         public int level() {
-            return FeatureLevel.ACCESS_AND_DRAINS;
+            return rules.hasOldPasswords() ? FeatureLevel.V0_6 : FeatureLevel.ACCESS_AND_DRAINS;
         }
     }
 

@@ -145,6 +145,17 @@ class MetadataCodecTest {
     }
 
     @Test
+    void theBytesOfAnOldPasswordNeverChange() {
+        AccessRules rules = AccessRules.NONE.withUser("ann", new User("new", "old", List.of()));
+        MetadataCommand command = new MetadataCommand(8, List.of(new AccessChanged(rules)));
+        String golden =
+                "08010008010a0000010561646d696e030677726974653a076d6f6e69746f720561646d696e0103616e6e076e6577206f6c640000f400f8ed";
+
+        assertThat(hex(MetadataCodec.encode(command))).isEqualTo(golden);
+        assertThat(MetadataCodec.decodeCommand(bytes(golden))).isEqualTo(command);
+    }
+
+    @Test
     void theBytesOfVersionFourNeverChange() {
         MetadataCommand command = new MetadataCommand(
                 8, List.of(new LevelRaised(3), new MetadataRecord.BackupChanged(BackupSamples.STATE)));

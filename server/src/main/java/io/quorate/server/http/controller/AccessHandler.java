@@ -34,7 +34,7 @@ final class AccessHandler {
     private static final JsonBody<UserUpdate> USER = new JsonBody<>(
             UserUpdate.class,
             JsonBody.LARGE,
-            "{\"password\": \"…\", \"roles\": [\"…\"]}; an omitted member stays unchanged");
+            "{\"password\": \"…\", \"roles\": [\"…\"]}; an omitted member stays unchanged. For a rotation, add \"retainCurrentPassword\": true, and later send \"discardOldPassword\": true");
     private static final JsonBody<RoleUpdate> ROLE = new JsonBody<>(
             RoleUpdate.class,
             JsonBody.LARGE,
@@ -57,7 +57,10 @@ final class AccessHandler {
                 mapValues(rules.roles(), this::texts),
                 mapValues(
                         rules.users(),
-                        user -> new Access.User(user.roles(), !user.password().isEmpty())),
+                        user -> new Access.User(
+                                user.roles(),
+                                !user.password().isEmpty(),
+                                user.oldPassword().isEmpty() ? Optional.empty() : Optional.of(true))),
                 mapValues(
                         rules.tokens(),
                         token -> new Access.Token(
@@ -102,20 +105,44 @@ final class AccessHandler {
             update.password().flatMap(Passwords::problem).ifPresent(problem -> {
                 throw ProblemException.badRequest(problem);
             });
+            if (update.retainCurrentPassword().orElse(false)) {
+                USER.require(update.password().isPresent()
+                        && !update.discardOldPassword().orElse(false));
+            }
+            if (update.discardOldPassword().orElse(false)) {
+                requireUser(name);
+            }
             update.password()
                     .ifPresentOrElse(
                             password -> service.hash(
                                     password,
-                                    exchange.guarded(hash -> putUser(exchange, name, Optional.of(hash), roles))),
-                            () -> putUser(exchange, name, Optional.empty(), roles));
+                                    service.access()
+                                            .users()
+                                            .getOrDefault(name, User.NEW)
+                                            .passwords(),
+                                    exchange.guarded(hash -> putUser(exchange, name, Optional.of(hash), update))),
+                            () -> putUser(exchange, name, Optional.empty(), update));
         });
     }
 
-    private void putUser(Exchange exchange, String name, Optional<String> hash, Optional<List<String>> roles) {
+    private void putUser(Exchange exchange, String name, Optional<String> hash, UserUpdate update) {
         change(exchange, rules -> {
-            User before = rules.users().getOrDefault(name, new User("", List.of()));
-            return rules.withUser(name, new User(hash.orElse(before.password()), roles.orElse(before.roles())));
+            User user = rules.users().getOrDefault(name, User.NEW);
+            if (hash.isPresent()) {
+                user = user.withPassword(
+                        hash.get(), update.retainCurrentPassword().orElse(false));
+            } else if (update.discardOldPassword().orElse(false)) {
+                user = user.withoutOldPassword();
+            }
+            return rules.withUser(name, user.withRoles(update.roles().orElse(user.roles())));
         });
+    }
+
+    private void requireUser(String user) {
+        if (!service.access().users().containsKey(user)) {
+            throw ProblemException.badRequest("User '" + ProblemException.abbreviate(user)
+                    + "' does not exist. Create it with 'quorate user set'.");
+        }
     }
 
     void putRole(Exchange exchange) {
@@ -137,10 +164,7 @@ final class AccessHandler {
             String user = request.user();
             int days = request.days().orElse(DEFAULT_DAYS);
             TOKEN.require(days >= 1 && days <= CreateToken.MAX_DAYS);
-            if (!service.access().users().containsKey(user)) {
-                throw ProblemException.badRequest("User '" + ProblemException.abbreviate(user)
-                        + "' does not exist. Create it with 'quorate user set'.");
-            }
+            requireUser(user);
             exchange.auditDetail(user);
             NewToken created = service.newToken();
             long nowMillis = System.currentTimeMillis();

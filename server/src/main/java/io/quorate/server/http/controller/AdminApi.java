@@ -285,7 +285,9 @@ public final class AdminApi {
     /** {@code GET /admin/access}, and the response to a change of users or roles. It contains no secrets. */
     public record Access(
             String security, Map<String, List<String>> roles, Map<String, User> users, Map<String, Token> tokens) {
-        public record User(List<String> roles, boolean password) {}
+        /** {@code oldPassword} is present, and true, during a rotation. */
+        @JsonInclude(NON_ABSENT)
+        public record User(List<String> roles, boolean password, Optional<Boolean> oldPassword) {}
 
         /** {@code ends} is the expiry time. */
         public record Token(String user, String ends) {}
@@ -293,7 +295,15 @@ public final class AdminApi {
 
     /** The request of {@code PUT /admin/users/{name}}. An omitted member stays unchanged. */
     @JsonInclude(NON_ABSENT)
-    public record UserUpdate(Optional<List<String>> roles, Optional<String> password) {}
+    public record UserUpdate(
+            Optional<List<String>> roles,
+            Optional<String> password,
+            Optional<Boolean> retainCurrentPassword,
+            Optional<Boolean> discardOldPassword) {
+        public UserUpdate(Optional<List<String>> roles, Optional<String> password) {
+            this(roles, password, Optional.empty(), Optional.empty());
+        }
+    }
 
     /** The request of {@code PUT /admin/roles/{name}}. */
     public record RoleUpdate(List<String> grants) {}

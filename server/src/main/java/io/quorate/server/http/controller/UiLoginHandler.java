@@ -46,7 +46,7 @@ final class UiLoginHandler {
     /** A token cannot be used to log in, because the session could outlive it. */
     private boolean hasPassword(Caller caller) {
         User user = service.access().users().get(caller.user());
-        return user != null && user.password().equals(caller.credentialHash());
+        return user != null && user.hasPassword(caller.credentialHash());
     }
 
     private void startSession(Exchange exchange, String user) {

@@ -63,6 +63,9 @@ public final class HeartbeatJson {
     /** An optional member of {@code software}; defaults to false. */
     private static final String CERTIFIED = "certified";
 
+    /** An optional member of a user; defaults to an empty string. */
+    private static final String OLD_PASSWORD = "oldPassword";
+
     private static final HeartbeatResponse CONTROLLER_TOO_OLD = new HeartbeatResponse.Rejected(
             HeartbeatResponse.Rejected.Kind.OTHER_SETTINGS,
             Software.tooOld("the active controller", "0.3.0 or earlier"));
@@ -106,6 +109,11 @@ public final class HeartbeatJson {
 
     private static ObjectNode members(HeartbeatResponse response) {
         ObjectNode members = MAPPER.valueToTree(response);
+        for (JsonNode user : members.path("access").path("users")) {
+            if (user.path(OLD_PASSWORD).asString().isEmpty()) {
+                ((ObjectNode) user).remove(OLD_PASSWORD);
+            }
+        }
         if (response instanceof HeartbeatResponse.Accepted accepted
                 && accepted.redis().equals(RedisConfig.NONE)) {
             members.remove("redis");
@@ -152,6 +160,7 @@ public final class HeartbeatJson {
         addDefault(received.path("address"), "redis", RedisEndpoints.NONE);
         addDefault(received.path("map"), "partitioner", Partitioner.SHA256);
         received.path("map").path("workers").forEach(address -> addDefault(address, "redis", RedisEndpoints.NONE));
+        received.path("access").path("users").forEach(user -> addDefault(user, OLD_PASSWORD, ""));
         return DEFAULTS.deepCopy().setAll(received);
     }
 

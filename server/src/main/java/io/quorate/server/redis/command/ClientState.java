@@ -1,6 +1,7 @@
 package io.quorate.server.redis.command;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Problem;
 import io.quorate.api.Revision;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Permissions;
@@ -156,6 +157,10 @@ public final class ClientState {
     private long listingBytes;
     private boolean invalidDatabase;
     private Caller caller;
+
+    /** Whether the caller has been accepted, so that the client has no reason to authenticate again. */
+    private boolean wasAccepted;
+
     private @Nullable Tracker tracker;
 
     /** How many of the next replies CLIENT REPLY suppresses. */
@@ -182,8 +187,8 @@ public final class ClientState {
         this.blocking = new BlockingState(registry);
         this.subscriber =
                 new Subscriber(output, this::permissions, new PortView(settings.discovery(), settings.mode()));
-
         this.caller = Caller.anonymous(address());
+        this.wasAccepted = permissions().allowsAnything();
     }
 
     public Caller caller() {
@@ -198,7 +203,7 @@ public final class ClientState {
     /** Authenticates the connection as the user in its client certificate. */
     public void authenticateByCertificate(String user) {
         if (caller.isAnonymous()) {
-            caller = settings.access().authenticateByCertificate(user, address());
+            caller(settings.access().authenticateByCertificate(user, address()));
         }
     }
 
@@ -208,6 +213,23 @@ public final class ClientState {
 
     void caller(Caller now) {
         caller = now;
+        wasAccepted = !now.credentialHash().isEmpty() || permissions().allowsAnything();
+    }
+
+    /**
+     * Whether the caller was accepted, but would have to authenticate again now. Clients do that only on a new connection.
+     * If so, this is audited, and the connection must be closed. Call it after each change of the rules.
+     */
+    public boolean checkRevoked() {
+        if (isAdmitted()) {
+            wasAccepted = true;
+            return false;
+        }
+        boolean isRevoked = wasAccepted && settings.access().needsAuthentication(caller);
+        if (isRevoked) {
+            settings.access().audit("closed", caller, "Redis connection", Problem.UNAUTHENTICATED.type());
+        }
+        return isRevoked;
     }
 
     /** Returns the client's current permissions. */
@@ -414,7 +436,7 @@ public final class ClientState {
         protocol = ReplyWriter.RESP2;
         name = Bytes.EMPTY;
         select(0);
-        caller = Caller.anonymous(address());
+        caller(Caller.anonymous(address()));
     }
 
     /** Returns this connection's line in CLIENT LIST. */

@@ -58,6 +58,7 @@ final class AdminPassword {
         isDone = true;
         service.hash(
                 password,
+                List.of(),
                 hash -> service.access(
                         rules -> rules.withRole(AccessRules.ADMIN, AccessRules.ALL_GRANTS)
                                 .withUser(AccessRules.ADMIN, new User(hash, List.of(AccessRules.ADMIN))),

@@ -136,9 +136,9 @@ final class LocalControllerService implements ControllerService {
     }
 
     @Override
-    public void hash(String password, Consumer<String> callback) {
+    public void hash(String password, List<String> known, Consumer<String> callback) {
         Thread.ofVirtual().name("password").start(() -> {
-            String hash = Secrets.hash(password);
+            String hash = Secrets.hash(password, known);
             loop.run(() -> callback.accept(hash));
         });
     }
