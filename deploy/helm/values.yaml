@@ -16,7 +16,7 @@ controller:
   storageClass: ""
   nodeSelector: {}
   tolerations: []
-  # Any settings, by the names of their environment variables.
+  # Any settings, by the names of their environment variables. Kubernetes expands $(NAME) in a value; write $$ for $.
   settings:
     # A worker that returns within this time keeps its replicas.
     HEARTBEAT_TIMEOUT: 20s
@@ -44,7 +44,9 @@ tls:
 auth:
   # A secret whose key admin-password has the password of the user admin. Requires TLS.
   secret: ""
-  # With that secret: required, optional, or "" to leave the setting alone.
+  # To change the password, name a new secret above, and the former one here. Both are valid until you remove this.
+  previousSecret: ""
+  # With a secret: required, so that no pod ever serves an anonymous client; optional; or "" to leave the setting alone.
   security: required
 
 backup:

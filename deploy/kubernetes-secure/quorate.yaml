@@ -7,7 +7,7 @@ metadata:
 spec:
   maxUnavailable: 1
   selector:
-    matchLabels: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: controller}
+    matchLabels: {app.kubernetes.io/name: "quorate", app.kubernetes.io/component: controller}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -16,12 +16,12 @@ metadata:
 spec:
   maxUnavailable: 1
   selector:
-    matchLabels: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: worker}
+    matchLabels: {app.kubernetes.io/name: "quorate", app.kubernetes.io/component: worker}
 ---
 apiVersion: v1
 kind: ServiceAccount
 metadata:
-  name: quorate
+  name: "quorate"
 ---
 apiVersion: v1
 kind: ServiceAccount
@@ -49,9 +49,9 @@ subjects:
 apiVersion: v1
 kind: Service
 metadata:
-  name: quorate
+  name: "quorate"
 spec:
-  selector: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: worker}
+  selector: {app.kubernetes.io/name: "quorate", app.kubernetes.io/component: worker}
   ports:
     - {name: http, port: 8001, targetPort: http}
     - {name: redis, port: 6379, targetPort: redis}
@@ -62,12 +62,12 @@ apiVersion: v1
 kind: Service
 metadata:
   name: quorate-controller
-  labels: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: controller}
+  labels: {app.kubernetes.io/name: "quorate", app.kubernetes.io/component: controller}
 spec:
   clusterIP: None
   # Pods have to find each other before any of them is ready.
   publishNotReadyAddresses: true
-  selector: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: controller}
+  selector: {app.kubernetes.io/name: "quorate", app.kubernetes.io/component: controller}
   ports:
     - {name: http, port: 8000}
 ---
@@ -75,12 +75,12 @@ apiVersion: v1
 kind: Service
 metadata:
   name: quorate-worker
-  labels: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: worker}
+  labels: {app.kubernetes.io/name: "quorate", app.kubernetes.io/component: worker}
 spec:
   clusterIP: None
   # Pods have to find each other before any of them is ready.
   publishNotReadyAddresses: true
-  selector: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: worker}
+  selector: {app.kubernetes.io/name: "quorate", app.kubernetes.io/component: worker}
   ports:
     - {name: http, port: 8001}
     - {name: redis, port: 7001}
@@ -96,10 +96,10 @@ spec:
   # One at a time. With an image that does not start, no other pod is replaced.
   strategy: {type: Recreate}
   selector:
-    matchLabels: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: rollout}
+    matchLabels: {app.kubernetes.io/name: "quorate", app.kubernetes.io/component: rollout}
   template:
     metadata:
-      labels: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: rollout}
+      labels: {app.kubernetes.io/name: "quorate", app.kubernetes.io/component: rollout}
     spec:
       serviceAccountName: quorate-rollout
       enableServiceLinks: false
@@ -134,12 +134,12 @@ spec:
   # quorate-rollout replaces the pods. The null removes the default of an earlier strategy.
   updateStrategy: {type: OnDelete, rollingUpdate: null}
   selector:
-    matchLabels: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: controller}
+    matchLabels: {app.kubernetes.io/name: "quorate", app.kubernetes.io/component: controller}
   template:
     metadata:
-      labels: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: controller}
+      labels: {app.kubernetes.io/name: "quorate", app.kubernetes.io/component: controller}
     spec:
-      serviceAccountName: quorate
+      serviceAccountName: "quorate"
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext:
@@ -152,12 +152,12 @@ spec:
           maxSkew: 1
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
-            matchLabels: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: controller}
+            matchLabels: {app.kubernetes.io/name: "quorate", app.kubernetes.io/component: controller}
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
-            matchLabels: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: controller}
+            matchLabels: {app.kubernetes.io/name: "quorate", app.kubernetes.io/component: controller}
       containers:
         - name: quorate
           image: "quorate"
@@ -175,6 +175,7 @@ spec:
             - {name: CONTROLLERS, value: "quorate-controller-0@quorate-controller-0.$(DOMAIN):8000:9000,quorate-controller-1@quorate-controller-1.$(DOMAIN):8000:9000,quorate-controller-2@quorate-controller-2.$(DOMAIN):8000:9000"}
             - {name: HEARTBEAT_TIMEOUT, value: "20s"}
             - {name: JOIN, value: "auto"}
+            - {name: REQUIRE_AUTH, value: "yes"}
             - {name: TLS_DIR, value: "/secrets"}
           ports:
             - {name: http, containerPort: 8000}
@@ -196,7 +197,7 @@ spec:
           projected:
             defaultMode: 288 # 0440
             sources:
-              - secret: {name: quorate-admin}
+              - secret: {name: "quorate-admin"}
               - secret:
                   name: quorate-controller-0
                   items:
@@ -235,12 +236,12 @@ spec:
   # quorate-rollout replaces the pods. The null removes the default of an earlier strategy.
   updateStrategy: {type: OnDelete, rollingUpdate: null}
   selector:
-    matchLabels: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: worker}
+    matchLabels: {app.kubernetes.io/name: "quorate", app.kubernetes.io/component: worker}
   template:
     metadata:
-      labels: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: worker}
+      labels: {app.kubernetes.io/name: "quorate", app.kubernetes.io/component: worker}
     spec:
-      serviceAccountName: quorate
+      serviceAccountName: "quorate"
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext:
@@ -253,12 +254,12 @@ spec:
           maxSkew: 1
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
-            matchLabels: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: worker}
+            matchLabels: {app.kubernetes.io/name: "quorate", app.kubernetes.io/component: worker}
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
-            matchLabels: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: worker}
+            matchLabels: {app.kubernetes.io/name: "quorate", app.kubernetes.io/component: worker}
       containers:
         - name: quorate
           image: "quorate"
@@ -278,6 +279,7 @@ spec:
             - {name: ADVERTISE_PEER, value: "$(POD_IP):9001"}
             - {name: ALLOWED_HOSTS, value: "quorate,quorate.$(NAMESPACE),quorate.$(NAMESPACE).svc,quorate.$(NAMESPACE).svc.cluster.local"}
             - {name: CONTROLLER, value: "http://quorate-controller-0.$(DOMAIN):8000,http://quorate-controller-1.$(DOMAIN):8000,http://quorate-controller-2.$(DOMAIN):8000"}
+            - {name: REQUIRE_AUTH, value: "yes"}
             - {name: TLS_DIR, value: "/secrets"}
           ports:
             - {name: http, containerPort: 8001}

@@ -28,3 +28,18 @@ securityContext:
 {{- define "quorate.controllers" -}}
 {{- range $i := until (int .Values.controller.replicas) }}{{ if $i }},{{ end }}http://{{ $.Release.Name }}-controller-{{ $i }}.$(DOMAIN):8000{{ end }}
 {{- end }}
+
+{{/* A value as one word of a container's shell command. Kubernetes expands $(NAME) there, and turns $$ into $. */}}
+{{- define "quorate.word" -}}
+'{{ include "quorate.text" . | replace "'" "'\\''" | replace "$" "$$" | trim }}'
+{{- end }}
+
+{{/* A string as it is, and a number without an exponent. */}}
+{{- define "quorate.text" -}}
+{{ ternary . (toJson .) (kindIs "string" .) }}
+{{- end }}
+
+{{/* A value as a YAML string, even if it looks like a number or a boolean. */}}
+{{- define "quorate.string" -}}
+{{ include "quorate.text" . | toJson }}
+{{- end }}

@@ -1,5 +1,8 @@
 {{- if not (has (int .Values.controller.replicas) (list 3 5)) }}{{ fail "controller.replicas must be 3 or 5" }}{{ end }}
 {{- if and .Values.auth.secret (not .Values.tls.enabled) }}{{ fail "auth.secret requires tls.enabled" }}{{ end }}
+{{- $security := lower (toString (default "" .Values.auth.security)) }}
+{{- if not (has $security (list "required" "optional" "off" "")) }}{{ fail "auth.security must be required, optional or an empty string" }}{{ end }}
+{{- if and .Values.auth.previousSecret (not (and .Values.auth.secret .Values.auth.security)) }}{{ fail "auth.previousSecret requires auth.secret and auth.security" }}{{ end }}
 {{- $backup := .Values.backup }}
 {{- if and $backup.s3 $backup.s3Secret }}{{ fail "set only one of backup.s3 and backup.s3Secret" }}{{ end }}
 {{- if and $backup.target (not (or $backup.s3 $backup.s3Secret)) }}{{ fail "backup.target requires backup.s3 or backup.s3Secret" }}{{ end }}
@@ -8,7 +11,7 @@
 apiVersion: v1
 kind: ServiceAccount
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ quote .Release.Name }}
 {{- with $backup.s3 }}
 ---
 apiVersion: v1
@@ -19,7 +22,9 @@ data:
   s3: |
     web_identity_token_file = token
     {{- range $key, $value := . }}
-    {{ $key }} = {{ $value }}
+    {{- $text := include "quorate.text" $value | trim }}
+    {{- if or (contains "\n" $text) (and (contains "'" $text) (contains "\"" $text)) }}{{ fail (printf "backup.s3.%s must be one line, without both kinds of quotes" $key) }}{{ end }}
+    {{ $key }} = {{ printf (ternary "'%s'" "\"%s\"" (contains "\"" $text)) $text }}
     {{- end }}
 {{- end }}
 ---
@@ -27,9 +32,9 @@ data:
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ quote .Release.Name }}
 spec:
-  selector: {app.kubernetes.io/name: {{ .Release.Name }}, app.kubernetes.io/component: worker}
+  selector: {app.kubernetes.io/name: {{ quote .Release.Name }}, app.kubernetes.io/component: worker}
   ports:
     - {name: http, port: 8001, targetPort: http}
     - {name: redis, port: 6379, targetPort: redis}
@@ -40,7 +45,7 @@ spec:
 {{- $isWorker := eq $role "worker" }}
 {{- $name := printf "%s-%s" $.Release.Name $role }}
 {{- $service := ternary $.Release.Name $name $isWorker }}
-{{- $labels := printf "{app.kubernetes.io/name: %s, app.kubernetes.io/component: %s}" $.Release.Name $role }}
+{{- $labels := printf "{app.kubernetes.io/name: %q, app.kubernetes.io/component: %s}" $.Release.Name $role }}
 {{- $ports := ternary (dict "http" 8001 "redis" 7001 "redis-cluster" 7002 "sentinel" 26379) (dict "http" 8000) $isWorker }}
 {{- $env := dict "ALLOWED_HOSTS" (replace "@" $service "@,@.$(NAMESPACE),@.$(NAMESPACE).svc,@.$(NAMESPACE).svc.cluster.local") }}
 {{- if $isWorker }}
@@ -55,6 +60,7 @@ spec:
   {{- $_ := merge $env (dict "CONTROLLERS" (join "," $members) "JOIN" "auto") }}
   {{- if $.Values.auth.secret }}{{ $_ = set $env "ADMIN_PASSWORD_FILE" "/secrets/admin-password" }}{{ end }}
 {{- end }}
+{{- if and $.Values.auth.secret (eq $security "required") }}{{ $_ := set $env "REQUIRE_AUTH" "yes" }}{{ end }}
 {{- if $.Values.tls.enabled }}{{ $_ := set $env "TLS_DIR" "/secrets" }}{{ end }}
 {{- if or $backup.s3 $backup.s3Secret }}{{ $_ := set $env "BACKUP_S3_FILE" "/secrets/s3" }}{{ end }}
 {{- if $backup.keySecret }}{{ $_ := set $env "BACKUP_KEY_FILE" "/secrets/backup-key" }}{{ end }}
@@ -101,7 +107,7 @@ spec:
     metadata:
       labels: {{ $labels }}
     spec:
-      serviceAccountName: {{ $.Release.Name }}
+      serviceAccountName: {{ quote $.Release.Name }}
       automountServiceAccountToken: false
       {{- include "quorate.podSecurity" $ | nindent 6 }}
       {{- with $own.nodeSelector }}
@@ -130,7 +136,7 @@ spec:
             - {name: ZONE, valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}}
             {{- end }}
             {{- range $key, $value := $env }}
-            - {name: {{ $key }}, value: {{ ternary $value (toJson $value) (kindIs "string" $value) | quote }}}
+            - {name: {{ $key }}, value: {{ include "quorate.string" $value }}}
             {{- end }}
           ports:
             {{- range $key, $port := $ports }}
@@ -163,7 +169,7 @@ spec:
             defaultMode: 288 # 0440
             sources:
               {{- range compact (list (ternary "" $.Values.auth.secret $isWorker) $backup.s3Secret $backup.keySecret) | uniq }}
-              - secret: {name: {{ . }}}
+              - secret: {name: {{ include "quorate.string" . }}}
               {{- end }}
               {{- if $backup.s3 }}
               - configMap: {name: {{ $.Release.Name }}-s3}
@@ -184,7 +190,7 @@ spec:
       spec:
         accessModes: [ReadWriteOnce]
         {{- with $own.storageClass }}
-        storageClassName: {{ . }}
+        storageClassName: {{ include "quorate.string" . }}
         {{- end }}
         resources:
           requests: {storage: {{ $own.storage }}}

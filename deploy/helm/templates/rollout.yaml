@@ -30,10 +30,10 @@ spec:
   # One at a time. With an image that does not start, no other pod is replaced.
   strategy: {type: Recreate}
   selector:
-    matchLabels: {app.kubernetes.io/name: {{ .Release.Name }}, app.kubernetes.io/component: rollout}
+    matchLabels: {app.kubernetes.io/name: {{ quote .Release.Name }}, app.kubernetes.io/component: rollout}
   template:
     metadata:
-      labels: {app.kubernetes.io/name: {{ .Release.Name }}, app.kubernetes.io/component: rollout}
+      labels: {app.kubernetes.io/name: {{ quote .Release.Name }}, app.kubernetes.io/component: rollout}
     spec:
       serviceAccountName: {{ $name }}
       {{- include "quorate.podSecurity" . | nindent 6 }}

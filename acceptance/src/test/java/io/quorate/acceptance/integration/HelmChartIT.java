@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,9 @@ class HelmChartIT {
             "--set redisProfile=true,worker.replicas=3,tls.enabled=true,auth.secret=admin,monitoring.secret=scraper,databases.0.size=200MiB,databases.0.policy=allkeys-lru";
     private static final String BACKUP =
             " --set backup.target=s3://bucket/path,backup.s3.region=local,backup.s3.role_arn=role,backup.keySecret=key";
+
+    private static final String PASSWORD = "-x7$Kq2'\"\\#$(ID)";
+    private static final String NEXT_PASSWORD = "0123456789";
 
     private final Programs programs = new Programs();
 
@@ -113,9 +117,10 @@ class HelmChartIT {
     void itsContainersFormASecureClusterWithoutAManualStep() throws IOException {
         LocalPods pods =
                 new LocalPods(programs, helm("template quorate --set controller.settings.PARTITIONS=8 " + SECURE));
-        secret("admin", "admin-password", "the-password-of-admin");
-        secret("scraper", "username", "scraper");
-        secret("scraper", "password", "the-password-of-scraper");
+        secret("admin", "admin-password", PASSWORD + "\n");
+        secret("2027", "admin-password", NEXT_PASSWORD);
+        secret("scraper", "username", "scraper\n");
+        secret("scraper", "password", "the-password-of-scraper\n");
         programs.run(Programs.words("quorate cert authority ca"));
         for (String pod : pods.nodes()) {
             programs.run(Programs.words("quorate cert %s %s %2$s --authority ca --name %s,%s"
@@ -125,15 +130,11 @@ class HelmChartIT {
         for (String pod : pods.nodes()) {
             running.put(pod, pods.start(pod, pod));
         }
-        Process job = pods.start("job", "job");
-        assertThat(job.onExit().thenApply(Process::exitValue))
-                .as(() -> programs.printed("job"))
-                .succeedsWithin(Programs.TIMEOUT.multipliedBy(2))
-                .isEqualTo(0);
         String redis =
                 "redis-cli --tls --cacert ca/ca.crt --no-auth-warning -p 7001 -h " + pods.address("quorate-worker-1");
-        String admin = redis + " --user admin --pass the-password-of-admin ";
-        assertThat(programs.run(Programs.words(redis + " get a"))).contains("NOAUTH");
+        String admin = redis + " --user admin --pass " + PASSWORD + " ";
+        noAnonymousClientIsServedBeforeTheJob(pods, redis);
+        runJob(pods, "job");
         Programs.eventually(() -> assertThat(
                         programs.run(Programs.words(admin + "eval return(redis.call('MSET','a',1,'b',2,'c',3)) 0")))
                 .contains("OK"));
@@ -145,6 +146,7 @@ class HelmChartIT {
                         "curl -s --noproxy * --cacert ca/ca.crt -u scraper:the-password-of-scraper https://"
                                 + pods.address("quorate-worker-0") + ":8001/metrics")))
                 .contains("quorate_build_info");
+        aJobChangesThePassword(redis);
 
         Objects.requireNonNull(running.get("quorate-controller-1"))
                 .destroyForcibly()
@@ -153,6 +155,66 @@ class HelmChartIT {
         pods.start("quorate-controller-1", "empty-disk");
         Programs.eventually(
                 () -> assertThat(programs.printed("empty-disk")).contains("has caught up with the metadata log"));
+    }
+
+    private void noAnonymousClientIsServedBeforeTheJob(LocalPods pods, String redis) {
+        String users =
+                "curl -s --noproxy * --cacert ca/ca.crt --retry 60 --retry-delay 1 --retry-connrefused https://%s:8000/admin/access"
+                        .formatted(pods.address("quorate-controller-0"));
+        Programs.eventually(
+                () -> assertThat(programs.printed("quorate-worker-1")).contains("is listening"));
+        List<String> replies = new ArrayList<>();
+        Programs.eventually(() -> {
+            replies.add(programs.run(Programs.words(redis + " ping")));
+            assertThat(replies.getLast()).containsAnyOf("NOAUTH", "PONG");
+        });
+        assertThat(replies).noneMatch(reply -> reply.contains("PONG"));
+        Programs.eventually(
+                () -> assertThat(programs.run(Programs.words(users))).contains("unauthenticated"));
+    }
+
+    private void aJobChangesThePassword(String redis) throws IOException {
+        String next =
+                "template quorate " + SECURE + ",auth.secret=2027,monitoring.secret=,databases=null,redisProfile=false";
+        String ping = redis + " --user admin --pass %s ping";
+
+        runJob(new LocalPods(programs, helm(next + ",auth.previousSecret=admin")), "rotation");
+        for (String password : List.of(PASSWORD, NEXT_PASSWORD)) {
+            assertThat(programs.run(Programs.words(ping.formatted(password)))).contains("PONG");
+        }
+
+        runJob(new LocalPods(programs, helm(next)), "end-of-rotation");
+        assertThat(programs.run(Programs.words(ping.formatted(PASSWORD)))).contains("WRONGPASS");
+        assertThat(programs.run(Programs.words(ping.formatted(NEXT_PASSWORD)))).contains("PONG");
+    }
+
+    private void runJob(LocalPods pods, String name) throws IOException {
+        assertThat(pods.start("job", name).onExit().thenApply(Process::exitValue))
+                .as(() -> programs.printed(name))
+                .succeedsWithin(Programs.TIMEOUT.multipliedBy(2))
+                .isEqualTo(0);
+    }
+
+    /** The commands of the job only print their arguments, and the backup fails. */
+    @Test
+    void theJobPassesValuesUnchangedAndGivesUp() throws IOException {
+        String target = "s3://bucket/it's \"$HOME\" $(DOMAIN) $$ `id` \\ #1";
+        Files.writeString(programs.directory.resolve("target"), target + "\n");
+        String manifests =
+                helm("template no --set-file backup.target=target --set backup.s3.region=1,backup.keySecret=1");
+        String commands = """
+            sleep() { :; }
+            quorate() { echo all healthy; printf '<%s>' "$@"; [ "$1" != backup ]; }
+            """;
+
+        Process job = programs.start(
+                "job", Map.of(), List.of("sh", "-ec", commands + new LocalPods(programs, manifests).script("job")));
+
+        assertThat(job.onExit().thenApply(Process::exitValue))
+                .succeedsWithin(Programs.TIMEOUT)
+                .isEqualTo(1);
+        assertThat(programs.printed("job")).contains("<" + target + ">", "Giving up on: quorate backup start");
+        assertThat(manifests).doesNotContainPattern("[nN]ame: (no|1)[,}\\n]");
     }
 
     private void secret(String name, String key, String value) throws IOException {

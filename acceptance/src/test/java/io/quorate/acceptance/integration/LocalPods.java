@@ -100,11 +100,28 @@ final class LocalPods {
                 "-XX:TieredStopAtLevel=1 -Djdk.net.hosts.file=hosts"));
         Stream<String> command = container.getCommand().isEmpty()
                 ? Stream.of(Programs.QUORATE)
-                : container.getCommand().stream().map(mounted);
+                : container.getCommand().stream()
+                        .map(word -> expand(word, variables))
+                        .map(mounted);
         return programs.start(
                 disk,
                 variables,
                 Stream.concat(command, container.getArgs().stream()).toList());
+    }
+
+    /** Returns the last word of the pod's command, as its shell receives it. */
+    String script(String pod) throws IOException {
+        Container container =
+                Objects.requireNonNull(specs.get(pod)).getContainers().getFirst();
+        return expand(container.getCommand().getLast(), environment(container, pod, address(pod), root));
+    }
+
+    /** As the kubelet does: {@code $$} is a dollar sign, and a reference to an unknown variable stays. */
+    private static String expand(String text, Map<String, String> variables) {
+        return Pattern.compile("\\$\\$|\\$\\((\\w+)\\)")
+                .matcher(text)
+                .replaceAll(match -> Matcher.quoteReplacement(
+                        match.group(1) == null ? "$" : variables.getOrDefault(match.group(1), match.group())));
     }
 
     private void project(SecretProjection secret, Path volume) throws IOException {
@@ -142,11 +159,7 @@ final class LocalPods {
                             : Files.readString(secrets.resolve(
                                     from.getSecretKeyRef().getName(),
                                     from.getSecretKeyRef().getKey()));
-            variables.put(
-                    each.getName(),
-                    Pattern.compile("\\$\\((\\w+)\\)")
-                            .matcher(Objects.requireNonNull(value))
-                            .replaceAll(name -> Objects.requireNonNull(variables.get(name.group(1)))));
+            variables.put(each.getName(), expand(Objects.requireNonNull(value), variables));
         }
         return variables;
     }

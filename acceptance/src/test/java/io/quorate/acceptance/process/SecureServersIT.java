@@ -52,10 +52,13 @@ class SecureServersIT {
                 run(line);
             }
         }
-        awaitOutput("c1", "Created user admin with the password");
+        awaitOutput("c1", "Set security to required");
         awaitOutput("w1", "Joined cluster");
 
-        assertThat(run(steps.getLast())).contains("SECURITY=required", "written", "hello");
+        assertThat(run(steps.getLast())).contains("written", "hello");
+        assertThat(run("CA_FILE=ca/ca.crt ./quorate get greeting --controller https://localhost:" + port
+                        + " || echo $?"))
+                .endsWith("9\n");
         assertThat(directory.resolve("w1.txt")).content().doesNotContain("Clients will reject");
 
         run("./quorate cert worker w2 w2-tls --authority ca --name localhost");

@@ -7,13 +7,16 @@ import io.quorate.client.http.Credentials;
 import io.quorate.server.config.SettingLines;
 import io.quorate.server.text.TextDecoding;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -21,9 +24,11 @@ import java.util.TreeMap;
 public final class CredentialsFile {
     private static final String USER = "user";
     private static final String PASSWORD = "password";
+    private static final String PASSWORD_FILE = "password-file";
     private static final String TOKEN = "token";
     private static final Set<Set<String>> VALID_KEY_SETS = Set.of(Set.of(USER, PASSWORD), Set.of(TOKEN));
-    private static final String EXPECTED_FORMAT = "the lines user=… and password=…, or the line token=…";
+    private static final String EXPECTED_FORMAT =
+            "the lines user=… and password=… or password-file=…, or the line token=…";
     private static final int MAX_BYTES = 1 << 16;
     private static final Set<PosixFilePermission> GROUP_OR_OTHER_ACCESS = EnumSet.of(
             PosixFilePermission.GROUP_READ,
@@ -63,7 +68,7 @@ public final class CredentialsFile {
         Map<String, String> values = new TreeMap<>();
         try {
             for (SettingLines.Line line : SettingLines.read(text)) {
-                if (!Set.of(USER, PASSWORD, TOKEN).contains(line.name())) {
+                if (!Set.of(USER, PASSWORD, PASSWORD_FILE, TOKEN).contains(line.name())) {
                     throw invalid(
                             file,
                             "has an unknown setting on line " + line.number() + ". It must contain " + EXPECTED_FORMAT
@@ -75,10 +80,25 @@ public final class CredentialsFile {
         } catch (SettingLines.AmbiguousLineException ambiguous) {
             throw invalid(file, "cannot be read: " + ambiguous.getMessage() + ".");
         }
+        if (values.containsKey(PASSWORD_FILE) && !values.containsKey(PASSWORD)) {
+            values.put(PASSWORD, password(file, Objects.requireNonNull(values.remove(PASSWORD_FILE))));
+        }
         if (!VALID_KEY_SETS.contains(values.keySet()) || values.containsValue("")) {
             throw invalid(file, "must contain " + EXPECTED_FORMAT + ".");
         }
         return values;
+    }
+
+    /** A file of its own holds any password without quoting. It may be a mounted secret, so its mode is not checked. */
+    private static String password(Path file, String name) throws CommandFailedException {
+        try (InputStream in = Files.newInputStream(file.resolveSibling(name))) {
+            return TextDecoding.decode(Bytes.wrap(in.readNBytes(MAX_BYTES))).replaceFirst("[\\r\\n]+\\z", "");
+        } catch (IOException | InvalidPathException e) {
+            throw invalid(
+                    file,
+                    "names a password-file that cannot be read (" + e.getClass().getSimpleName()
+                            + "). Check its path, its permissions, and that it is UTF-8.");
+        }
     }
 
     private static CommandFailedException invalid(Path file, String reason) {

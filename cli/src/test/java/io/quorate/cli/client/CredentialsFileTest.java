@@ -44,6 +44,16 @@ class CredentialsFileTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"x7$Kq2-pL9mZ4w", "'\"\\", "a\\u0041", " a #b ", "-1", "0123", "pä€ß"})
+    void aPasswordFileHoldsAnyPassword(String password) throws IOException, CommandFailedException {
+        Files.writeString(directory.resolve("secret"), password + "\r\n");
+
+        assertThat(CredentialsFile.read(file("user=a\npassword-file=secret", "rw-------"))
+                        .secret())
+                .isEqualTo(password);
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {
                 "secret",
@@ -51,6 +61,8 @@ class CredentialsFileTest {
                 "password=secret",
                 "user=a\ntoken=secret",
                 "token=",
+                "user=a\npassword-file=secret",
+                "user=a\npassword=secret\npassword-file=credentials",
                 "password=se'cret\nuser=a"
             })
     void aMalformedFileIsRejectedWithoutRevealingItsContent(String content) throws IOException {

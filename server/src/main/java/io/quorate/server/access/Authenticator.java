@@ -44,6 +44,8 @@ public final class Authenticator implements AccessService {
     private final AuditLog audit;
     private final LongSupplier millis;
     private final String host;
+    private boolean alwaysAuthenticates;
+    private boolean awaitsUsers;
     private boolean isDenyingAll;
     private long validUntilMillis = Long.MAX_VALUE;
 
@@ -76,8 +78,16 @@ public final class Authenticator implements AccessService {
         access.update(AccessRules.UNKNOWN);
     }
 
+    /** Requires authentication from now on, whatever the rules say. */
+    public void requireAuthentication() {
+        alwaysAuthenticates = true;
+        denyUntilRulesArrive();
+    }
+
     public void updateRules(AccessRules rules) {
-        access.update(rules);
+        // A worker gets no users while security is off. No password is reported as wrong meanwhile.
+        awaitsUsers = alwaysAuthenticates && !rules.hasAdministrator();
+        access.update(alwaysAuthenticates ? rules.with(Security.REQUIRED) : rules);
         listeners.forEach(Runnable::run);
     }
 
@@ -121,7 +131,9 @@ public final class Authenticator implements AccessService {
     /** Rules that allow anonymous access never expire, because expiry would protect nothing. */
     private boolean hasValidRules() {
         return access.rules().security() != Security.REQUIRED
-                || (access.rules().version() != AccessRules.UNKNOWN.version() && millis.getAsLong() < validUntilMillis);
+                || (access.rules().version() != AccessRules.UNKNOWN.version()
+                        && !awaitsUsers
+                        && millis.getAsLong() < validUntilMillis);
     }
 
     @Override
@@ -150,8 +162,12 @@ public final class Authenticator implements AccessService {
     public Denial deny(Caller caller, String what) {
         boolean known = hasValidRules();
         if (!known && !isDenyingAll) {
-            LOG.warn("Cached access rules are missing or expired (ACCESS_LIFETIME). Rejecting all requests until"
-                    + " a controller is reachable.");
+            LOG.warn(
+                    awaitsUsers
+                            ? "Rejecting all requests until the cluster requires authentication too (REQUIRE_AUTH). If"
+                                    + " this persists, see the log of the active controller."
+                            : "Cached access rules are missing or expired (ACCESS_LIFETIME). Rejecting all requests until"
+                                    + " a controller is reachable.");
         }
         isDenyingAll = !known;
         Denial rejection = known ? caller.denial() : Denial.NO_RULES;

@@ -14,6 +14,9 @@ final class CrossChecks {
             throw new InvalidSettingsException(settings.describe(Setting.STORAGE)
                     + ", which stores only strings. REDIS_PROFILE requires STORAGE=rocksdb.");
         }
+        if (settings.isTrue(Setting.REQUIRE_AUTH)) {
+            checkAuthentication(role, settings);
+        }
         switch (role) {
             case CONTROLLER -> {
                 checkQuorum(settings);
@@ -30,6 +33,17 @@ final class CrossChecks {
                 }
             }
             case WORKER -> checkMasters(settings);
+        }
+    }
+
+    private static void checkAuthentication(Role role, Settings settings) throws InvalidSettingsException {
+        if (!settings.isGiven(Setting.TLS_DIR)) {
+            throw new InvalidSettingsException(settings.describe(Setting.REQUIRE_AUTH)
+                    + ", but nodes authenticate each other with certificates. Set TLS_DIR.");
+        }
+        if (role == Role.CONTROLLER && !settings.isGiven(Setting.ADMIN_PASSWORD_FILE)) {
+            throw new InvalidSettingsException(settings.describe(Setting.REQUIRE_AUTH)
+                    + ", but a new cluster would have no user. Set ADMIN_PASSWORD_FILE.");
         }
     }
 

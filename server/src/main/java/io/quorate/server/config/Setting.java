@@ -234,6 +234,13 @@ public enum Setting {
                     + "administrator.",
             CONTROLLER,
             CLUSTER),
+    REQUIRE_AUTH(
+            new Bool(),
+            "no",
+            "Whether the node rejects anonymous clients from its start, whatever the cluster has stored. A controller also "
+                    + "sets security to required. Needs TLS_DIR, and on a controller ADMIN_PASSWORD_FILE.",
+            CONTROLLER,
+            WORKER),
     BACKUP_KEY_FILE(
             new Text(),
             "",

@@ -47,6 +47,7 @@ public final class NodeTls {
     private volatile NodeCertificate certificate;
     private volatile Optional<Node> node = Optional.empty();
     private volatile boolean required;
+    private boolean staysRequired;
 
     /** This node's identity, and the marker file that exists while TLS is required. */
     private record Node(Subject self, Path required) {}
@@ -125,7 +126,7 @@ public final class NodeTls {
 
     /** Requires TLS, closing all plaintext connections, or allows plaintext again. Persists across restarts. */
     public synchronized void require(boolean now) {
-        if (now == required) {
+        if (now == required || (staysRequired && !now)) {
             return;
         }
         required = now;
@@ -135,6 +136,20 @@ public final class NodeTls {
             var _ = plaintextChannels.close();
         } else {
             LOG.info("TLS is no longer required");
+        }
+    }
+
+    /**
+     * Never allows plaintext again once TLS is required. Call before {@link #join}.
+     *
+     * @param isNew whether the node has not been part of a cluster, so that it requires TLS at once. Any other node may
+     *     have peers that are still to be restarted with their certificates.
+     */
+    public synchronized void neverDowngrade(Path file, boolean isNew) throws IOException {
+        staysRequired = true;
+        if (isNew) {
+            Files.write(file, new byte[0]);
+            Directories.sync(file.resolveSibling("."));
         }
     }
 

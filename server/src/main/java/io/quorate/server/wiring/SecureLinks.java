@@ -25,6 +25,7 @@ import io.vertx.core.Future;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.ClientSSLOptions;
 import io.vertx.core.net.NetSocket;
+import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketAddress;
 import java.nio.file.Files;
@@ -73,6 +74,17 @@ public final class SecureLinks implements Certificates {
         } catch (InvalidCertificateException error) {
             throw new StartupException(String.valueOf(error.getMessage()), error);
         }
+    }
+
+    /** Like {@link #of}, for a node with REQUIRE_AUTH. See {@link NodeTls#neverDowngrade}. */
+    public static SecureLinks authenticated(NodeTls tls, Subject self, Path required, boolean strict, boolean isNew)
+            throws StartupException {
+        try {
+            tls.neverDowngrade(required, isNew);
+        } catch (IOException failed) {
+            throw new StartupException("Cannot write " + required + " (" + failed + "). Check the disk.", failed);
+        }
+        return of(Optional.of(tls), self, required, strict);
     }
 
     /** Enables TLS on a new HTTP connection. */

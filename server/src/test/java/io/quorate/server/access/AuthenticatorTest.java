@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
 
 class AuthenticatorTest {
@@ -210,6 +211,22 @@ class AuthenticatorTest {
 
         authenticator.updateRules(AccessRules.NONE);
         assertThat(authenticator.of(Caller.ANONYMOUS).allowsAnything()).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource(Security.class)
+    void aNodeThatRequiresAuthenticationIgnoresTheStoredMode(Security stored) {
+        authenticator.requireAuthentication();
+        for (AccessRules withoutUsers : List.of(AccessRules.UNKNOWN, AccessRules.NONE.with(stored))) {
+            authenticator.updateRules(withoutUsers);
+            assertThat(authenticator.of(Caller.ANONYMOUS).allowsAnything()).isFalse();
+            assertThat(signIn("ann", "right")).isInstanceOf(AuthResult.NotReady.class);
+        }
+
+        authenticator.updateRules(RULES.with(stored));
+        assertThat(authenticator.of(Caller.ANONYMOUS).allowsAnything()).isFalse();
+        assertThat(signIn("default", "x")).isInstanceOf(AuthResult.InvalidCredentials.class);
+        assertThat(signIn("ann", "right")).isEqualTo(new AuthResult.Authenticated(new Caller("ann", HASH, "10.0.0.1")));
     }
 
     @Test

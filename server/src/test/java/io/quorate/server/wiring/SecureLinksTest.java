@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.channel.ChannelPipeline;
 import io.quorate.api.Bytes;
+import io.quorate.core.access.AccessRules;
+import io.quorate.core.access.Security;
 import io.quorate.server.http.outgoing.Dialer;
 import io.quorate.server.http.outgoing.NodeHttpClient;
 import io.quorate.server.http.outgoing.NodeHttpClient.Result;
@@ -107,6 +109,29 @@ class SecureLinksTest {
         assertThat(ask(controllers, c1)).isEqualTo("worker w1");
         assertThat(ask(controllers, c1)).isEqualTo("worker w1");
         assertThat(ask(Dialer.PLAINTEXT, c1)).isEqualTo("nobody");
+    }
+
+    private SecureLinks withRequiredAuth(boolean isNew) throws StartupException {
+        return SecureLinks.authenticated(certified.encryption(C1), C1, directory.resolve("required"), false, isNew);
+    }
+
+    @Test
+    void aNewNodeThatRequiresAuthenticationNeverAcceptsPlaintext() throws Exception {
+        SecureLinks links = withRequiredAuth(true);
+        links.applyAccessRules(AccessRules.NONE);
+
+        assertThat(ask(Dialer.PLAINTEXT, "http://127.0.0.1:" + process(links))).contains("requires TLS");
+        assertThat(withRequiredAuth(false).isRequired()).as("after a restart").isTrue();
+    }
+
+    @Test
+    void anExistingNodeReachesPeersWithoutCertificatesUntilTheClusterRequiresThem() throws Exception {
+        SecureLinks links = withRequiredAuth(false);
+        assertThat(links.isRequired()).isFalse();
+
+        links.applyAccessRules(AccessRules.NONE.with(Security.REQUIRED));
+        links.applyAccessRules(AccessRules.NONE);
+        assertThat(links.isRequired()).isTrue();
     }
 
     @Test

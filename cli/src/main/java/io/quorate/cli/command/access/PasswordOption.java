@@ -12,6 +12,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -44,8 +45,9 @@ final class PasswordOption {
     private static String read(String file) throws CommandFailedException {
         try (InputStream in = file.equals(STDIN) ? System.in : Files.newInputStream(Path.of(file))) {
             String text = TextDecoding.decode(Bytes.wrap(in.readNBytes(MAX_BYTES)));
-            if (text.lines().count() == 1) {
-                return text.lines().findFirst().orElseThrow();
+            List<String> lines = text.lines().filter(line -> !line.isEmpty()).toList();
+            if (lines.size() == 1) {
+                return lines.getFirst();
             }
         } catch (CharacterCodingException malformed) {
             throw CommandFailedException.usage("The password in " + (file.equals(STDIN) ? "standard input" : file)

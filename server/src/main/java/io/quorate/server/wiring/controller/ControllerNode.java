@@ -42,6 +42,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -83,6 +84,7 @@ public final class ControllerNode {
     private @Nullable LocalControllerService service;
     private @Nullable ControllerHttp http;
     private @Nullable BackupCoordinator backups;
+    private @Nullable AccessRules appliedRules;
     private String httpAddress = "";
     private long probeTimer = -1;
 
@@ -92,7 +94,9 @@ public final class ControllerNode {
         this.options = options;
         this.context = ControlLoop.newContext(vertx);
         Optional<Path> password = options.adminPasswordFile();
-        this.adminPassword = password.isPresent() ? Optional.of(AdminPassword.read(password.get())) : Optional.empty();
+        this.adminPassword = password.isPresent()
+                ? Optional.of(AdminPassword.read(password.get(), requiresAuth()))
+                : Optional.empty();
         this.directory = DataDirectory.open(options.dataDir());
         this.secure = openSecureLinks();
         this.audit = new AuditLog(directory.internal(DataDirectory.AUDIT), options.audit());
@@ -125,25 +129,34 @@ public final class ControllerNode {
                 secure::software,
                 () -> toPeer(self().orElseThrow()),
                 () -> Optional.ofNullable(metadata));
-        if (secure.isRequired()) {
+        if (requiresAuth()) {
+            authenticator.requireAuthentication();
+        } else if (secure.isRequired()) {
             authenticator.denyUntilRulesArrive();
         }
     }
 
+    private boolean requiresAuth() {
+        return options.settings().isTrue(Setting.REQUIRE_AUTH);
+    }
+
     private void applyAccessRules(AccessRules rules) {
-        if (!rules.equals(authenticator.rules())) {
+        if (!rules.equals(appliedRules)) {
+            appliedRules = rules;
+            adminPassword.ifPresent(password -> password.observe(rules));
             authenticator.updateRules(rules);
             secure.applyAccessRules(rules);
         }
     }
 
     private SecureLinks openSecureLinks() throws StartupException {
+        Subject self = new Subject(Subject.Kind.CONTROLLER, options.id());
+        Path marker = directory.internal(DataDirectory.TLS_REQUIRED);
+        boolean isNew = !Files.exists(directory.internal(DataDirectory.METADATA));
         try {
-            return SecureLinks.of(
-                    options.tls(),
-                    new Subject(Subject.Kind.CONTROLLER, options.id()),
-                    directory.internal(DataDirectory.TLS_REQUIRED),
-                    false);
+            return requiresAuth()
+                    ? SecureLinks.authenticated(options.tls().orElseThrow(), self, marker, false, isNew)
+                    : SecureLinks.of(options.tls(), self, marker, false);
         } catch (StartupException failed) {
             closeDirectory();
             throw failed;
@@ -316,7 +329,7 @@ public final class ControllerNode {
             group.checkReleases();
         }
         if (loop.core().active()) {
-            adminPassword.ifPresent(password -> password.createAdministrator(Objects.requireNonNull(service)));
+            adminPassword.ifPresent(password -> password.advance(Objects.requireNonNull(service)));
             group.refresh();
         }
     }

@@ -44,6 +44,7 @@ import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -135,7 +136,9 @@ public final class WorkerNode {
                 secure::imminentExpiry,
                 options.dataDir(),
                 disk.identity().incarnation());
-        if (secure.isRequired()) {
+        if (options.settings().isTrue(Setting.REQUIRE_AUTH)) {
+            authenticator.requireAuthentication();
+        } else if (secure.isRequired()) {
             authenticator.denyUntilRulesArrive();
         }
     }
@@ -151,12 +154,14 @@ public final class WorkerNode {
     }
 
     private SecureLinks secureLinks() throws StartupException {
+        Subject self = new Subject(Subject.Kind.WORKER, loopId.process().id());
+        Path marker = DataDirectory.internal(options.process().dataDir(), DataDirectory.TLS_REQUIRED);
+        boolean strict = options.controllers().stream().anyMatch(HttpAddress::isTls);
+        boolean isNew = loopId.isFirst() && disk.identity().cluster().isEmpty();
         try {
-            return SecureLinks.of(
-                    options.tls(),
-                    new Subject(Subject.Kind.WORKER, loopId.process().id()),
-                    DataDirectory.internal(options.process().dataDir(), DataDirectory.TLS_REQUIRED),
-                    options.controllers().stream().anyMatch(HttpAddress::isTls));
+            return options.settings().isTrue(Setting.REQUIRE_AUTH)
+                    ? SecureLinks.authenticated(options.tls().orElseThrow(), self, marker, strict, isNew)
+                    : SecureLinks.of(options.tls(), self, marker, strict);
         } catch (StartupException e) {
             closeDisk();
             throw e;
