@@ -141,6 +141,13 @@ public record AccessRules(
         return new AccessRules(version, security, roles, new TreeMap<>(), new TreeMap<>());
     }
 
+    /** Returns these rules without their version and the temporary credentials: tokens and old passwords. */
+    public AccessRules forBackup() {
+        SortedMap<String, User> current = new TreeMap<>(users);
+        current.replaceAll((_, user) -> user.withoutOldPassword());
+        return new AccessRules(0, security, roles, current, new TreeMap<>());
+    }
+
     /** Adds or replaces a role. */
     public AccessRules withRole(String name, List<Grant> grants) {
         SortedMap<String, List<Grant>> updated = new TreeMap<>(roles);

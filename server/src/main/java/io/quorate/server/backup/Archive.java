@@ -35,7 +35,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -79,11 +78,11 @@ public final class Archive {
      * The manifest of a backup, which identifies the cluster that owns it.
      *
      * @param token the writer ID of the controller that writes the catalog; 0 before the first
-     * @param access the latest users and roles, without access tokens
+     * @param access the latest users and roles, without access tokens and old passwords
      */
     public record Label(UUID cluster, long token, AccessRules access, RedisConfig redis) {
         public Label {
-            access = new AccessRules(0, access.security(), access.roles(), access.users(), new TreeMap<>());
+            access = access.forBackup();
         }
     }
 
