@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -126,6 +127,17 @@ public final class QuorateClientBuilder {
      * @throws IllegalArgumentException if the name is empty or contains a colon
      */
     public QuorateClientBuilder credentials(String name, String password) {
+        credentials = Optional.of(Credentials.of(name, password));
+        return this;
+    }
+
+    /**
+     * Like {@link #credentials}, for a password that changes while the client is open.
+     *
+     * @param password called for every request, on any thread; it must not block, throw or return null
+     * @throws IllegalArgumentException if the name is empty or contains a colon
+     */
+    public QuorateClientBuilder rotatingCredentials(String name, Supplier<String> password) {
         credentials = Optional.of(Credentials.of(name, password));
         return this;
     }

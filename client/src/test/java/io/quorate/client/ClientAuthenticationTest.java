@@ -10,6 +10,7 @@ import io.quorate.api.Value;
 import io.quorate.client.ScriptedWorker.Received;
 import io.quorate.client.http.WorkerReplies;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,20 @@ class ClientAuthenticationTest {
                 problem.httpStatus(),
                 Map.of("WWW-Authenticate", "Basic realm=\"Quorate\""),
                 WorkerReplies.problemBody(problem, "not_applied"));
+    }
+
+    @Test
+    void anOpenClientSendsAChangedPassword() {
+        worker.then(refused(Problem.UNAUTHENTICATED));
+        AtomicReference<String> password = new AtomicReference<>("old");
+        try (QuorateClient client = client(builder -> builder.rotatingCredentials("ann", password::get))) {
+            client.get(KEY);
+            password.set("new");
+            client.get(KEY);
+        }
+        assertThat(worker.received())
+                .extracting(received -> received.header("Authorization"))
+                .containsExactly("Basic YW5uOm9sZA==", "Basic YW5uOm5ldw==");
     }
 
     @Test

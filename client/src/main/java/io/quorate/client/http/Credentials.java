@@ -2,15 +2,16 @@ package io.quorate.client.http;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** The credentials of a client. The secret appears only in the {@code Authorization} header. */
 public final class Credentials {
     private static final Pattern VISIBLE = Pattern.compile("[!-~]+");
 
-    private final String header;
+    private final Supplier<String> header;
 
-    private Credentials(String header) {
+    private Credentials(Supplier<String> header) {
         this.header = header;
     }
 
@@ -20,11 +21,22 @@ public final class Credentials {
      * @throws IllegalArgumentException if the name is empty or contains a colon
      */
     public static Credentials of(String name, String password) {
+        return of(name, () -> password);
+    }
+
+    /**
+     * Creates credentials for Basic authentication with a password that may change.
+     *
+     * @throws IllegalArgumentException if the name is empty or contains a colon
+     */
+    public static Credentials of(String name, Supplier<String> password) {
         if (name.isEmpty() || name.contains(":")) {
             throw new IllegalArgumentException("A user name must not be empty or contain a colon.");
         }
-        byte[] pair = (name + ":" + password).getBytes(StandardCharsets.UTF_8);
-        return new Credentials("Basic " + Base64.getEncoder().encodeToString(pair));
+        return new Credentials(() -> {
+            byte[] pair = (name + ":" + password.get()).getBytes(StandardCharsets.UTF_8);
+            return "Basic " + Base64.getEncoder().encodeToString(pair);
+        });
     }
 
     /**
@@ -36,11 +48,11 @@ public final class Credentials {
         if (!VISIBLE.matcher(token).matches()) {
             throw new IllegalArgumentException("A token must consist of one or more visible ASCII characters.");
         }
-        return new Credentials("Bearer " + token);
+        return new Credentials(() -> "Bearer " + token);
     }
 
     /** Returns the value of the {@code Authorization} header. */
     String header() {
-        return header;
+        return header.get();
     }
 }
