@@ -142,6 +142,14 @@ class ScanCursorTest {
     }
 
     @Test
+    void aLargeCountReturnsAllKeysInOnePage() {
+        IntStream.range(0, 20_000).forEach(key -> workers.keyspace.store("{redis:16}m" + key, "1"));
+        List<String> words = List.of(call("w1", "SCAN 0 COUNT 100000").split(" "));
+        assertThat(words.getFirst()).isEqualTo("0");
+        assertThat(words.size() - 1).isEqualTo(KEYS.size() + 20_000);
+    }
+
+    @Test
     void aCursorOfAnotherDatabaseIsUnknown() {
         workers.keyspace.store("{redis:1}a", "1");
         String cursor = direct("w1", "0").split(" ", 2)[0];

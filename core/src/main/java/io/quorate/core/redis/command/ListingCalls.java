@@ -101,7 +101,12 @@ public final class ListingCalls {
                 spelled.or(() -> environment.scanPosition(database, cursor)).orElse(Bytes.EMPTY);
         ScanOptions options = ScanOptions.of(arguments);
         List<Reply.Bulk> found = new ArrayList<>();
-        Optional<Bytes> next = addPage(found, options.glob(), from, Math.max(MIN_SCAN_KEYS, options.count()), keyspace);
+        Optional<Bytes> next = addPage(
+                found,
+                options.glob(),
+                from,
+                Math.clamp(options.count(), MIN_SCAN_KEYS, ScanRequest.MAX_LIMIT),
+                keyspace);
         if (options.type().isPresent()) {
             found.removeIf(
                     key -> keyspace.stored(key.bytes()).filter(options::admits).isEmpty());

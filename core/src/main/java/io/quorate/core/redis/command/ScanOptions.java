@@ -1,7 +1,6 @@
 package io.quorate.core.redis.command;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.ScanRequest;
 import io.quorate.api.Value;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
@@ -19,6 +18,9 @@ import java.util.regex.Pattern;
  */
 public record ScanOptions(Glob glob, int count, Optional<String> type) {
     private static final int DEFAULT_COUNT = 10;
+
+    /** Some programs pass a large COUNT to get all keys in one call. */
+    private static final int MAX_COUNT = 1_000_000;
 
     /** What {@link #cursor} returns for a number that no worker keeps a position for. */
     public static final long FOREIGN_CURSOR = -1;
@@ -66,7 +68,7 @@ public record ScanOptions(Glob glob, int count, Optional<String> type) {
         if (count < 1) {
             throw Errors.syntax();
         }
-        return new ScanOptions(glob, (int) Math.min(count, ScanRequest.MAX_LIMIT), type);
+        return new ScanOptions(glob, (int) Math.min(count, MAX_COUNT), type);
     }
 
     /** Whether the TYPE option admits a value, which may be the summary of a collection. */

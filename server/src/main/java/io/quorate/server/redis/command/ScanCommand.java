@@ -29,12 +29,16 @@ import java.util.function.Consumer;
  */
 final class ScanCommand {
 
-    /** Limits the partitions per call, so that a scan of empty partitions returns promptly. */
-    private static final int MAX_PARTITIONS = 64;
+    /** Limits the pages per call beyond those that COUNT needs, so that a scan of empty partitions returns promptly. */
+    private static final int MAX_SPARE_PAGES = 64;
+
+    /** A larger reply grows only while the clients have memory to spare. */
+    private static final long UNCOUNTED_BYTES = 2L * ScanRequest.MAX_BYTES;
 
     private static final Reply.ErrorReply SLOTS_MOVED = Errors.failure(
             "ERR slots have moved between the masters, so this SCAN could miss keys: begin again with 0 at every master, or use CLUSTERSCAN");
 
+    private final ClientState client;
     private final Cluster cluster;
     private final short layout;
     private final DatabaseScans scans;
@@ -46,7 +50,8 @@ final class ScanCommand {
     private final Consumer<Reply> callback;
     private final List<Reply> found = new ArrayList<>();
     private int left;
-    private int partitionsLeft = MAX_PARTITIONS;
+    private int pagesLeft;
+    private long bytes;
 
     private ScanCommand(
             ClientState client,
@@ -58,6 +63,7 @@ final class ScanCommand {
         this.cursors = client.shared().cursors();
         this.database = client.database();
         this.cursor = cursor;
+        this.client = client;
         this.layout = layout;
         this.scans = scans;
         this.cluster = client.cluster();
@@ -65,6 +71,7 @@ final class ScanCommand {
         this.options = options;
         this.callback = callback;
         this.left = options.count();
+        this.pagesLeft = MAX_SPARE_PAGES + options.count() / ScanRequest.MAX_LIMIT;
     }
 
     static Prepared of(Arguments arguments, ClientState client) throws CommandException {
@@ -141,7 +148,7 @@ final class ScanCommand {
                 position.partition(),
                 options.glob().prefix(),
                 position.from(),
-                left,
+                Math.min(left, ScanRequest.MAX_LIMIT),
                 ScanRequest.MAX_BYTES,
                 ScanDetail.KEYS);
         scans.scan(request, outcome -> {
@@ -168,6 +175,7 @@ final class ScanCommand {
                 each -> {
                     if (options.admits(each.record().value())) {
                         found.add(new Reply.Bulk(each.key()));
+                        bytes += each.key().length() + Reply.ELEMENT_BYTES;
                     }
                 },
                 () -> advance(position, page));
@@ -175,12 +183,14 @@ final class ScanCommand {
 
     private void advance(ScanPositions.Position position, ScanOutcome.Page page) {
         left -= page.count();
-        partitionsLeft--;
+        pagesLeft--;
+        client.listingBytes(bytes > UNCOUNTED_BYTES ? bytes : 0);
+        boolean isFull = client.listingBytes() > 0 && !client.memory().mayKeep();
         Optional<ScanPositions.Position> next = next(position, page.next());
         // The leader has reached its limit of deleted or expired keys, and the next page may take as long.
         boolean isFruitless = page.count() == 0
                 && page.next().filter(key -> !scans.isBoundary(key)).isPresent();
-        if (left <= 0 || isFruitless || partitionsLeft == 0 || next.isEmpty()) {
+        if (left <= 0 || isFruitless || isFull || pagesLeft == 0 || scans.isAbandoned() || next.isEmpty()) {
             reply(next);
         } else {
             scanPartition(next.get());
@@ -199,6 +209,7 @@ final class ScanCommand {
     }
 
     private void reply(Optional<ScanPositions.Position> next) {
+        client.listingBytes(0);
         String self = cluster.status().worker();
         long nextCursor = cursors.isEnabled()
                 ? cursors.advance(database, cursor, next)
