@@ -79,8 +79,18 @@ public final class LuaEngine implements ScriptEngine {
         cachedScripts = 0;
     }
 
-    /** May be called from any thread. */
+    @Override
     public int cachedScripts() {
         return cachedScripts;
+    }
+
+    @Override
+    public long cachedBytes() {
+        return cachedBytes;
+    }
+
+    @Override
+    public long memoryBytes() {
+        return cachedBytes + (long) Values.StringCache.SLOTS * Integer.BYTES;
     }
 }

@@ -33,7 +33,7 @@ final class Values {
      */
     static final class StringCache {
 
-        private static final int SLOTS = 2_048;
+        static final int SLOTS = 2_048;
         private static final int MAX_CACHED_BYTES = 64;
 
         private record Entry(String string, Bytes bytes) {}

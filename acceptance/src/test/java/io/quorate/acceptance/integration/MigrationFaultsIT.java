@@ -351,10 +351,10 @@ class MigrationFaultsIT {
         assertThat(call(source, "INFO commandstats")).doesNotContain("cmdstat_dump");
         assertEqual();
 
-        call(source, "CONFIG SET min-replicas-to-write 0; ARSET array 0 x; OBJECT REFCOUNT a; CLIENT UNPAUSE");
+        call(source, "CONFIG SET min-replicas-to-write 0; ARSET array 0 x; OBJECT IDLETIME a; CLIENT UNPAUSE");
         assertThat(check(5))
                 .contains(
-                        "Problem: The source has run OBJECT REFCOUNT",
+                        "Problem: The source has run OBJECT IDLETIME",
                         "Warning: The source has run CLIENT UNPAUSE",
                         "its type, array",
                         "'once' of database 0 is written with XADD IDMP");

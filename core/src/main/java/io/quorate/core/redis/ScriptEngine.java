@@ -73,6 +73,15 @@ public interface ScriptEngine {
     /** Returns a cached script. */
     Optional<Program> find(Bytes sha1);
 
+    /** May be called from any thread. */
+    int cachedScripts();
+
+    /** The size of the cached sources. */
+    long cachedBytes();
+
+    /** An estimate of the memory that the engine keeps between runs. */
+    long memoryBytes();
+
     /** Empties the cache. */
     void flush();
 }

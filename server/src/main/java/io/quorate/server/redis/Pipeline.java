@@ -152,7 +152,7 @@ final class Pipeline {
         command.database = client.database();
         command.bytes = bytes;
         command.version = client.protocol();
-        command.startNanos = client.registry().nanos();
+        command.startNanos = client.startCommand();
         command.name = client.lastCommand();
         command.isSilent = client.takeSilence();
         command.tracked = track(command.name);

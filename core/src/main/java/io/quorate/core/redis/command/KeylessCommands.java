@@ -35,7 +35,8 @@ public final class KeylessCommands {
                         -1,
                         "Returns what a script can know of its server.",
                         (_, _) -> new Reply.Verbatim("# Server\r\nredis_version:" + REDIS_VERSION
-                                + "\r\nredis_mode:standalone\r\nserver_name:quorate\r\n")),
+                                + "\r\nredis_mode:standalone\r\nserver_name:quorate\r\n"
+                                + "\r\n# Persistence\r\nloading:0\r\n\r\n# Replication\r\nrole:master\r\n")),
                 CommandFamily.CONNECTION.keyless(
                         "SELECT", 2, "Confirms the database of a script.", KeylessCommands::select),
                 publish("PUBLISH", false, "Publishes a message on a channel."),

@@ -43,6 +43,9 @@ final class ObjectCommands {
 
     /** Replies with the encoding that Redis would choose for the value in SET. */
     private static Reply encoding(Arguments arguments, Keyspace keyspace) throws CommandException {
+        if (arguments.keyword(1).equals("REFCOUNT") && arguments.count() == 3) {
+            return keyspace.exists(arguments.at(2)) ? Reply.ONE : Reply.NULL;
+        }
         if (!arguments.keyword(1).equals("ENCODING")) {
             throw Errors.subcommand("OBJECT", arguments.at(1));
         }

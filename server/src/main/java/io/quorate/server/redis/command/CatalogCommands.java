@@ -37,7 +37,7 @@ public final class CatalogCommands {
                         .filter(listed(arguments))
                         .map(spec -> Reply.bulk(lower(spec)))
                         .toList());
-            case "GETKEYS" -> keys(arguments);
+            case "GETKEYS", "GETKEYSANDFLAGS" -> keys(arguments);
             case "DOCS" -> docs(named(arguments.from(2)));
             case "INFO" -> infos(arguments);
             default -> throw Errors.subcommand("COMMAND", arguments.at(1));
@@ -55,8 +55,20 @@ public final class CatalogCommands {
         if (!spec.acceptsArity(command.count())) {
             throw new CommandException("ERR Invalid number of arguments specified for command");
         }
-        return new Reply.Array(
-                spec.keys(command).stream().<Reply>map(Reply.Bulk::new).toList());
+        List<Reply> keys = new ArrayList<>();
+        for (Bytes key : spec.keys(command)) {
+            boolean mayChange = spec.destination() == 0 ? spec.mayWrite() : key.equals(command.at(spec.destination()));
+            keys.add(
+                    arguments.keyword(1).equals("GETKEYS")
+                            ? new Reply.Bulk(key)
+                            : new Reply.Array(List.of(new Reply.Bulk(key), keyFlags(mayChange))));
+        }
+        return new Reply.Array(keys);
+    }
+
+    private static Reply keyFlags(boolean mayChange) {
+        Stream<String> flags = mayChange ? Stream.of("RW", "access", "update") : Stream.of("RO", "access");
+        return new Reply.SetReply(flags.<Reply>map(Reply.Simple::new).toList());
     }
 
     private static Predicate<CommandSpec<Preparation>> listed(Arguments arguments) throws CommandException {
@@ -119,10 +131,32 @@ public final class CatalogCommands {
             return CommandTable.all();
         }
         return names.stream()
-                .map(name -> CommandTable.find(name))
+                .map(CatalogCommands::find)
                 .flatMap(Optional::stream)
                 .distinct()
                 .toList();
+    }
+
+    /** Also finds a subcommand, such as {@code config|get}. It has the flags and the least arity of its command. */
+    private static Optional<CommandSpec<Preparation>> find(Bytes name) {
+        String[] words = Arguments.keyword(name).split("\\|", 2);
+        if (words.length == 1) {
+            return CommandTable.find(name);
+        }
+        return Subcommands.usage(words[0], words[1])
+                .flatMap(usage -> CommandTable.find(Bytes.utf8(words[0])).map(spec -> {
+                    int key = usage.contains("<key>") ? spec.firstKey() : 0;
+                    return new CommandSpec<>(
+                            words[0] + "|" + words[1],
+                            -2,
+                            spec.family(),
+                            spec.flags(),
+                            key,
+                            key,
+                            Math.min(key, 1),
+                            usage,
+                            spec.handler());
+                }));
     }
 
     private static Reply docs(Collection<CommandSpec<Preparation>> specs) {
@@ -143,7 +177,7 @@ public final class CatalogCommands {
         List<Reply> infos = new ArrayList<>();
         Map<String, Reply> known = new HashMap<>();
         for (Bytes name : arguments.from(2)) {
-            infos.add(CommandTable.find(name)
+            infos.add(find(name)
                     .map(spec -> known.computeIfAbsent(spec.name(), _ -> info(spec)))
                     .orElse(Reply.NULL));
         }
@@ -207,12 +241,7 @@ public final class CatalogCommands {
     }
 
     private static Reply specification(boolean mayChange, Reply start, Reply extent) {
-        Stream<String> flags = mayChange ? Stream.of("RW", "access", "update") : Stream.of("RO", "access");
-        return Reply.map(
-                "flags begin_search find_keys",
-                new Reply.SetReply(flags.<Reply>map(Reply.Simple::new).toList()),
-                start,
-                extent);
+        return Reply.map("flags begin_search find_keys", keyFlags(mayChange), start, extent);
     }
 
     private static Reply from(int index) {

@@ -51,7 +51,11 @@ public final class ClientCommands {
             case "GETNAME" ->
                 new Prepared.Immediate(() -> client.name().isEmpty() ? Reply.NULL : new Reply.Bulk(client.name()));
             case "ID" -> Prepared.ofReply(new Reply.Int(client.id()));
-            case "INFO" -> new Prepared.Immediate(() -> new Reply.Verbatim(client.line()));
+            case "INFO" -> {
+                // The pipeline records an immediate command only after its reply is known.
+                client.startCommand();
+                yield new Prepared.Immediate(() -> new Reply.Verbatim(client.line()));
+            }
             case "LIST" -> list(arguments, client);
             case "UNBLOCK" -> unblock(arguments, client);
             case "KILL" -> kill(arguments, client);

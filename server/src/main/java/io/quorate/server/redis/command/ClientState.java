@@ -33,6 +33,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -143,6 +144,7 @@ public final class ClientState {
     private final ScanPositions positions;
     private final ClientMemory.Account memory;
     private final Subscriber subscriber;
+    private final Subscriber.Output output;
     private final BlockingState blocking;
     private final long startNanos = System.nanoTime();
     private final AckTracker ackTracker = new AckTracker();
@@ -153,6 +155,7 @@ public final class ClientState {
     private Bytes library = Bytes.EMPTY;
     private Bytes libraryVersion = Bytes.EMPTY;
     private String lastCommand = "";
+    private long activeNanos;
     private int database;
     private long listingBytes;
     private boolean invalidDatabase;
@@ -184,6 +187,8 @@ public final class ClientState {
         this.settings = this.cluster.settings();
         this.positions = positions;
         this.memory = memory;
+        this.output = output;
+        this.activeNanos = registry.nanos();
         this.blocking = new BlockingState(registry);
         this.subscriber =
                 new Subscriber(output, this::permissions, new PortView(settings.discovery(), settings.mode()));
@@ -385,6 +390,12 @@ public final class ClientState {
         }
     }
 
+    /** Returns the time at which a command starts, and records it as the client's latest activity. */
+    public long startCommand() {
+        activeNanos = registry.nanos();
+        return activeNanos;
+    }
+
     public void recordCommand(String command) {
         lastCommand = command;
     }
@@ -444,13 +455,15 @@ public final class ClientState {
         int queued = transaction == null ? -1 : transaction.commands().size();
         return "id=" + id + " addr=" + remote + " laddr=" + local + " name="
                 + name.asUtf8().orElseThrow() + " age="
-                + ageSeconds() + " flags=" + flags()
+                + ageSeconds() + " idle=" + TimeUnit.NANOSECONDS.toSeconds(registry.nanos() - activeNanos) + " flags="
+                + flags()
                 + " db=" + database + " sub=" + subscriber.count(Topic.Kind.CHANNEL) + " psub="
                 + subscriber.count(Topic.Kind.PATTERN) + " ssub=" + subscriber.count(Topic.Kind.SHARD_CHANNEL)
                 + " multi=" + queued + " watch="
-                + watched.revisions().size() + " cmd="
+                + watched.revisions().size() + " omem=" + output.unsentBytes() + " cmd="
                 + lastCommand.toLowerCase(Locale.ROOT)
-                + " user=" + user() + " lib-name=" + Errors.abbreviate(library) + " lib-ver="
+                + " user=" + user() + " redir=" + (tracker == null ? -1 : tracker.redirect) + " lib-name="
+                + Errors.abbreviate(library) + " lib-ver="
                 + Errors.abbreviate(libraryVersion)
                 + " resp=" + protocol + " worker=" + settings.shared().peers().self() + "\n";
     }

@@ -78,8 +78,8 @@ public final class ClusterCommands {
     private static Prepared cluster(Arguments arguments, ClientState client) throws CommandException {
         String subcommand = arguments.keyword(1);
         int arity = switch (subcommand) {
-            case "SLOTS", "SHARDS", "NODES", "INFO", "MYID", "MYSHARDID" -> 2;
-            case "KEYSLOT", "COUNTKEYSINSLOT", "REPLICAS", "SLAVES" -> 3;
+            case "SLOTS", "SHARDS", "NODES", "INFO", "MYID", "MYSHARDID", "LINKS" -> 2;
+            case "KEYSLOT", "COUNTKEYSINSLOT", "REPLICAS", "SLAVES", "COUNT-FAILURE-REPORTS" -> 3;
             case "GETKEYSINSLOT" -> 4;
             default -> throw Errors.subcommand("CLUSTER", arguments.at(1));
         };
@@ -111,6 +111,7 @@ public final class ClusterCommands {
                                 .map(self -> Reply.bulk(self.id()))
                                 .orElse(Reply.NULL);
                     case "KEYSLOT" -> new Reply.Int(Partitioning.slot(arguments.at(2)));
+                    case "COUNT-FAILURE-REPORTS" -> Reply.ZERO;
                     default -> NONE;
                 });
     }

@@ -56,9 +56,8 @@ public final class CommandTable {
                     spec, CopyCommands.renumbered(arguments, client.settings()::swapped), Optional.empty());
         }
         if (spec.name().equals("MEMORY")) {
-            return (arguments, client) -> arguments.keyword(1).equals("STATS")
-                    ? ServerCommands.memoryStats(arguments, client)
-                    : new Prepared.Keyed(spec, arguments, Optional.empty());
+            return (arguments, client) -> ServerCommands.memoryReport(arguments, client)
+                    .orElseGet(() -> new Prepared.Keyed(spec, arguments, Optional.empty()));
         }
         if (spec.hasKeys() || spec.mayWrite()) {
             return new Preparation.None(spec);

@@ -9,6 +9,7 @@ import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.ScriptEngine;
 import io.quorate.core.redis.command.KeylessCommands;
 import io.quorate.server.redis.discovery.Node;
 import io.quorate.server.redis.discovery.ServerMode;
@@ -40,8 +41,32 @@ final class InfoCommand {
     private static final List<String> ON_REQUEST = List.of("commandstats", "latencystats");
     private static final String KEYSPACE = "keyspace";
 
+    private static final String EXECUTABLE =
+            ProcessHandle.current().info().command().orElse("");
+
     /** The readiness check that fails while writes get MISCONF. */
     private static final String DISK_CHECK = "disk has room";
+
+    /** With the next three, the fields for mechanisms that Quorate lacks, as Redis shows them while they are unused. */
+    private static final String ABSENT_MEMORY = zeros("""
+            mem_replication_backlog mem_total_replication_buffers mem_clients_slaves mem_cluster_links mem_aof_buffer
+            active_defrag_running""") + "mem_allocator:jvm\n";
+
+    private static final String ABSENT_PERSISTENCE = zeros("""
+            current_cow_peak current_cow_size current_cow_size_age current_fork_perc current_save_keys_processed
+            current_save_keys_total rdb_saves rdb_last_cow_size rdb_last_load_keys_expired rdb_last_load_keys_loaded
+            aof_rewrites aof_rewrites_consecutive_failures aof_last_cow_size aof_pending_rewrite aof_delayed_fsync
+            module_fork_in_progress module_fork_last_cow_size""");
+
+    private static final String ABSENT_STATS = zeros("""
+            total_forks latest_fork_usec sync_full sync_partial_ok sync_partial_err migrate_cached_sockets
+            slave_expires_tracked_keys active_defrag_hits active_defrag_misses active_defrag_key_hits
+            active_defrag_key_misses total_active_defrag_time current_active_defrag_time io_threaded_reads_processed
+            io_threaded_writes_processed""");
+
+    private static final String ABSENT_REPLICATION = zeros("""
+            master_repl_offset repl_backlog_active repl_backlog_size repl_backlog_first_byte_offset repl_backlog_histlen""")
+            + "master_failover_state:no-failover\nmaster_replid2:" + "0".repeat(40) + "\nsecond_repl_offset:-1\n";
 
     private final List<String> wanted;
     private final StringBuilder text = new StringBuilder();
@@ -50,6 +75,10 @@ final class InfoCommand {
     /** @param wanted the sections in lower case; empty for all */
     private InfoCommand(List<String> wanted) {
         this.wanted = wanted;
+    }
+
+    private static String zeros(String names) {
+        return names.replaceAll("\\s+", ":0\n") + ":0\n";
     }
 
     static Prepared of(Arguments arguments, ClientState client) throws CommandException {
@@ -69,7 +98,7 @@ final class InfoCommand {
         clients(client);
         resources(client, cluster.status());
         statistics(client);
-        replication(client.settings(), replicaOf);
+        replication(client.settings(), cluster.map(), replicaOf);
         cluster(client.settings(), cluster.map(), cluster.status());
         countKeys(
                 client, counts -> callback.accept(keyspace(client.settings(), counts)), () -> callback.accept(reply()));
@@ -137,6 +166,8 @@ final class InfoCommand {
         long uptimeMillis = ManagementFactory.getRuntimeMXBean().getUptime();
         section("Server", """
                 redis_version:%s
+                redis_git_sha1:00000000
+                redis_git_dirty:0
                 redis_mode:%s
                 server_name:quorate
                 quorate_version:%s
@@ -153,6 +184,9 @@ final class InfoCommand {
                 server_time_usec:%d
                 uptime_in_seconds:%d
                 uptime_in_days:%d
+                executable:%s
+                config_file:
+                io_threads_active:0
                 """.formatted(
                         KeylessCommands.REDIS_VERSION,
                         client.settings().mode().label(),
@@ -169,7 +203,8 @@ final class InfoCommand {
                         client.settings().port(),
                         ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()),
                         TimeUnit.MILLISECONDS.toSeconds(uptimeMillis),
-                        TimeUnit.MILLISECONDS.toDays(uptimeMillis)));
+                        TimeUnit.MILLISECONDS.toDays(uptimeMillis),
+                        EXECUTABLE));
     }
 
     private void clients(ClientState client) {
@@ -181,6 +216,8 @@ final class InfoCommand {
                 pubsub_clients:%d
                 watching_clients:%d
                 tracking_clients:%d
+                total_watched_keys:%d
+                cluster_connections:0
                 """.formatted(
                         registry.all().size(),
                         RedisLimits.maxClients(),
@@ -191,7 +228,10 @@ final class InfoCommand {
                         registry.all().stream()
                                 .filter(each -> !each.watched().partitions().isEmpty())
                                 .count(),
-                        client.shared().tracking().clients()));
+                        client.shared().tracking().clients(),
+                        registry.all().stream()
+                                .mapToLong(each -> each.watched().revisions().size())
+                                .sum()));
     }
 
     private void resources(ClientState client, WorkerStatus status) {
@@ -201,8 +241,11 @@ final class InfoCommand {
                 client.registry().usage().memory(databaseBytes)
                         + ProcessUsage.size("maxmemory", limit.maxBytes()) + "maxmemory_policy:"
                         + limit.policy().label() + "\nmem_clients_normal:"
-                        + client.settings().memory().usage().bytes() + "\n");
-        section("Persistence", """
+                        + client.settings().memory().usage().bytes() + "\n"
+                        + scripts(client.shared().scripts().engine()) + ABSENT_MEMORY);
+        section(
+                "Persistence",
+                """
                 loading:0
                 async_loading:0
                 rdb_changes_since_last_save:0
@@ -219,8 +262,20 @@ final class InfoCommand {
                 aof_last_bgrewrite_status:ok
                 aof_last_write_status:%s
                 """.formatted(
-                        Instant.now().getEpochSecond(), status.checks().getOrDefault(DISK_CHECK, true) ? "ok" : "err"));
+                                        Instant.now().getEpochSecond(),
+                                        status.checks().getOrDefault(DISK_CHECK, true) ? "ok" : "err")
+                        + ABSENT_PERSISTENCE);
         section("CPU", ProcessUsage.cpu());
+    }
+
+    /** Programs take used_memory_lua for the sign that scripts work. */
+    private static String scripts(ScriptEngine engine) {
+        return ProcessUsage.size("used_memory_lua", engine.memoryBytes())
+                + ProcessUsage.size("used_memory_vm_total", engine.memoryBytes())
+                + "used_memory_vm_eval:" + engine.memoryBytes() + "\n"
+                + ProcessUsage.size("used_memory_scripts", engine.cachedBytes())
+                + "used_memory_scripts_eval:" + engine.cachedBytes() + "\n"
+                + "number_of_cached_scripts:" + engine.cachedScripts() + "\n";
     }
 
     private void statistics(ClientState client) {
@@ -236,29 +291,32 @@ final class InfoCommand {
                 pubsub_patterns:%d
                 pubsubshard_channels:%d
                 tracking_total_keys:%d
-                total_forks:0
-                latest_fork_usec:0
                 """.formatted(
                                         counts.countLocal(Topic.Kind.CHANNEL),
                                         counts.countLocal(Topic.Kind.PATTERN),
                                         counts.countLocal(Topic.Kind.SHARD_CHANNEL),
-                                        shared.tracking().keys()));
+                                        shared.tracking().keys())
+                        + ABSENT_STATS);
         section("Commandstats", stats.commandInfo());
         section("Errorstats", stats.errorInfo());
         section("Latencystats", stats.latencyInfo());
     }
 
     /** The offsets and lags are 0, because a read is never stale at any worker. */
-    private void replication(RedisSettings settings, Optional<Node> replicaOf) {
+    private void replication(RedisSettings settings, ClusterMap map, Optional<Node> replicaOf) {
         StringBuilder lines = new StringBuilder(replicaOf
                 .map(master -> """
                         role:slave
                         master_host:%s
                         master_port:%s
                         master_link_status:up
+                        master_last_io_seconds_ago:0
                         master_sync_in_progress:0
+                        slave_read_repl_offset:0
                         slave_repl_offset:0
+                        slave_priority:100
                         slave_read_only:0
+                        replica_announced:1
                         """.formatted(master.host(), master.port()))
                 .orElse("role:master\n"));
         List<Node> replicas =
@@ -270,7 +328,8 @@ final class InfoCommand {
                             .formatted(index, replica.host(), replica.port()))
                     .append('\n');
         }
-        section("Replication", lines + "master_repl_offset:0\n");
+        String id = map.cluster().orElse(new UUID(0, 0)).toString().replace("-", "") + "00000000";
+        section("Replication", lines + "master_replid:" + id + "\n" + ABSENT_REPLICATION);
     }
 
     private void cluster(RedisSettings settings, ClusterMap map, WorkerStatus status) {

@@ -11,10 +11,12 @@ import io.quorate.core.redis.command.KeylessCommands;
 import io.quorate.server.redis.discovery.Discovery;
 import io.quorate.server.redis.discovery.Node;
 import io.quorate.server.redis.discovery.ServerMode;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -50,7 +52,11 @@ final class SentinelCommands {
                         "Resolves master names.",
                         (arguments, client) -> Prepared.ofReply(new SentinelCommands(client).sentinel(arguments)))),
                 ServerCommands.answer(
-                        "INFO", -1, "Returns the masters.", client -> new SentinelCommands(client).info()),
+                        "INFO",
+                        -1,
+                        "Returns the masters.",
+                        client -> new SentinelCommands(client)
+                                .info(client.settings().port())),
                 ServerCommands.answer(
                         "ROLE", 1, "Returns the master names.", client -> new SentinelCommands(client).role()));
         return Stream.concat(
@@ -103,6 +109,7 @@ final class SentinelCommands {
                                 .count();
                 yield new Reply.Simple("OK " + usable + " usable Sentinels. The controllers decide failovers");
             }
+            case "PENDING-SCRIPTS" -> new Reply.Array(List.of());
             case "MYID" ->
                 discovery
                         .self(ServerMode.SENTINEL)
@@ -171,7 +178,7 @@ final class SentinelCommands {
                         discovery.masters().keySet().stream().map(Reply::bulk).toList())));
     }
 
-    private Reply info() {
+    private Reply info(int port) {
         List<String> lines = new ArrayList<>();
         discovery
                 .masters()
@@ -188,12 +195,24 @@ final class SentinelCommands {
                 redis_version:%s
                 redis_mode:sentinel
                 server_name:quorate
+                run_id:%s
+                tcp_port:%s
+                uptime_in_seconds:%s
 
                 # Sentinel
                 sentinel_masters:%s
                 sentinel_tilt:0
+                sentinel_running_scripts:0
+                sentinel_scripts_queue_length:0
                 %s
-                """.formatted(KeylessCommands.REDIS_VERSION, lines.size(), String.join("\n", lines))
+                """.formatted(
+                        KeylessCommands.REDIS_VERSION,
+                        discovery.self(ServerMode.SENTINEL).map(Node::id).orElse(""),
+                        port,
+                        TimeUnit.MILLISECONDS.toSeconds(
+                                ManagementFactory.getRuntimeMXBean().getUptime()),
+                        lines.size(),
+                        String.join("\n", lines))
                 .replace("\n", "\r\n"));
     }
 }

@@ -32,12 +32,25 @@ import java.util.stream.Stream;
 /** Server management commands. */
 final class ServerCommands {
 
+    /** The parameters of Redis whose value describes every worker. */
+    private static final Map<String, String> CONSTANTS = Stream.of("""
+            activedefrag=no appendfsync=always appendonly=yes cluster-enabled=no daemonize=no enable-debug-command=no
+            enable-module-command=no enable-protected-configs=no latency-tracking=yes lazyfree-lazy-eviction=yes
+            lazyfree-lazy-expire=yes lazyfree-lazy-server-del=yes lazyfree-lazy-user-del=yes lazyfree-lazy-user-flush=yes
+            no-appendfsync-on-rewrite=no protected-mode=no replica-priority=100 replica-read-only=no
+            replica-serve-stale-data=no save= slave-priority=100 slave-read-only=no slave-serve-stale-data=no
+            stop-writes-on-bgsave-error=no stream-node-max-bytes=4096 stream-node-max-entries=100 timeout=0
+            unixsocket=""".split("\\s+"))
+            .map(pair -> pair.split("=", 2))
+            .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+
     private ServerCommands() {}
 
     static List<CommandSpec<Preparation>> all() {
         return List.of(
                 SERVER.keyless("INFO", -1, "Returns information about this worker.", InfoCommand::of),
                 SERVER.keyless("CONFIG", -2, "Returns or sets configuration parameters.", ServerCommands::config),
+                SERVER.keyless("MODULE", -2, "Lists the modules, of which there are none.", ServerCommands::module),
                 SERVER.keyless("MONITOR", 1, "Streams the commands that all workers receive.", ServerCommands::monitor),
                 answer(
                         "LASTSAVE",
@@ -87,11 +100,39 @@ final class ServerCommands {
                 .orElse(List.of(Reply.bulk("master"), Reply.ZERO, new Reply.Array(replicas))));
     }
 
-    static Prepared memoryStats(Arguments arguments, ClientState client) throws CommandException {
+    private static Prepared memoryStats(Arguments arguments, ClientState client) throws CommandException {
         Subcommands.requireArity(arguments, arguments.count() == 2);
         return new Prepared.Immediate(() -> client.registry()
                 .usage()
                 .stats(client.settings().memory().usage().bytes()));
+    }
+
+    /** Returns empty for a subcommand of MEMORY that is not a report. */
+    static Optional<Prepared> memoryReport(Arguments arguments, ClientState client) throws CommandException {
+        String subcommand = arguments.keyword(1);
+        if (subcommand.equals("STATS")) {
+            return Optional.of(memoryStats(arguments, client));
+        }
+        if (!subcommand.equals("DOCTOR") && !subcommand.equals("MALLOC-STATS")) {
+            return Optional.empty();
+        }
+        Subcommands.requireArity(arguments, arguments.count() == 2);
+        return Optional.of(Prepared.ofReply(new Reply.Verbatim(
+                subcommand.equals("DOCTOR")
+                        ? "Keys are stored on disk, and memory holds only caches and requests. See INFO memory.\n"
+                        : "Stats not supported for the current allocator")));
+    }
+
+    private static Prepared module(Arguments arguments, ClientState client) throws CommandException {
+        return switch (arguments.keyword(1)) {
+            case "LIST" -> {
+                Subcommands.requireArity(arguments, arguments.count() == 2);
+                yield Prepared.ofReply(new Reply.Array(List.of()));
+            }
+            case "LOAD", "LOADEX", "UNLOAD" ->
+                throw new CommandException("ERR modules are not supported; use FUNCTION LOAD for code in Lua");
+            default -> throw Errors.subcommand("MODULE", arguments.at(1));
+        };
     }
 
     private static Prepared monitor(Arguments arguments, ClientState client) throws CommandException {
@@ -104,8 +145,8 @@ final class ServerCommands {
     }
 
     private static Map<String, String> fixedValues(ClientState client) {
-        Map<String, String> values = new TreeMap<>();
-        values.put("appendonly", "yes");
+        Map<String, String> values = new TreeMap<>(CONSTANTS);
+        values.put("bind", client.settings().host());
         values.put("databases", Integer.toString(Databases.COUNT));
         values.put("maxclients", Integer.toString(RedisLimits.maxClients()));
         SizeLimit limit = client.settings().config().get().limitOf(client.database());
@@ -113,9 +154,26 @@ final class ServerCommands {
         values.put("maxmemory-policy", limit.policy().label());
         values.put("port", Integer.toString(client.settings().port()));
         values.put("proto-max-bulk-len", Integer.toString(client.settings().maxValueBytes()));
-        values.put("save", "");
         values.put("tcp-keepalive", Integer.toString(client.settings().keepAliveSeconds()));
-        values.put("timeout", "0");
+        values.put("slowlog-log-slower-than", Long.toString(SlowLog.THRESHOLD_MICROS));
+        values.put("slowlog-max-len", Integer.toString(SlowLog.MAX_ENTRIES));
+        values.put("latency-monitor-threshold", Long.toString(SlowLog.THRESHOLD_MICROS / 1_000));
+        values.put("latency-tracking-info-percentiles", "50 99 99.9");
+        String followers = Integer.toString(Math.max(0, client.cluster().map().writeQuorum() - 1));
+        String master = client.settings()
+                .discovery()
+                .replicaOf(client.settings().mode())
+                .map(node -> node.host() + " " + node.port())
+                .orElse("");
+        values.putAll(Map.of(
+                "min-replicas-to-write",
+                followers,
+                "min-slaves-to-write",
+                followers,
+                "replicaof",
+                master,
+                "slaveof",
+                master));
         if (client.settings().mode() == ServerMode.CLUSTER) {
             values.putAll(Map.of("databases", "1", "cluster-enabled", "yes", "cluster-require-full-coverage", "no"));
         }

@@ -10,6 +10,7 @@ import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -34,6 +35,8 @@ public final class SlowLog {
     static final int MAX_ENTRIES = 128;
 
     private static final int DEFAULT_COUNT = 10;
+
+    private static final int BAR_WIDTH = 40;
 
     private record Entry(
             long id,
@@ -100,6 +103,7 @@ public final class SlowLog {
                                         new Reply.Int(last.getValue()),
                                         new Reply.Int(log.maxMillis))))
                                 .toList());
+                    case "GRAPH" -> log.graph(arguments);
                     case "DOCTOR" ->
                         new Reply.Verbatim(
                                 log.spikes.isEmpty()
@@ -114,6 +118,19 @@ public final class SlowLog {
                     }
                     default -> throw Errors.subcommand("LATENCY", arguments.at(1));
                 });
+    }
+
+    /** Draws a bar for each second with a slow command. */
+    private Reply graph(Arguments arguments) throws CommandException {
+        Subcommands.requireArity(arguments, arguments.count() == 3);
+        if (spikes.isEmpty()) {
+            throw new CommandException(
+                    "ERR No samples available for event '" + Errors.abbreviate(arguments.at(2)) + "'");
+        }
+        StringBuilder text = new StringBuilder("command - all time high " + maxMillis + " ms\n");
+        spikes.forEach((second, millis) -> text.append(Instant.ofEpochSecond(second) + " "
+                + "#".repeat((int) Math.ceilDiv(BAR_WIDTH * millis, maxMillis)) + " " + millis + " ms\n"));
+        return new Reply.Verbatim(text.toString());
     }
 
     /** Logs the command if it was slow. Commands that wait on purpose are left out. */

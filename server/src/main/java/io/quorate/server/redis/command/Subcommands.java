@@ -39,10 +39,12 @@ public final class Subcommands {
             CLIENT TRACKING (ON|OFF) [REDIRECT <id>] [BCAST] [PREFIX <prefix> ...] [OPTIN|OPTOUT] [NOLOOP]
             CLIENT TRACKINGINFO
             CLIENT UNBLOCK <id> [TIMEOUT|ERROR]
+            CLUSTER COUNT-FAILURE-REPORTS <id>
             CLUSTER COUNTKEYSINSLOT <slot>
             CLUSTER GETKEYSINSLOT <slot> <count>
             CLUSTER INFO
             CLUSTER KEYSLOT <key>
+            CLUSTER LINKS
             CLUSTER MYID
             CLUSTER MYSHARDID
             CLUSTER NODES
@@ -52,6 +54,7 @@ public final class Subcommands {
             COMMAND COUNT
             COMMAND DOCS [<command> ...]
             COMMAND GETKEYS <command> [<arg> ...]
+            COMMAND GETKEYSANDFLAGS <command> [<arg> ...]
             COMMAND INFO [<command> ...]
             COMMAND LIST [FILTERBY (MODULE|ACLCAT|PATTERN) <value>]
             COMMANDLOG GET <count> <type>
@@ -69,14 +72,19 @@ public final class Subcommands {
             FUNCTION RESTORE <payload> [FLUSH|APPEND|REPLACE]
             FUNCTION STATS
             LATENCY DOCTOR
+            LATENCY GRAPH <event>
             LATENCY HISTOGRAM [<command> ...]
             LATENCY HISTORY <event>
             LATENCY LATEST
             LATENCY RESET [<event> ...]
+            MEMORY DOCTOR
+            MEMORY MALLOC-STATS
             MEMORY PURGE
             MEMORY STATS
             MEMORY USAGE <key> [SAMPLES <count>]
+            MODULE LIST
             OBJECT ENCODING <key>
+            OBJECT REFCOUNT <key>
             PUBSUB CHANNELS [<pattern>]
             PUBSUB NUMPAT
             PUBSUB NUMSUB [<channel> ...]
@@ -92,6 +100,7 @@ public final class Subcommands {
             SENTINEL MASTER <name>
             SENTINEL MASTERS
             SENTINEL MYID
+            SENTINEL PENDING-SCRIPTS
             SENTINEL REPLICAS <name>
             SENTINEL SENTINELS <name>
             SLOWLOG GET [<count>]
@@ -110,6 +119,13 @@ public final class Subcommands {
         if (!hasArity) {
             throw Errors.arity(arguments.name() + "|" + arguments.keyword(1));
         }
+    }
+
+    /** Returns the syntax of a subcommand, which begins with its name. */
+    static Optional<String> usage(String command, String subcommand) {
+        return SUBCOMMANDS.getOrDefault(command, List.of()).stream()
+                .filter(line -> line.split(" ", 2)[0].equals(subcommand))
+                .findFirst();
     }
 
     /** Returns empty for a command without subcommands. */
