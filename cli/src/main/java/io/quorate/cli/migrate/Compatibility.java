@@ -12,8 +12,7 @@ import java.util.regex.Pattern;
 
 /** Judges the statistics and parameters of a source. It performs no I/O. */
 public final class Compatibility {
-    static final List<String> PARAMETERS =
-            List.of("min-replicas-to-write", "notify-keyspace-events", "lua-replicate-commands");
+    static final List<String> PARAMETERS = List.of("min-replicas-to-write", "lua-replicate-commands");
 
     private static final long ADVISED_BACKLOG_BYTES = 64 << 20;
     private static final long LARGEST_ADVISED_MIB = 256;
@@ -44,14 +43,6 @@ public final class Compatibility {
         List<Finding> findings = new ArrayList<>();
         commandsRun(source)
                 .forEach(name -> ofCommand(name, supported, becomesSharded).ifPresent(findings::add));
-        String policy = source.getOrDefault("maxmemory_policy", "noeviction");
-        if (!policy.equals("noeviction")
-                && !source.getOrDefault("maxmemory", "0").equals("0")) {
-            findings.add(new Finding(
-                    false,
-                    "The source evicts keys, and Quorate does so only with a limit. After the cutover, run 'quorate database limit N "
-                            + source.get("maxmemory") + " --policy " + policy + "' for the database N of the cache."));
-        }
         if (source.getOrDefault("lua-replicate-commands", "").equals("no")) {
             findings.add(new Finding(
                     true,
@@ -62,12 +53,6 @@ public final class Compatibility {
             findings.add(new Finding(
                     false,
                     "The migration counts toward min-replicas-to-write. Raise it by one while the migration runs."));
-        }
-        if (!source.getOrDefault("notify-keyspace-events", "").isEmpty()) {
-            findings.add(new Finding(
-                    false,
-                    "Parameters are not copied. Run 'CONFIG SET notify-keyspace-events "
-                            + source.get("notify-keyspace-events") + "' in Quorate."));
         }
         return findings;
     }

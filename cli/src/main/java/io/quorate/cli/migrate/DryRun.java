@@ -16,6 +16,7 @@ import io.quorate.core.redis.rdb.Payload;
 import io.quorate.core.redis.rdb.RdbException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Reads a source's keys and statistics, and reports what would not work. It changes nothing. Not thread-safe. */
 public final class DryRun {
@@ -45,9 +47,9 @@ public final class DryRun {
     private final LongConsumer progress;
     private final Set<Finding> findings = new LinkedHashSet<>();
     private final Set<String> sampledTypes = new HashSet<>();
+    private final Map<Integer, Long> bytesByStoredDatabase = new TreeMap<>();
     private long omittedProblems;
     private long keys;
-    private long bytes;
 
     public DryRun(Route route, LongConsumer progress) {
         this.route = route;
@@ -78,15 +80,19 @@ public final class DryRun {
                     .orElse((long) Limits.MAX_LARGE_VALUE_BYTES);
             route.redis().forEach(topology, source -> {
                 checkServer(source, target, !topology.isCluster() && databases.containsValue(0));
+                checkHabits(source, target, databases.values());
                 checkPermissions(source.address());
                 for (Map.Entry<Integer, Integer> pair : databases.entrySet()) {
                     source.scan(pair.getKey(), page -> checkKeys(source, pair, page, maxBytes));
                 }
             });
+            checkSizeLimits(target);
         }
         return new Result(
                 keys,
-                bytes,
+                bytesByStoredDatabase.values().stream()
+                        .mapToLong(Long::longValue)
+                        .sum(),
                 omittedProblems + findings.stream().filter(Finding::isProblem).count(),
                 descriptions,
                 List.copyOf(findings));
@@ -105,12 +111,69 @@ public final class DryRun {
         list(source.attempt("MODULE", "LIST")).stream()
                 .map(module -> text(list(module).get(1)))
                 .filter(name -> !name.equals("lua"))
-                .forEach(name -> findings.add(new Finding(
-                        false,
-                        "The source has the module " + name + ", whose commands and types Quorate does not support.")));
+                .forEach(
+                        name -> findings.add(
+                                new Finding(
+                                        false,
+                                        "The source has the module " + name
+                                                + ", whose commands and types Quorate does not support. Keep the applications that use it on Redis.")));
         if (!facts.getOrDefault("number_of_libraries", "0").equals("0")) {
             checkFunctions(source, target);
         }
+    }
+
+    private void checkHabits(RespClient source, RespClient target, Collection<Integer> stored)
+            throws IOException, CommandFailedException {
+        Map<String, String> facts = source.section("all");
+        Map<String, String> ofTarget = target.section("server");
+        for (String parameter : Habits.PARAMETERS) {
+            source.config(parameter).ifPresent(value -> facts.put(parameter, value));
+            target.config(parameter).ifPresent(value -> ofTarget.put(parameter, value));
+        }
+        for (int database : stored) {
+            ofTarget.merge(
+                    "maxmemory", Long.toString(limit(target, database)), (one, other) -> one.equals("0") ? other : one);
+        }
+        List<?> known = list(source.attempt("COMMAND", "INFO", Habits.GUARDED_COMMANDS));
+        var revealed = new Habits.Source(
+                facts,
+                list(source.attempt("ACL", "LIST")).stream()
+                        .map(RespClient::text)
+                        .toList(),
+                source.attempt("CLIENT", "LIST") instanceof byte[] clients
+                        ? text(clients).lines().toList()
+                        : List.of(),
+                IntStream.range(0, known.size())
+                        .filter(at -> known.get(at) == null)
+                        .mapToObj(Habits.GUARDED_COMMANDS::get)
+                        .toList());
+        Habits.of(revealed, ofTarget).forEach(text -> findings.add(new Finding(false, text)));
+    }
+
+    /** The sizes on the two sides differ, so this is no problem. */
+    private void checkSizeLimits(RespClient target) throws IOException, CommandFailedException {
+        for (Map.Entry<Integer, Long> size : bytesByStoredDatabase.entrySet()) {
+            long limit = limit(target, size.getKey());
+            if (limit > 0 && size.getValue() > limit) {
+                String policy = target.config("maxmemory-policy").orElse("");
+                findings.add(new Finding(
+                        false,
+                        "Database %d of Quorate has a limit of %,d bytes, and its keys take %,d in the source. If they do not fit, %s. To keep all, raise the limit with 'quorate database limit %1$d'."
+                                .formatted(
+                                        target.swapped(size.getKey()),
+                                        limit,
+                                        size.getValue(),
+                                        policy.equals("noeviction")
+                                                ? "the migration will wait"
+                                                : "it will evict some")));
+            }
+        }
+    }
+
+    /** Selects a database, and returns its size limit, or 0. */
+    private static long limit(RespClient target, int stored) throws IOException, CommandFailedException {
+        target.select(stored);
+        return target.config("maxmemory").map(Long::valueOf).orElse(0L);
     }
 
     /** Returns the target's commands, and the subcommands of those that the source has run with one. */
@@ -218,7 +281,7 @@ public final class DryRun {
             if (type.equals("stream") && source.isAtLeast(8, 0, 0)) {
                 streams.add(key);
             }
-            bytes += size;
+            bytesByStoredDatabase.merge(key.database(), size, Long::sum);
         }
         checkEncodings(source, database.getKey(), samples);
         checkProducers(source, database.getKey(), streams);

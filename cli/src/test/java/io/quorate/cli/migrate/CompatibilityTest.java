@@ -17,11 +17,9 @@ class CompatibilityTest {
         cmdstat_client|pause;   calls=1,;    false; CLIENT PAUSE
         cmdstat_object;         calls=1,;    false; only the subcommand ENCODING
         cmdstat_evalsha;        calls=1,;    false; hash tag
-        maxmemory_policy;       allkeys-lru; false; --policy allkeys-lru
         repl_backlog_size;      1048576;     false; repl-backlog-size 256mb
         maxmemory;              90000000;    true;  repl-backlog-size 42mb
         min-replicas-to-write;  1;           false; Raise it
-        notify-keyspace-events; Ex;          false; events Ex
         """)
     void eachRiskIsOneFinding(String field, String value, boolean isProblem, String text) {
         Map<String, String> source = new HashMap<>(Map.of(
