@@ -14,6 +14,7 @@ import io.quorate.api.ValueForm;
 import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.collection.ClusterCalls;
+import io.quorate.cli.collection.EvictingDatabase;
 import io.quorate.cli.collection.WholeKey;
 import io.quorate.client.BulkResult;
 import io.quorate.client.QuorateClient;
@@ -22,6 +23,7 @@ import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.redis.transfer.StagingKeys;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
@@ -102,6 +104,11 @@ public record ClusterSite(String id, AdminClient controllers, QuorateClient clie
             revisions.add(revisionOf(result).map(revision -> deletion ? Revision.NONE : revision));
         }
         return revisions;
+    }
+
+    @Override
+    public Map<Integer, EvictingDatabase> evicting() {
+        return EvictingDatabase.fetch(controllers);
     }
 
     @Override

@@ -52,8 +52,9 @@ public final class Mirror {
      *
      * @param copied the writes and deletions replicated since it started
      * @param trouble the error that currently blocks it; empty if there is none
+     * @param evicting the target's databases that lack keys because they evict
      */
-    public record Status(long lagMillis, long copied, String trouble) {}
+    public record Status(long lagMillis, long copied, String trouble, List<Integer> evicting) {}
 
     /** @param notes receives warnings, from any thread */
     public Mirror(
@@ -83,7 +84,11 @@ public final class Mirror {
     public Status status() {
         long lagMillis = backlog.lagMillis();
 
-        return new Status(lagMillis, reconciler.copied.get(), lagMillis == 0 ? "" : lastError);
+        return new Status(
+                lagMillis,
+                reconciler.copied.get(),
+                lagMillis == 0 ? "" : lastError,
+                List.copyOf(reconciler.incomplete));
     }
 
     /** Starts the threads. The future completes with the cause if the mirror stops. */

@@ -6,13 +6,17 @@ import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.collection.EvictingDatabase;
 import io.quorate.cli.collection.WholeKey;
+import io.quorate.core.redis.Databases;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -27,7 +31,13 @@ final class Reconciler {
     /** Covers the error in measuring a clock offset, and the skew between the nodes of one cluster. */
     private static final long CLOCK_TOLERANCE_MILLIS = 2_000;
 
+    /** For how long the target's size limits are assumed to stay the same. */
+    private static final long LIMITS_MILLIS = 1_000;
+
     final AtomicLong copied = new AtomicLong();
+
+    /** The clients' numbers of the target's databases that lack a key because they evict. */
+    final Set<Integer> incomplete = new ConcurrentSkipListSet<>();
 
     private final Site from;
     private final Site to;
@@ -35,6 +45,8 @@ final class Reconciler {
     private final boolean bothWays;
     private final LongSupplier clock;
     private final Preparation preparation;
+    private Map<Integer, EvictingDatabase> evicting = Map.of();
+    private long evictingUntilMillis = Long.MIN_VALUE;
 
     /** What a cluster needs before keys are created or replaced in it. */
     interface Preparation {
@@ -70,6 +82,9 @@ final class Reconciler {
             CommonAncestor before = ledger.get(key);
             requireNoRegression(Side.FROM, before, atFrom);
             requireNoRegression(Side.TO, before, atTo);
+            if (!bothWays && atTo.isEmpty() && atFrom.isPresent() && isEvicted(key, atFrom.get(), before)) {
+                continue;
+            }
             if (isCollection(atFrom) || (bothWays && isCollection(atTo))) {
                 if (isStaleCollection(before, atFrom, atTo)) {
                     staleCollections.accept(key);
@@ -108,6 +123,29 @@ final class Reconciler {
         List<Bytes> conflicts = new ArrayList<>(write(Side.FROM, steps));
         conflicts.addAll(write(Side.TO, steps));
         return conflicts;
+    }
+
+    /** A key that the target may have evicted is not copied until it changes, because that would only evict another. */
+    private boolean isEvicted(Bytes key, Record original, CommonAncestor base) {
+        int stored = Databases.of(key);
+        if (stored == 0
+                || key.equals(Databases.prefix(stored))
+                || !base.isUnchanged(Side.FROM, original.revision())
+                || !base.to().sent().isEmpty()) {
+            return false;
+        }
+        Optional<EvictingDatabase> database = Optional.ofNullable(evicting().get(stored))
+                .filter(found -> found.limit().policy().mayEvict(original.expiresMillis() != Record.NEVER));
+        database.ifPresent(found -> incomplete.add(found.number()));
+        return database.isPresent();
+    }
+
+    private synchronized Map<Integer, EvictingDatabase> evicting() {
+        if (clock.getAsLong() >= evictingUntilMillis) {
+            evicting = to.evicting();
+            evictingUntilMillis = clock.getAsLong() + LIMITS_MILLIS;
+        }
+        return evicting;
     }
 
     private static boolean isCollection(Optional<Record> record) {

@@ -5,8 +5,10 @@ import io.quorate.api.Element;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.collection.EvictingDatabase;
 import io.quorate.cli.collection.WholeKey;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The mirror's view of one cluster. Calls block, and accept up to one batch of keys. Thread-safe. */
@@ -27,6 +29,9 @@ interface Site {
      * been applied.
      */
     List<Optional<Revision>> write(List<Copy> copies) throws RequestFailedException;
+
+    /** Returns the databases that evict, by their stored numbers. */
+    Map<Integer, EvictingDatabase> evicting();
 
     /** See {@code ClusterCalls.collection}. */
     Optional<WholeKey> readCollection(Bytes key) throws RequestFailedException;

@@ -1,11 +1,16 @@
 package io.quorate.cli.transfer;
 
+import io.quorate.cli.collection.EvictingDatabase;
+import java.util.Map;
+import java.util.function.Supplier;
+
 /**
  * The cluster that a transfer uses.
  *
  * @param id its UUID, which a resumed transfer must match; empty if unknown
  * @param partitions 0 if unknown
+ * @param evicting asks for the databases that evict, by their stored numbers
  */
-public record ClusterInfo(String id, int partitions) {
-    public static final ClusterInfo UNKNOWN = new ClusterInfo("", 0);
+public record ClusterInfo(String id, int partitions, Supplier<Map<Integer, EvictingDatabase>> evicting) {
+    public static final ClusterInfo UNKNOWN = new ClusterInfo("", 0, Map::of);
 }

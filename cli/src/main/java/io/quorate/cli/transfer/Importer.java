@@ -64,6 +64,7 @@ public final class Importer {
     private final LongConsumer progress;
     private final List<WholeKey> sample = new ArrayList<>();
     private final DatabaseMarkers markers;
+    private final EvictionForecast evictions;
     private int warnings;
     private boolean hasWarned;
 
@@ -98,6 +99,7 @@ public final class Importer {
         this.notes = notes;
         this.progress = progress;
         this.markers = new DatabaseMarkers(client, options.dryRun());
+        this.evictions = new EvictionForecast(cluster.evicting());
     }
 
     public Result run(ImportInput input) throws IOException, CommandFailedException {
@@ -117,9 +119,9 @@ public final class Importer {
             }
             Result result = write(batches, source, start, journal);
 
-            List<String> losses = Stream.concat(
-                            source.warnings().stream(),
-                            markers.warnings(start.place().number() > 0).stream())
+            List<String> losses = Stream.of(
+                            source.warnings(), markers.warnings(start.place().number() > 0), evictions.warnings())
+                    .flatMap(List::stream)
                     .toList();
             hasWarned = !losses.isEmpty();
             losses.forEach(notes);
@@ -197,6 +199,7 @@ public final class Importer {
         List<Command> strings = new ArrayList<>();
         List<WholeKey> collections = new ArrayList<>();
         for (WholeKey each : keys) {
+            evictions.add(each);
             Optional<BulkResult> decided = markers.prepare(each, isMarked, !options.onlyAbsent());
             if (decided.isPresent() || options.dryRun()) {
                 results.put(each.key(), decided.orElse(new BulkResult.Applied(Revision.NONE)));

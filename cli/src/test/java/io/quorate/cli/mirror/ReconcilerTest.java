@@ -12,8 +12,10 @@ import io.quorate.api.Value;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.collection.ElementSpool;
+import io.quorate.cli.collection.EvictingDatabase;
 import io.quorate.cli.collection.WholeKey;
 import io.quorate.client.ListedKey;
+import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.redis.transfer.StringElements;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +59,7 @@ class ReconcilerTest {
         Runnable beforeWrite = () -> {};
         List<String> rollbacks = List.of();
         List<Element> elements = List.of();
+        Map<Integer, EvictingDatabase> evicting = Map.of();
         long aheadMillis;
         boolean losesRequests;
         boolean losesAnswers;
@@ -101,6 +104,11 @@ class ReconcilerTest {
                 throw RequestFailedException.unknownOutcome("lost");
             }
             return revisions;
+        }
+
+        @Override
+        public Map<Integer, EvictingDatabase> evicting() {
+            return evicting;
         }
 
         @Override
@@ -234,6 +242,24 @@ class ReconcilerTest {
         pass(true);
 
         assertThat(List.of(from.text(KEY), to.text(KEY))).containsExactly("a", "");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ALLKEYS_LRU, ''", "VOLATILE_LRU, a"})
+    void aKeyThatTheTargetMayHaveEvictedIsNotCopiedUntilItChanges(SizeLimit.Policy policy, String expected) {
+        Bytes key = Bytes.utf8("{redis:1}k");
+        to.evicting = Map.of(1, new EvictingDatabase(1, new SizeLimit(1, SizeLimit.MIN_BYTES, policy), 0));
+        from.set(key, "a");
+        pass(false);
+        assertThat(to.text(key)).isEqualTo("a");
+        to.set(key, "");
+
+        pass(false);
+        assertThat(to.text(key)).isEqualTo(expected);
+
+        from.set(key, "b");
+        pass(false);
+        assertThat(to.text(key)).isEqualTo("b");
     }
 
     @Test

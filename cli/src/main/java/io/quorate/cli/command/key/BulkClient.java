@@ -7,6 +7,7 @@ import io.quorate.cli.Sentence;
 import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.collection.DatabaseMarkers;
+import io.quorate.cli.collection.EvictingDatabase;
 import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.rdb.PayloadPipeline;
@@ -24,6 +25,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -94,9 +96,17 @@ public final class BulkClient {
         try (AdminClient controllers = cluster.client()) {
             JsonNode map = controllers.json("/map");
             return new ClusterInfo(
-                    map.path("cluster").asString(""), map.path("partitions").asInt(0));
+                    map.path("cluster").asString(""), map.path("partitions").asInt(0), () -> evicting(cluster));
         } catch (RequestFailedException unavailable) {
             return ClusterInfo.UNKNOWN;
+        }
+    }
+
+    private static Map<Integer, EvictingDatabase> evicting(ControllerOption cluster) {
+        try (AdminClient controllers = cluster.client()) {
+            return EvictingDatabase.fetch(controllers);
+        } catch (CommandFailedException unusable) {
+            return Map.of();
         }
     }
 

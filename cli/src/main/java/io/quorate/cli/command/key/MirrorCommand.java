@@ -21,6 +21,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -154,6 +155,9 @@ public final class MirrorCommand extends RemoteCommand {
             done = once && now.lagMillis() == 0;
             String line = (now.lagMillis() == 0 ? "up to date" : "%.1f s behind".formatted(now.lagMillis() / 1e3))
                     + ", %,d changes copied".formatted(now.copied())
+                    + now.evicting().stream()
+                            .map(database -> "; database " + database + " of the target has evicted keys")
+                            .collect(Collectors.joining())
                     + (now.trouble().isEmpty() ? "" : "; waiting: " + now.trouble());
             if ((done || polls % POLLS_PER_LINE == 0) && !line.equals(shown)) {
                 out.print(line, now);
