@@ -54,7 +54,7 @@ export function Migrations({ workers, overview }) {
         <td class="numbers">${(lagMillis / 1_000).toFixed(1)} s</td>
       </tr>`)}
     <//>`}
-    ${readOnly.length > 0 && html`<p>Read-only databases: ${readOnly.join(", ")}. <code>quorate database allow-writes</code> makes them writable.</p>`}
+    ${readOnly.length > 0 && html`<p>Read-only databases: ${readOnly.length === 256 ? "all" : readOnly.join(", ")}. <code>quorate database allow-writes</code> makes them writable.</p>`}
   <//>`;
 }
 

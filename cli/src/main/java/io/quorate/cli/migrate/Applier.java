@@ -67,6 +67,7 @@ final class Applier implements AutoCloseable {
             if (state.value("functions").equals("changed")) {
                 copyFunctions();
             }
+            progress.evicted(target.countEvictions());
             progress.reached(startNanos, target.countStale());
             if (drain.isPresent() && target.countStale() == 0 && finish(drain.get())) {
                 return;
@@ -78,6 +79,11 @@ final class Applier implements AutoCloseable {
     }
 
     private void loadSnapshots() throws IOException, CommandFailedException {
+        if (state.value(state.current("cleared")).equals("yes")) {
+            // That release numbers the operations of a snapshot differently, and may have replayed changes onto evicted
+            // keys.
+            throw new ResyncException("release 0.5.0 or earlier began this copy");
+        }
         for (int database : state.databases()) {
             target.claim(database);
         }
@@ -97,7 +103,7 @@ final class Applier implements AutoCloseable {
                 target.clear();
             }
             state.put("functions", state.has("functions") ? "changed" : "");
-            state.put(state.current("cleared"), "yes");
+            state.put(state.current("cleared"), "done");
         }
         links.forEach(link -> shards.add(new ShardApplier(route, replication, link, target, state, progress)));
         progress.keys.set(0);
@@ -153,7 +159,10 @@ final class Applier implements AutoCloseable {
             copy(read);
             target.flush();
         }
-        progress.rechecked(key, read.dump().difference(KeyDump.read(target.client, key.database(), key.name())));
+        String difference = read.dump().difference(KeyDump.read(target.client, key.database(), key.name()));
+        progress.rechecked(
+                key,
+                difference.equals(Fingerprint.MISSING) && target.hasEvicted(key) ? Comparison.EVICTED : difference);
     }
 
     /** Functions cannot change atomically with a position, so their current state is copied instead of their changes. */
@@ -195,6 +204,7 @@ final class Applier implements AutoCloseable {
     /** The servers that were drained must be those whose writes were stopped, and must still be the primaries. */
     private boolean finish(Progress.Drain drain) throws IOException, CommandFailedException {
         target.confirmOwnership();
+        progress.evicted(target.countEvictions());
         List<RedisAddress> primaries = new ArrayList<>();
         for (ShardApplier shard : shards) {
             primaries.add(shard.primary().address());

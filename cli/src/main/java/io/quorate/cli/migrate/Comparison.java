@@ -18,6 +18,9 @@ import java.util.function.LongConsumer;
  * migration, which knows of such changes, or else directly. Not thread-safe.
  */
 public final class Comparison implements AutoCloseable {
+    /** The migration's result for a key that is missing in a target that has evicted. It is counted, but is no difference. */
+    static final String EVICTED = "evicted";
+
     /**
      * @param database that of Redis
      * @param difference see {@link Fingerprint#difference}
@@ -25,7 +28,7 @@ public final class Comparison implements AutoCloseable {
     public record Difference(int database, Bytes key, String difference) {}
 
     /** @param keys those that were listed in Redis */
-    public record Result(long keys, long differences) {}
+    public record Result(long keys, long differences, long evicted) {}
 
     private final Route route;
     private final ControlClient migration;
@@ -37,6 +40,7 @@ public final class Comparison implements AutoCloseable {
     private final boolean isFollowed;
     private long keys;
     private long differences;
+    private long evicted;
 
     /** Waits until a running migration is in sync. */
     public Comparison(Route route, Path directory, Consumer<Difference> report, Consumer<String> notes)
@@ -80,7 +84,7 @@ public final class Comparison implements AutoCloseable {
             });
             recheck(stored, 1);
         }
-        return new Result(keys, differences);
+        return new Result(keys, differences, evicted);
     }
 
     private List<String> differences(List<Bytes> page) throws IOException, CommandFailedException {
@@ -108,7 +112,9 @@ public final class Comparison implements AutoCloseable {
         for (int at = 0; at < suspects.size(); at++) {
             String difference =
                     found == null ? differences(List.of(suspects.get(at))).getFirst() : found[at];
-            if (!difference.isEmpty()) {
+            if (difference.equals(EVICTED)) {
+                evicted++;
+            } else if (!difference.isEmpty()) {
                 differences++;
                 report.accept(new Difference(route.redisOf(stored).orElseThrow(), suspects.get(at), difference));
             }

@@ -111,6 +111,11 @@ public record ControlClient(Path directory, long timeoutMillis) {
         return new MigrationStateV1(directory).has("cluster");
     }
 
+    /** Returns how many keys the target had evicted when the cutover was complete. */
+    public long evictedKeys() throws IOException {
+        return Long.parseLong("0" + new MigrationStateV1(directory).value("evicted"));
+    }
+
     CommandFailedException notRunning() {
         return new CommandFailedException(
                 ExitCode.UNREACHABLE,

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -25,7 +26,11 @@ import tools.jackson.databind.json.JsonMapper;
  * carries one request and its response, in JSON.
  */
 final class ControlSocket implements AutoCloseable {
-    static final JsonMapper JSON = new JsonMapper();
+    /** A migration of an earlier release omits the newer numbers. */
+    static final JsonMapper JSON = JsonMapper.builder()
+            .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+            .build();
+
     private static final int MAX_CONNECTIONS = 8;
     private static final int MAX_REQUEST_BYTES = 16 << 20;
     private static final long CLOSE_SECONDS = 60;

@@ -16,6 +16,8 @@ final class Fingerprint {
     /** Allows for the clocks of the two sides, and for sources that report only relative TTLs. */
     static final long TOLERANCE_MILLIS = 1_000;
 
+    static final String MISSING = "missing";
+
     private static final Bytes HYPERLOGLOG = Bytes.utf8("HYLL");
     private static final int ESTIMATE_START = 8;
     private static final int ESTIMATE_END = 16;
@@ -90,7 +92,7 @@ final class Fingerprint {
             return "unreadable (" + (error.isEmpty() ? target.error : error) + ")";
         }
         if (!type.equals(target.type)) {
-            return type.isEmpty() ? "extra" : target.type.isEmpty() ? "missing" : "type";
+            return type.isEmpty() ? "extra" : target.type.isEmpty() ? MISSING : "type";
         }
         if (content != target.content) {
             return "value";

@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Turns a whole key into operations. A large key takes several, and is stale until the last. It performs no I/O. */
+/**
+ * Turns a whole key into operations. A large key takes several, and is stale until the last. Only one of them creates it, so
+ * it ends up whole or absent. It performs no I/O.
+ */
 record KeyCopy(DatabaseKey key, long expiresMillis, KeyHistory history, RespClient.Sink<Operation> sink) {
     /** A larger RESTORE would be a long request, whose memory is limited. */
     static final int MAX_RESTORE_BYTES = 512 << 10;
@@ -43,11 +46,25 @@ record KeyCopy(DatabaseKey key, long expiresMillis, KeyHistory history, RespClie
         }
         emit(Mode.INVALIDATE);
         emit(Mode.BUILD, "DEL", key.name());
+        Mode mode = Mode.BUILD;
         if (elements.summary().type().equals("stream")) {
             groups(elements);
+            mode = Mode.EXTEND;
         }
         for (int chunk = 0; chunk < elements.chunks(); chunk++) {
-            append(elements.chunk(chunk));
+            for (List<Bytes> command : additions(elements.chunk(chunk))) {
+                emit(mode, command);
+                mode = Mode.EXTEND;
+            }
+        }
+        // These come last, because a hash whose first fields have expired would look evicted.
+        if (history.has(Fact.FIELDS_MAY_EXPIRE, key)) {
+            for (Element element : elements) {
+                if (element.kind() == Element.Kind.EXPIRING_FIELD) {
+                    List<Bytes> parts = element.parts();
+                    emit(Mode.EXTEND, "HPEXPIREAT", key.name(), parts.getLast(), "FIELDS", 1, parts.getFirst());
+                }
+            }
         }
         emit(Mode.REPLACE, ttlCommand());
     }
@@ -76,38 +93,38 @@ record KeyCopy(DatabaseKey key, long expiresMillis, KeyHistory history, RespClie
         emit(Mode.BUILD, "RESTORE", key.name(), 0, Payload.encode(groups, RdbFormat.REDIS_7_2));
     }
 
-    private void append(List<Element> elements) throws IOException, CommandFailedException {
+    /** Returns the commands that add the elements, without the TTLs of fields. */
+    private List<List<Bytes>> additions(List<Element> elements) {
+        List<List<Bytes>> commands = new ArrayList<>();
         Map<String, List<Bytes>> variadic = new TreeMap<>();
-        Function<String, List<Bytes>> argumentsOf = name -> variadic.computeIfAbsent(name, _ -> new ArrayList<>());
+        Function<String, List<Bytes>> commandOf =
+                name -> variadic.computeIfAbsent(name, _ -> RespClient.command(name, key.name()));
         for (Element element : elements) {
             List<Bytes> parts = element.parts();
             switch (element.kind()) {
-                case FIELD -> argumentsOf.apply("HSET").addAll(parts);
-                case VALUE -> argumentsOf.apply("RPUSH").addAll(parts);
-                case MEMBER -> argumentsOf.apply("SADD").addAll(parts);
-                case SCORED_MEMBER -> argumentsOf.apply("ZADD").addAll(parts.reversed());
-                case EXPIRING_FIELD ->
-                    emit(Mode.BUILD, "HSETEX", key.name(), "PXAT", parts.getLast(), "FIELDS", 1, parts.subList(0, 2));
-                case ENTRY -> emit(Mode.BUILD, "XADD", key.name(), parts);
+                case FIELD, EXPIRING_FIELD -> commandOf.apply("HSET").addAll(parts.subList(0, 2));
+                case VALUE -> commandOf.apply("RPUSH").addAll(parts);
+                case MEMBER -> commandOf.apply("SADD").addAll(parts);
+                case SCORED_MEMBER -> commandOf.apply("ZADD").addAll(parts.reversed());
+                case ENTRY -> commands.add(RespClient.command("XADD", key.name(), parts));
                 case STREAM_STATE ->
-                    emit(
-                            Mode.BUILD,
+                    commands.add(RespClient.command(
                             "XSETID",
                             key.name(),
                             parts.get(0),
                             "ENTRIESADDED",
                             parts.get(1),
                             "MAXDELETEDID",
-                            parts.get(2));
+                            parts.get(2)));
                 case STRING_HEADER ->
-                    emit(Mode.BUILD, "SETRANGE", key.name(), RespClient.number(parts.getFirst()) - 1, "\0");
-                case CHUNK -> emit(Mode.BUILD, "SETRANGE", key.name(), parts);
+                    commands.add(
+                            RespClient.command("SETRANGE", key.name(), RespClient.number(parts.getFirst()) - 1, "\0"));
+                case CHUNK -> commands.add(RespClient.command("SETRANGE", key.name(), parts));
                 case GROUP, CONSUMER, PENDING -> {}
             }
         }
-        for (Map.Entry<String, List<Bytes>> command : variadic.entrySet()) {
-            emit(Mode.BUILD, command.getKey(), key.name(), command.getValue());
-        }
+        commands.addAll(variadic.values());
+        return commands;
     }
 
     private long expiry() {

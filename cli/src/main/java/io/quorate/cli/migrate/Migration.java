@@ -43,7 +43,7 @@ public final class Migration {
         this.directory = directory;
         this.progress = progress;
         this.state = new MigrationStateV1(directory);
-        this.block = new WriteBlock(route, state);
+        this.block = new WriteBlock(route, state, progress);
         history.load(historyFile);
     }
 
@@ -150,12 +150,13 @@ public final class Migration {
                 // A worker that is cut off still accepts connections, so the next attempt uses another.
                 route.quorate().avoid(worker.address());
                 copy.accept(worker);
+                state.put("evicted", progress.status().evictedKeys());
                 state.put("cutover", Instant.now().truncatedTo(ChronoUnit.SECONDS));
                 outcome.complete(true);
             } catch (UnavailableException e) {
                 // A new leader knows only its last changes, so the first retry does not wait.
                 boolean isFirst = progress.status().trouble().isEmpty();
-                progress.waiting(e);
+                progress.waiting(text(e.getMessage()));
                 Pause.millis(isFirst ? 0 : Replication.RETRY_MILLIS);
             }
         }
@@ -197,7 +198,7 @@ public final class Migration {
                 progress.notes.accept("Starting again with a new snapshot, because " + e.getMessage() + ".");
                 state.nextGeneration();
             } catch (UnavailableException e) {
-                progress.waiting(e);
+                progress.waiting(text(e.getMessage()));
             }
             Pause.millis(Replication.RETRY_MILLIS);
         }
@@ -271,18 +272,14 @@ public final class Migration {
         try {
             Servers.Topology topology = route.redis().settledTopology();
             synchronized (block) {
-                if (stopsWrites) {
-                    block.impose(topology, isDrained::isDone);
-                }
-                if (route.isReverse()) {
-                    block.settleDeliveries(isDrained::isDone);
-                }
+                block.impose(topology, stopsWrites, isDrained);
                 progress.request(new Progress.Drain(topology, isDrained));
                 if (!isDrained.join()) {
-                    throw new UnavailableException(
-                            route.isReverse()
+                    String trouble = progress.status().trouble();
+                    throw new UnavailableException((route.isReverse()
                                     ? "Redis did not catch up within --timeout"
-                                    : "Quorate did not catch up within --timeout, or the source failed over");
+                                    : "Quorate did not catch up within --timeout, or the source failed over")
+                            + (trouble.isEmpty() ? "" : " (" + trouble + ")"));
                 }
                 outcome.join();
                 return Optional.empty();

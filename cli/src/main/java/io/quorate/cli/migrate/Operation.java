@@ -21,6 +21,8 @@ record Operation(
         UPDATE,
         /** Runs whether or not its key is stale. */
         BUILD,
+        /** Adds to what {@link #BUILD} has created. If that has been evicted, it does nothing, so the key stays absent. */
+        EXTEND,
         /** Determines the whole key, which is then no longer stale. */
         REPLACE,
         /** Only makes its key stale. */
@@ -35,17 +37,22 @@ record Operation(
         return new Operation(mode, List.of(key), List.of(), List.of(), RespClient.command(command));
     }
 
-    /** @param position what the partition has reached after this operation; empty if it can be repeated */
-    List<Bytes> encode(String position) {
+    /**
+     * @param position what the partition has reached after this operation; empty if it can be repeated
+     * @param writtenKeys keys that may have been evicted if they are missing
+     */
+    List<Bytes> encode(String position, List<Bytes> writtenKeys) {
         return RespClient.command(
                 mode,
                 position,
                 keys.size(),
                 requiredKeys.size(),
+                writtenKeys.size(),
                 requiredFields.size(),
                 command.size(),
                 keys.stream().map(DatabaseKey::name).toList(),
                 requiredKeys,
+                writtenKeys,
                 requiredFields,
                 command);
     }

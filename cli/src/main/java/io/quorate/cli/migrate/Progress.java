@@ -1,9 +1,10 @@
 package io.quorate.cli.migrate;
 
 import io.quorate.cli.redis.Servers;
-import io.quorate.cli.redis.UnavailableException;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +18,9 @@ public final class Progress {
 
     private static final long MAX_SYNCED_LAG_MILLIS = 1_000;
     private static final long TROUBLE_NANOS = 2_500_000_000L;
+
+    /** The different failures that are announced while the migration makes no progress. */
+    private static final int MAX_ANNOUNCED = 32;
 
     /** What a migration is doing. */
     public enum Phase {
@@ -33,6 +37,7 @@ public final class Progress {
      * @param changes the commands of the streams that this process has sent
      * @param pendingBytes what has been received but not applied
      * @param lagMillis the age of the latest state of the source that the target is known to have reached
+     * @param evictedKeys those that the target has evicted; a key may count more than once
      * @param trouble why a server cannot be used, or an empty string
      */
     public record Status(
@@ -43,6 +48,7 @@ public final class Progress {
             long pendingBytes,
             long lagMillis,
             long staleKeys,
+            long evictedKeys,
             String trouble) {
         public String line() {
             String line = switch (phase) {
@@ -57,7 +63,9 @@ public final class Progress {
                             : "catching up, %.1f s behind, %,.1f MB and %,d stale keys left"
                                     .formatted(lagMillis / 1e3, pendingBytes / 1e6, staleKeys);
             };
-            return trouble.isEmpty() ? line : line + "; waiting: " + trouble;
+            return line
+                    + (evictedKeys == 0 ? "" : ", %,d keys evicted".formatted(evictedKeys))
+                    + (trouble.isEmpty() ? "" : "; waiting: " + trouble);
         }
     }
 
@@ -74,18 +82,27 @@ public final class Progress {
     final AtomicLong keys = new AtomicLong();
     final AtomicLong changes = new AtomicLong();
 
+    private final String evictionWarning;
+    private final Set<String> announced = new HashSet<>();
     private Phase phase;
+    private long evictedKeys;
     private long pendingBytes;
     private long staleKeys;
     private boolean hasReached;
     private long reachedNanos = System.nanoTime();
     private String trouble = "";
     private long troubleNanos;
+
+    /** For how long the trouble is shown. One that repeats is shown until its next occurrence is overdue. */
+    private long shownNanos;
+
     private Optional<Drain> drain = Optional.empty();
 
-    public Progress(Route route, Consumer<String> notes) {
+    public Progress(boolean isReverse, Consumer<String> notes) {
         this.notes = notes;
-        phase = route.isReverse() ? Phase.COPYING : Phase.RECEIVING;
+        phase = isReverse ? Phase.COPYING : Phase.RECEIVING;
+        evictionWarning = (isReverse ? "Redis evicts keys at its maxmemory" : "Quorate evicts keys at a size limit")
+                + ", so the copy will lack some. To keep all, raise that limit, and run the command again with --resync.";
     }
 
     void rechecked(DatabaseKey key, String difference) {
@@ -110,24 +127,40 @@ public final class Progress {
         hasReached = true;
         reachedNanos = nanos;
         staleKeys = stale;
+        if (trouble().isEmpty()) {
+            announced.clear();
+        }
     }
 
-    synchronized void waiting(UnavailableException cause) {
-        trouble = String.valueOf(cause.getMessage());
-        troubleNanos = System.nanoTime();
+    synchronized void evicted(long count) {
+        if (evictedKeys == 0 && count > 0) {
+            notes.accept(evictionWarning);
+        }
+        evictedKeys = count;
+    }
+
+    /** Reports a failure that is retried. A new one is also announced, because it may end between two status lines. */
+    synchronized void waiting(String cause) {
+        long nanos = System.nanoTime();
+        boolean isRepeated = announced.contains(cause);
+        if (!isRepeated && announced.size() < MAX_ANNOUNCED) {
+            announced.add(cause);
+            notes.accept("Retrying: " + cause + ".");
+        }
+        shownNanos = Math.max(TROUBLE_NANOS, isRepeated ? 2 * (nanos - troubleNanos) : 0);
+        trouble = cause;
+        troubleNanos = nanos;
+    }
+
+    private String trouble() {
+        boolean hasEnded = hasReached && reachedNanos - troubleNanos > TROUBLE_NANOS;
+        return System.nanoTime() - troubleNanos < shownNanos && !hasEnded ? trouble : "";
     }
 
     public synchronized Status status() {
         long lagMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - reachedNanos);
         boolean inSync = hasReached && lagMillis <= MAX_SYNCED_LAG_MILLIS && staleKeys <= MAX_READ_KEYS;
         return new Status(
-                phase,
-                inSync,
-                keys.get(),
-                changes.get(),
-                pendingBytes,
-                lagMillis,
-                staleKeys,
-                System.nanoTime() - troubleNanos < TROUBLE_NANOS ? trouble : "");
+                phase, inSync, keys.get(), changes.get(), pendingBytes, lagMillis, staleKeys, evictedKeys, trouble());
     }
 }

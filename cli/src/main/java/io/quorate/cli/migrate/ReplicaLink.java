@@ -113,6 +113,7 @@ final class ReplicaLink implements AutoCloseable {
                 stream.append(buffer, length);
                 silentMillis = length > 0 ? 0 : silentMillis + ACK_MILLIS;
             }
+            throw new UnavailableException(primary + " has sent nothing for " + MAX_SILENT_MILLIS / 1_000 + " s");
         }
     }
 

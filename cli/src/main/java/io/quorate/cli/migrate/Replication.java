@@ -68,7 +68,7 @@ final class Replication implements AutoCloseable {
                         task.run();
                     } catch (UnavailableException e) {
                         if (closed.getCount() > 0) {
-                            progress.waiting(e);
+                            progress.waiting(String.valueOf(e.getMessage()));
                         }
                     }
                 } while (!closed.await(RETRY_MILLIS, TimeUnit.MILLISECONDS));

@@ -56,6 +56,7 @@ final class ReverseCopier {
     private final List<Bytes> parts;
     private RespClient worker;
     private Primaries redis;
+    private Optional<String> omission = Optional.empty();
     private String checkpoint = "";
     private long checkpointMillis = Long.MIN_VALUE;
     private long roundMillis;
@@ -255,18 +256,26 @@ final class ReverseCopier {
         return page.stream().filter(_ -> !text(exists.next()).equals("1")).toList();
     }
 
+    /** Evictions are only counted, because another copy would only cause more of them. */
     private void checkForLosses() throws IOException, CommandFailedException {
-        String losses = redis.losses();
-        if (!losses.equals(state.value("losses"))) {
-            if (state.has("losses")) {
+        Primaries.Losses losses = redis.losses();
+        String baseline = state.current("evictions");
+        long evicted = losses.evictions() - Long.parseLong("0" + state.value(baseline));
+        if (!losses.signs().equals(state.value("losses"))
+                || !state.has(baseline)
+                || evicted < progress.status().evictedKeys()) {
+            if (state.has(baseline)) {
                 progress.notes.accept(
-                        "Copying all keys again, because Redis has restarted, failed over, flushed or evicted.");
+                        "Copying all keys again, because Redis has restarted, failed over, flushed or reset its statistics.");
             }
             uncopied.addAll(route.databases().values());
             checkpoint = "";
             state.put(state.current("positions"), "");
-            state.put("losses", losses);
+            state.put("losses", losses.signs());
+            state.put(baseline, losses.evictions());
+            evicted = 0;
         }
+        progress.evicted(evicted);
     }
 
     /** Saves earlier positions, once the large keys that had changed by then are copied. */
@@ -279,6 +288,11 @@ final class ReverseCopier {
             checkpoint = current;
             checkpointMillis = nowMillis();
             redis.copyFunctions(worker, history, overwrites);
+            Optional<String> found = isLast ? omission : route.omission(worker);
+            if (!found.equals(omission)) {
+                omission = found;
+                found.ifPresent(text -> progress.notes.accept(text + " Until then, a cutover is refused."));
+            }
 
             if (!redis.topology.equals(route.redis().settledTopology())) {
                 throw new UnavailableException("the primaries of Redis have changed");
@@ -311,7 +325,10 @@ final class ReverseCopier {
             redis.confirm(key);
         }
         KeyDump.request(redis.primaryOf(key.name()), key.name());
-        return original.difference(KeyDump.read(redis.primaryOf(key.name())));
+        String difference = original.difference(KeyDump.read(redis.primaryOf(key.name())));
+        return difference.equals(Fingerprint.MISSING) && progress.status().evictedKeys() > 0
+                ? Comparison.EVICTED
+                : difference;
     }
 
     private static long nowMillis() {

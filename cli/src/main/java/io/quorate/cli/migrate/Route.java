@@ -8,6 +8,7 @@ import io.quorate.cli.redis.RespClient;
 import io.quorate.cli.redis.Servers;
 import io.quorate.cli.redis.UnavailableException;
 import io.quorate.cli.source.DatabaseMapping;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.redis.Databases;
 import java.io.IOException;
 import java.util.Collection;
@@ -47,13 +48,27 @@ public record Route(
                             : primary.config("databases").map(Integer::valueOf).orElse(DatabaseMapping.REDIS_DATABASES);
             SortedMap<Integer, Integer> databases = given.in(isSwapped ? worker.swapped(0) : 0, false)
                     .resolve(IntStream.range(0, count).boxed().toList());
-            for (int stored : isReverse && given.isDefault() ? worker.databases() : List.<Integer>of()) {
-                if (!databases.containsValue(stored)) {
-                    throw CommandFailedException.usage("Quorate has keys in database " + worker.swapped(stored)
-                            + ", for which Redis has no database. Choose the databases with --db.");
-                }
-            }
-            return new Route(redis, quorate, databases, given.isDefault(), isReverse);
+            Route route = new Route(redis, quorate, databases, given.isDefault(), isReverse);
+            route.requireNoOmission(worker);
+            return route;
+        }
+    }
+
+    /** Names a database of Quorate that the way back leaves out, although no option has chosen that. */
+    Optional<String> omission(RespClient worker) throws IOException, CommandFailedException {
+        return (isReverse && isComplete ? worker.databases() : List.<Integer>of())
+                .stream()
+                        .filter(stored -> !databases.containsValue(stored))
+                        .findFirst()
+                        .map(
+                                stored -> "Quorate has keys in database " + worker.swapped(stored)
+                                        + ", for which Redis has no database. Move or delete them, or choose the databases with --db.");
+    }
+
+    void requireNoOmission(RespClient worker) throws IOException, CommandFailedException {
+        Optional<String> omission = omission(worker);
+        if (omission.isPresent()) {
+            throw CommandFailedException.usage(omission.get());
         }
     }
 
@@ -106,6 +121,11 @@ public record Route(
 
     String identity() {
         return origin() + ", into " + quorate;
+    }
+
+    /** Whether all leaders count their evictions, and can make a database read-only without waiting (ADR 103). */
+    static boolean isUpgraded(RespClient worker) throws UnavailableException {
+        return worker.attempt("QUORATE.LEVEL") instanceof Long level && level >= FeatureLevel.V0_6;
     }
 
     static Partitioning partitioning(RespClient worker) throws UnavailableException {

@@ -12,6 +12,7 @@ import io.quorate.cli.Printable;
 import io.quorate.cli.migrate.KeyHistory.Fact;
 import io.quorate.cli.migrate.Operation.Mode;
 import io.quorate.cli.redis.RespClient;
+import io.quorate.cli.redis.UnavailableException;
 import io.quorate.cli.source.RedisCollections;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.ReservedKeys;
@@ -25,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.exceptions.JedisDataException;
 
@@ -32,6 +34,9 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * Applies operations to Quorate exactly once. Each partition of each database has a reserved hash with the position that
  * it has reached in each shard, and {@code apply.lua} changes it atomically with the data. The hash also names its owner,
  * which is new for each writer, so that a batch of an earlier one has no effect once its positions have been read.
+ *
+ * <p>The leader counts its evictions in the same hash. From the first one on, a missing key that was written before is stale
+ * when a change needs it (ADR 103).
  *
  * <p>After an exception, the writer must be replaced. Not thread-safe.
  */
@@ -56,13 +61,16 @@ final class TargetWriter {
     private static final String RELEASE = """
         if string.find(redis.call('HGET', KEYS[1], 'owner') or '', ARGV[1], 1, true) then redis.call('DEL', unpack(KEYS)) end""";
 
+    /** In the state of a generation that has used a cluster whose leaders do not count their evictions. */
+    private static final String UNCOUNTED = "uncounted";
+
     /** What has to be read from the source again. */
     enum Stale {
         KEY,
         TTL
     }
 
-    private record Queued(Operation operation, List<Bytes> encoded) {}
+    private record Queued(Operation operation, List<Bytes> encoded, long bytes) {}
 
     /** The part of a database that is in one partition. */
     private static final class Partition {
@@ -75,6 +83,9 @@ final class TargetWriter {
 
         /** Of both kinds. */
         long staleKeys;
+
+        /** As of the last batch. */
+        long evictions;
 
         Partition(int tag) {
             reservedKeys =
@@ -96,7 +107,8 @@ final class TargetWriter {
     private String shard = "";
     private long queuedBytes;
 
-    TargetWriter(RespClient client, MigrationStateV1 state, KeyHistory history) throws IOException {
+    TargetWriter(RespClient client, MigrationStateV1 state, KeyHistory history)
+            throws IOException, CommandFailedException {
         this.client = client;
         this.state = state;
         this.history = history;
@@ -105,6 +117,9 @@ final class TargetWriter {
         script = Resources.read(TargetWriter.class, "apply.lua");
         writer = Long.parseLong("0" + state.value("writer")) + 1;
         state.put("writer", writer);
+        if (!Route.isUpgraded(client)) {
+            state.put(state.current(UNCOUNTED), "yes");
+        }
     }
 
     /** Takes over a database. One that the migration has not used yet must be empty. */
@@ -194,16 +209,26 @@ final class TargetWriter {
     }
 
     private void queue(Operation operation, String position) throws IOException, CommandFailedException {
+        List<Bytes> written = new ArrayList<>();
         for (DatabaseKey key : operation.keys()) {
             Optional<String> obstacle = key.obstacle();
             if (obstacle.isPresent()) {
                 throw CommandTranslator.cannotApply("the key " + key, obstacle.get());
             }
+            if (operation.mode() == Mode.UPDATE && key.database() > 0 && history.has(Fact.WRITTEN, key)) {
+                written.add(key.name());
+            }
             history.add(Fact.WRITTEN, key);
         }
+        List<Bytes> encoded = operation.encode(position, written);
+        long bytes = new Arguments(encoded).bytes();
+        if (bytes >= MAX_BATCH_BYTES) {
+            // A worker may close the connection at a command that is too large, and then the cause must be evident.
+            flush();
+        }
         List<Queued> queued = partitionOf(operation.keys().getFirst()).queued;
-        queued.add(new Queued(operation, operation.encode(position)));
-        queuedBytes += new Arguments(queued.getLast().encoded()).bytes();
+        queued.add(new Queued(operation, encoded, bytes));
+        queuedBytes += bytes;
         if (queued.size() >= MAX_PARTITION_OPERATIONS || queuedBytes >= MAX_BATCH_BYTES) {
             flush();
         }
@@ -232,7 +257,8 @@ final class TargetWriter {
 
     private void apply(int database, List<Partition> partitions) throws IOException, CommandFailedException {
         List<@Nullable Object> replies = run(database, partitions, script, partition -> {
-            List<Bytes> arguments = RespClient.command(state.value("id") + " " + writer, shard);
+            List<Bytes> arguments =
+                    RespClient.command(state.value("id") + " " + writer, shard, state.has(state.current(UNCOUNTED)));
             partition.queued.forEach(each -> arguments.addAll(each.encoded()));
             return arguments;
         });
@@ -254,6 +280,7 @@ final class TargetWriter {
             } else {
                 List<?> reply = owned(database, client.checked(replies.get(index)));
                 partition.staleKeys = number(reply.getFirst());
+                partition.evictions = number(reply.get(2));
                 if (number(reply.get(1)) < sent.size()) {
                     throw failure(sent.get((int) number(reply.get(1))).operation(), reply.getLast());
                 }
@@ -276,17 +303,66 @@ final class TargetWriter {
         if (!partitions.isEmpty()) {
             client.select(database);
         }
-        return client.pipeline(
-                partitions,
-                each -> RespClient.command(
-                        "EVAL", source, each.reservedKeys.size(), each.reservedKeys, arguments.apply(each)));
+        try {
+            List<@Nullable Object> replies = client.pipeline(
+                    partitions,
+                    each -> RespClient.command(
+                            "EVAL", source, each.reservedKeys.size(), each.reservedKeys, arguments.apply(each)));
+            for (Object reply : replies) {
+                if (reply instanceof JedisDataException error
+                        && text(error.getMessage()).startsWith("OOM")) {
+                    client.checked(error);
+                }
+            }
+            return replies;
+        } catch (UnavailableException e) {
+            throw withCause(e, database, partitions);
+        }
+    }
+
+    /** Adds the cause to a failure that no retry ends by itself. */
+    private UnavailableException withCause(UnavailableException failure, int database, List<Partition> partitions) {
+        if (text(failure.getMessage()).contains("'maxmemory'")) {
+            return new UnavailableException(
+                    "database %d of Quorate is at its size limit, and has no key that it may evict. Raise the limit, or choose another policy, with 'quorate database limit %1$d'"
+                            .formatted(client.swapped(database)));
+        }
+        return partitions.stream()
+                .flatMap(each -> each.queued.stream())
+                .filter(each -> each.bytes() >= MAX_BATCH_BYTES)
+                .findFirst()
+                .map(large -> new UnavailableException(
+                        "%s, at a write of %,d bytes to the key %s. If that repeats, raise the workers' heap or CLIENT_MEMORY"
+                                .formatted(
+                                        failure.getMessage(),
+                                        large.bytes(),
+                                        large.operation().keys().getFirst())))
+                .orElse(failure);
     }
 
     long countStale() {
+        return sum(each -> each.staleKeys);
+    }
+
+    long countEvictions() {
+        return sum(each -> each.evictions);
+    }
+
+    private long sum(ToLongFunction<Partition> count) {
         return databases.values().stream()
                 .flatMap(List::stream)
-                .mapToLong(each -> each.staleKeys)
+                .mapToLong(count)
                 .sum();
+    }
+
+    /** Whether the database of a key has evicted any key of this generation. */
+    boolean hasEvicted(DatabaseKey key) throws IOException, CommandFailedException {
+        Partition partition = partitionOf(key);
+        if (partition.evictions == 0) {
+            flush();
+            apply(key.database(), List.of(partition));
+        }
+        return partition.evictions > 0;
     }
 
     boolean isStale(DatabaseKey key) throws IOException, CommandFailedException {
@@ -338,6 +414,12 @@ final class TargetWriter {
                 }
             }
             flush();
+        }
+        for (Map.Entry<Integer, List<Partition>> database : databases.entrySet()) {
+            Partition first = database.getValue().getFirst();
+            client.select(database.getKey());
+            client.call("HDEL", first.reservedKeys.getFirst(), ReservedKeys.EVICTIONS);
+            first.evictions = 0;
         }
     }
 

@@ -2,21 +2,30 @@ package io.quorate.cli.migrate;
 
 import static io.quorate.cli.redis.RespClient.list;
 import static io.quorate.cli.redis.RespClient.number;
+import static io.quorate.cli.redis.RespClient.text;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Partitioning;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Pause;
 import io.quorate.cli.redis.RedisAddress;
 import io.quorate.cli.redis.RespClient;
 import io.quorate.cli.redis.Servers;
 import io.quorate.cli.redis.UnavailableException;
+import io.quorate.core.redis.Databases;
 import io.quorate.core.wire.CopyCommandsV1;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import redis.clients.jedis.exceptions.JedisDataException;
 
@@ -35,16 +44,27 @@ public final class WriteBlock {
     /** Followed by a port, a space and a host. */
     private static final String PREVIOUS = "blocked.";
 
-    /** In the state while Quorate may reject writes. */
+    /** In the state while Quorate may reject writes: to the migrated databases, or to {@link #ALL}. */
     private static final String READ_ONLY = "read-only";
+
+    private static final String ALL = "all";
+    private static final long POLL_MILLIS = 10;
+    private static final int CONCURRENT_SERVERS = 64;
 
     /** A client that has just received an element confirms that with its next command. */
     private static final long CONFIRMATION_MILLIS = 250;
 
+    private interface Step {
+        /** @param name that of the server's block in the state */
+        void run(RespClient server, String name) throws IOException, CommandFailedException;
+    }
+
     private final Route route;
     private final MigrationStateV1 state;
+    private final Progress progress;
 
-    WriteBlock(Route route, MigrationStateV1 state) {
+    WriteBlock(Route route, MigrationStateV1 state, Progress progress) {
+        this.progress = progress;
         this.route = route;
         this.state = state;
     }
@@ -63,13 +83,47 @@ public final class WriteBlock {
                 : Optional.empty();
     }
 
-    /** After a failure, the caller must {@link #lift} the block. */
-    synchronized void impose(Servers.Topology topology, BooleanSupplier isCanceled)
+    /**
+     * Returns when the source changes no more. After a failure, the caller must {@link #lift} the block.
+     *
+     * <p>One server or partition that does not respond must not keep the others from writing. So another thread sends the
+     * commands, and a cancellation allows writes without waiting for it. The state keeps the block, because a command of
+     * that thread may still arrive.
+     *
+     * @param isDrained cancels the block when it completes
+     */
+    synchronized void impose(Servers.Topology topology, boolean stopsWrites, CompletableFuture<Boolean> isDrained)
             throws IOException, CommandFailedException {
-        if (route.isReverse()) {
-            setReadOnly(true);
-            return;
+        CompletableFuture<Void> attempt = new CompletableFuture<>();
+        Thread.ofPlatform().daemon().name("block").start(() -> {
+            try {
+                if (route.isReverse()) {
+                    blockQuorate(stopsWrites, isDrained::isDone);
+                } else if (stopsWrites) {
+                    blockRedis(topology, isDrained::isDone);
+                }
+                attempt.complete(null);
+            } catch (IOException | CommandFailedException | RuntimeException e) {
+                attempt.completeExceptionally(e);
+            }
+        });
+        try {
+            CompletableFuture.anyOf(attempt, isDrained).join();
+            if (!attempt.isDone()) {
+                atEachServer(this::restore);
+            }
+            attempt.join();
+        } catch (CompletionException e) {
+            switch (e.getCause()) {
+                case IOException cause -> throw cause;
+                case CommandFailedException cause -> throw cause;
+                case null, default -> throw e;
+            }
         }
+    }
+
+    private void blockRedis(Servers.Topology topology, BooleanSupplier isCanceled)
+            throws IOException, CommandFailedException {
         route.redis().forEach(topology, primary -> refuse(primary.address(), obstacle(primary)));
         for (int shard = 0; shard < topology.primaries().size(); shard++) {
             RedisAddress primary = topology.primaries().get(shard);
@@ -84,20 +138,66 @@ public final class WriteBlock {
                     state.put(name, current);
                 }
                 client.call("CONFIG", "SET", MIN_REPLICAS, UNREACHABLE_REPLICAS);
-                refuse(primary, acceptedWrite(client, absentKey(topology, shard)));
+                refuse(
+                        primary,
+                        acceptedWrite(client, absentKey(topology, shard)).filter(_ -> !isCanceled.getAsBoolean()));
             }
         }
     }
 
-    /** Puts back the unconfirmed pops, which Redis would not deliver again. Writes must not resume meanwhile. */
-    synchronized void settleDeliveries(BooleanSupplier isCanceled) throws IOException, CommandFailedException {
-        Pause.millis(CONFIRMATION_MILLIS);
+    /** Without {@code --db}, the databases that Redis lacks must stay empty. */
+    private void blockQuorate(boolean stopsWrites, BooleanSupplier isCanceled)
+            throws IOException, CommandFailedException {
         try (RespClient worker = route.quorate().connect()) {
-            for (int database : state.databases()) {
-                worker.select(database);
-                for (boolean hasMore = database > 0; hasMore && !isCanceled.getAsBoolean(); ) {
-                    hasMore = number(list(worker.call("QUORATE.SETTLE")).getFirst()) > 0;
-                }
+            route.requireNoOmission(worker);
+            List<Integer> others = route.isComplete() ? otherDatabases() : List.of();
+            if (stopsWrites) {
+                state.put(READ_ONLY, route.isComplete() ? ALL : "yes");
+                makeReadOnly(worker, others, false, isCanceled);
+                makeReadOnly(worker, state.databases(), true, isCanceled);
+            }
+            Pause.millis(CONFIRMATION_MILLIS);
+            settleDeliveries(worker, others, isCanceled);
+            route.requireNoOmission(worker);
+        }
+    }
+
+    private List<Integer> otherDatabases() {
+        List<Integer> migrated = state.databases();
+        return IntStream.range(0, Databases.COUNT)
+                .boxed()
+                .filter(database -> !migrated.contains(database))
+                .toList();
+    }
+
+    /** Returns when no earlier write can change the databases, or after a cancellation. */
+    private static void makeReadOnly(
+            RespClient worker, List<Integer> databases, boolean isRequired, BooleanSupplier isCanceled)
+            throws IOException, CommandFailedException {
+        List<Bytes> locked = Route.parts(worker, databases);
+        while (!locked.isEmpty() && !isCanceled.getAsBoolean()) {
+            locked = setReadOnly(worker, locked, true, isRequired);
+            if (!locked.isEmpty() && (!Pause.millis(POLL_MILLIS) || isCanceled.getAsBoolean())) {
+                // Database 0 counts as locked with any other of its partition.
+                int database = locked.stream().mapToInt(Databases::of).max().orElseThrow();
+                throw new UnavailableException("a script, long command or transaction kept keys of database "
+                        + worker.swapped(database) + " locked beyond --timeout");
+            }
+        }
+    }
+
+    /** Puts back the unconfirmed pops, which Redis would not deliver again. Of the other databases, few have been used. */
+    private void settleDeliveries(RespClient worker, List<Integer> others, BooleanSupplier isCanceled)
+            throws IOException, CommandFailedException {
+        List<Integer> databases = new ArrayList<>(state.databases());
+        worker.select(0);
+        Iterator<?> markers = worker.pipeline(others, database -> List.of("EXISTS", Databases.prefix(database)))
+                .iterator();
+        others.stream().filter(_ -> text(markers.next()).equals("1")).forEach(databases::add);
+        for (int database : databases) {
+            worker.select(database);
+            for (boolean hasMore = database > 0; hasMore && !isCanceled.getAsBoolean(); ) {
+                hasMore = number(list(worker.call("QUORATE.SETTLE")).getFirst()) > 0;
             }
         }
     }
@@ -131,50 +231,82 @@ public final class WriteBlock {
 
     /** Restores the previous values on the servers that respond, unless the cutover is complete. */
     void lift() {
-        try {
-            if (state.has(READ_ONLY)) {
-                setReadOnly(false);
+        atEachServer((server, name) -> {
+            synchronized (this) {
+                restore(server, name);
+                if (!state.isCutOver()) {
+                    state.put(name, "");
+                }
             }
-        } catch (IOException | CommandFailedException unavailable) {
-            // The next call tries again.
-        }
-        for (String name : state.withPrefix(PREVIOUS).keySet()) {
-            try (RespClient client = route.redis().connect(address(name))) {
-                restore(client, name);
-            } catch (IOException | CommandFailedException unavailable) {
-                // The value stays in the state, for the next call.
-            }
-        }
+        });
     }
 
-    private synchronized void setReadOnly(boolean isOn) throws IOException, CommandFailedException {
-        if (!state.isCutOver()) {
-            try (RespClient worker = route.quorate().connect()) {
-                state.put(READ_ONLY, "yes");
-                setReadOnly(worker, state.databases(), isOn);
-                state.put(READ_ONLY, isOn ? "yes" : "");
+    /** Connects to the servers that may reject writes, concurrently. After a failure, the next call tries again. */
+    private void atEachServer(Step step) {
+        Stream.concat(Stream.of(READ_ONLY).filter(state::has), state.withPrefix(PREVIOUS).keySet().stream())
+                .gather(Gatherers.mapConcurrent(CONCURRENT_SERVERS, name -> {
+                    try (RespClient server = name.equals(READ_ONLY)
+                            ? route.quorate().connect()
+                            : route.redis().connect(address(name))) {
+                        step.run(server, name);
+                        return Optional.<String>empty();
+                    } catch (IOException | CommandFailedException e) {
+                        return Optional.of(text(e.getMessage()).replaceFirst("\\.$", ""));
+                    }
+                }))
+                .flatMap(Optional::stream)
+                .forEach(
+                        cause -> progress.waiting("writes cannot be allowed again after a canceled cutover: " + cause));
+    }
+
+    private void restore(RespClient server, String name) throws IOException, CommandFailedException {
+        if (!state.has(name) || state.isCutOver()) {
+            return;
+        }
+        if (name.equals(READ_ONLY)) {
+            allowWrites(server, state.databases());
+            if (state.value(name).equals(ALL)) {
+                setReadOnly(server, Route.parts(server, otherDatabases()), false, false);
             }
-        }
-    }
-
-    /** Makes databases of Quorate reject writes, or accept them again. */
-    public static void setReadOnly(RespClient worker, List<Integer> stored, boolean isOn)
-            throws IOException, CommandFailedException {
-        worker.select(0);
-        for (Object reply : worker.pipeline(
-                Route.parts(worker, stored), part -> List.of(CopyCommandsV1.READ_ONLY, part, isOn ? "ON" : "OFF"))) {
-            worker.checked(reply);
-        }
-    }
-
-    private synchronized void restore(RespClient server, String name) throws IOException, CommandFailedException {
-        if (state.has(name) && !state.isCutOver()) {
+        } else if (server.config(MIN_REPLICAS).orElse(UNREACHABLE_REPLICAS).equals(UNREACHABLE_REPLICAS)) {
             // Any other value is the operator's, or the server has restarted.
-            if (server.config(MIN_REPLICAS).orElse(UNREACHABLE_REPLICAS).equals(UNREACHABLE_REPLICAS)) {
-                server.call("CONFIG", "SET", MIN_REPLICAS, state.value(name));
-            }
-            state.put(name, "");
+            server.call("CONFIG", "SET", MIN_REPLICAS, state.value(name));
         }
+    }
+
+    /** Makes databases of Quorate accept writes again. */
+    public static void allowWrites(RespClient worker, List<Integer> stored) throws IOException, CommandFailedException {
+        setReadOnly(worker, Route.parts(worker, stored), false, true);
+    }
+
+    /**
+     * Returns the parts that an earlier write may still change.
+     *
+     * @param isRequired whether the user must have the permission; otherwise the databases may belong to other users
+     */
+    private static List<Bytes> setReadOnly(RespClient worker, List<Bytes> parts, boolean isOn, boolean isRequired)
+            throws IOException, CommandFailedException {
+        boolean isUpgraded = Route.isUpgraded(worker);
+        String mode = !isOn ? "OFF" : isUpgraded ? CopyCommandsV1.NO_WAIT : "ON";
+        Partitioning partitioning = Route.partitioning(worker);
+        List<List<Bytes>> groups = isUpgraded
+                ? List.copyOf(parts.stream()
+                        .collect(Collectors.groupingBy(partitioning::of))
+                        .values())
+                : parts.stream().map(List::of).toList();
+        worker.select(0);
+        List<Bytes> locked = new ArrayList<>();
+        for (Object reply : worker.pipeline(
+                groups,
+                keys -> RespClient.command(
+                        CopyCommandsV1.READ_ONLY, keys.getFirst(), mode, keys.subList(1, keys.size())))) {
+            if (isRequired
+                    || !(reply instanceof JedisDataException error
+                            && text(error.getMessage()).startsWith("NOPERM"))) {
+                list(worker.checked(reply)).forEach(key -> locked.add(RespClient.bytes(key)));
+            }
+        }
+        return locked;
     }
 
     /** Returns a sentence for each server that may still reject writes. */

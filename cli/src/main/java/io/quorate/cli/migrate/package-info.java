@@ -6,7 +6,7 @@
  * applies each of those exactly once.
  *
  * <p>There are two fallbacks. A key that replaying cannot keep right, for example because it has expired in the target
- * too early, becomes <em>stale</em>: its commands are skipped until it has been copied again, at a known offset of the
+ * too early or has been evicted, becomes <em>stale</em>: its commands are skipped until it has been copied again, at a known offset of the
  * stream. After a relative TTL, only the TTL is stale and copied.
  * A change to an unknown set of keys, such as a flush, starts a new generation with a new snapshot.
  *

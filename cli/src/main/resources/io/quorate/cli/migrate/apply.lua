@@ -1,18 +1,21 @@
 -- Applies operations to one partition, and stores the position of the last one that succeeded.
 -- KEYS: the positions, the stale keys, and the keys with a stale TTL.
--- ARGV: the owner, the shard, and then the operations; see Operation.
--- Returns the number of stale keys and TTLs, the number of applied operations, and any error; or nil to another owner.
+-- ARGV: the owner, the shard, whether evictions may be missing from their count, and then the operations; see Operation.
+-- Returns the numbers of stale keys and TTLs, of applied operations and of evictions, and any error; or nil to another owner.
 local positions, stale, staleTtls, call, args = KEYS[1], KEYS[2], KEYS[3], redis.call, ARGV
-if call('HGET', positions, 'owner') ~= args[1] then return nil end
+local owner, evictions = unpack(call('HMGET', positions, 'owner', 'evictions'))
+if owner ~= args[1] then return nil end
+evictions = tonumber(evictions) or 0
+local mayHaveEvicted = evictions > 0 or args[3] == 'true'
 local staleCount, ttlCount, applied, position = call('SCARD', stale), call('SCARD', staleTtls), 0, nil
 
-local function isUnreliable(keys, required, fields, command)
+local function isUnreliable(keys, required, written, fields, command)
   if staleCount > 0 then
     for i = keys, required - 1 do
       if call('SISMEMBER', stale, args[i]) == 1 then return true end
     end
   end
-  for i = required, fields - 1 do
+  for i = required, (mayHaveEvicted and fields or written) - 1 do
     if call('EXISTS', args[i]) == 0 then return true end
   end
   for i = fields, command - 1 do
@@ -22,19 +25,20 @@ local function isUnreliable(keys, required, fields, command)
 end
 
 local succeeded, failure = pcall(function()
-  local at = 3
+  local at = 4
   while args[at] do
-    local mode, keys = args[at], at + 6
+    local mode, keys = args[at], at + 7
     local required = keys + args[at + 2]
-    local fields = required + args[at + 3]
-    local command = fields + args[at + 4]
-    local following = command + args[at + 5]
+    local written = required + args[at + 3]
+    local fields = written + args[at + 4]
+    local command = fields + args[at + 5]
+    local following = command + args[at + 6]
     local isUpdate = mode == 'UPDATE' or mode == 'REPLACE_TTL'
-    if mode == 'INVALIDATE' or (isUpdate and isUnreliable(keys, required, fields, command)) then
+    if mode == 'INVALIDATE' or (isUpdate and isUnreliable(keys, required, written, fields, command)) then
       staleCount = staleCount + call('SADD', stale, unpack(args, keys, required - 1))
     elseif mode == 'INVALIDATE_TTL' then
       ttlCount = ttlCount + call('SADD', staleTtls, args[keys])
-    else
+    elseif mode ~= 'EXTEND' or call('EXISTS', args[keys]) == 1 then
       call(unpack(args, command, following - 1))
       if mode == 'REPLACE' and staleCount > 0 then staleCount = staleCount - call('SREM', stale, args[keys]) end
       if ttlCount > 0 then
@@ -52,5 +56,5 @@ local succeeded, failure = pcall(function()
 end)
 
 if position then call('HSET', positions, args[2], position) end
-if succeeded then return { staleCount + ttlCount, applied } end
-return { staleCount + ttlCount, applied, type(failure) == 'table' and failure.err or tostring(failure) }
+if succeeded then return { staleCount + ttlCount, applied, evictions } end
+return { staleCount + ttlCount, applied, evictions, type(failure) == 'table' and failure.err or tostring(failure) }

@@ -23,6 +23,9 @@ public final class ReservedKeys {
     /** Begins the keys with the progress of a migration (ADR 67). That is a Redis client, so these can be named. */
     private static final Bytes MIGRATION = Bytes.utf8(".quorate-migration");
 
+    /** The field of a migration's positions in which the leader counts the keys that it evicts (ADR 103). */
+    public static final Bytes EVICTIONS = Bytes.utf8("evictions");
+
     private static final Bytes POSITIONS = Bytes.utf8("}positions");
     private static final Bytes STALE = Bytes.utf8("}stale");
 

@@ -17,8 +17,12 @@ import java.util.stream.Stream;
  * QUORATE.AT       id QUORATE.LIST prefix from limit maxBytes
  * QUORATE.AT       id QUORATE.READ key cursor limit
  * QUORATE.CHANGES  key revision
- * QUORATE.READONLY key ON|OFF
+ * QUORATE.READONLY key ON|OFF|NOWAIT [key ...]
  * </pre>
+ *
+ * <p>{@code ON} takes effect when no key of the partition is locked. {@code NOWAIT} takes effect at once, and replies with
+ * those of the keys whose databases an earlier write may still change (ADR 103). It and further keys, which must be in the
+ * same partition, require feature level 7.
  */
 public final class CopyCommandsV1 {
     public static final Bytes PREFIX = Bytes.utf8("QUORATE.");
@@ -27,6 +31,7 @@ public final class CopyCommandsV1 {
     public static final String LIST = "QUORATE.LIST";
     public static final String CHANGES = "QUORATE.CHANGES";
     public static final String READ_ONLY = "QUORATE.READONLY";
+    public static final String NO_WAIT = "NOWAIT";
 
     private CopyCommandsV1() {}
 

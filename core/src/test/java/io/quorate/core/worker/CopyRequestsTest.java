@@ -135,6 +135,14 @@ class CopyRequestsTest extends RedisScenario {
     }
 
     @Test
+    void oneCommandChangesSeveralDatabases() {
+        assertThat(call(0, "QUORATE.READONLY {redis:1} NOWAIT {redis:2}")).isEqualTo("[]");
+        assertThat(List.of(call(1, "INCR a"), call(2, "INCR a"))).allMatch(reply -> reply.startsWith("READONLY "));
+        call(0, "QUORATE.READONLY {redis:2} OFF {redis:1}");
+        assertThat(call(1, "INCR a") + call(2, "INCR a")).isEqualTo("11");
+    }
+
+    @Test
     void aLongWriteThatHasLockedNothingYetIsRefusedWhenItEnds() {
         run("hold w1 store");
         send(

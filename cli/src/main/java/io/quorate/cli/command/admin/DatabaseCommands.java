@@ -135,8 +135,8 @@ public final class DatabaseCommands extends CommandGroup {
                     ? IntStream.range(0, Databases.COUNT).boxed().toList()
                     : databases;
             try (RespClient worker = BulkClient.redis(cluster)) {
-                WriteBlock.setReadOnly(
-                        worker, chosen.stream().map(worker::swapped).toList(), false);
+                WriteBlock.allowWrites(
+                        worker, chosen.stream().map(worker::swapped).toList());
             } catch (IOException e) {
                 throw new CommandFailedException(
                         ExitCode.UNREACHABLE,

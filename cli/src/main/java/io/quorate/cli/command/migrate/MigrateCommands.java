@@ -139,7 +139,7 @@ public final class MigrateCommands extends CommandGroup {
                 throw CommandFailedException.usage("--overwrite requires --reverse.");
             }
             Route route = sides.route(isReverse);
-            Progress progress = new Progress(route, out::note);
+            Progress progress = new Progress(isReverse, out::note);
             Thread reporter = Thread.ofPlatform().daemon().name("progress").start(() -> report(progress));
             ShutdownHook signal = ShutdownHook.beforeExit(
                     () -> out.note("Interrupted. Run the command again, without --resync, to resume."));
@@ -185,8 +185,11 @@ public final class MigrateCommands extends CommandGroup {
                 meter.finish();
             }
             out.print(
-                    "Compared %s: %s."
-                            .formatted(count(result.keys(), "key"), count(result.differences(), "difference")),
+                    "Compared %s: %s%s."
+                            .formatted(
+                                    count(result.keys(), "key"),
+                                    count(result.differences(), "difference"),
+                                    result.evicted() == 0 ? "" : ", %,d evicted".formatted(result.evicted())),
                     result);
             return result.differences() == 0 ? ExitCode.OK : Problem.CONDITION_FAILED.exitCode();
         }
@@ -247,19 +250,26 @@ public final class MigrateCommands extends CommandGroup {
                 throw CommandFailedException.usage(
                         "There is a reverse migration in " + REVERSE_STATE + ". Add --reverse, or specify --state.");
             }
-            Optional<Long> millis = new ControlClient(state(), timeoutMillis)
-                    .cutOver(!writesStopped, timeout != null, out::note, this::accepts);
+            ControlClient migration = new ControlClient(state(), timeoutMillis);
+            Optional<Long> millis = migration.cutOver(!writesStopped, timeout != null, out::note, this::accepts);
+            long evicted = migration.evictedKeys();
+            String target = isBack ? "Redis" : "Quorate";
             out.event(
                     "cutover",
-                    millis.map(taken -> "Cut over in %.1f s. %s has every write%s."
+                    millis.map(taken -> "Cut over in %.1f s. %s has %severy write%s."
                                             .formatted(
                                                     taken / 1e3,
-                                                    isBack ? "Redis" : "Quorate",
+                                                    target,
+                                                    evicted == 0 ? "" : "received ",
                                                     writesStopped
                                                             ? ""
                                                             : ", and " + (isBack ? "Quorate" : "the source")
                                                                     + " rejects new ones"))
                                     .orElse("The cutover is already complete.")
+                            + (evicted == 0
+                                    ? ""
+                                    : " %s has evicted %s to stay within its limit."
+                                            .formatted(target, count(evicted, "key")))
                             + " Switch the applications now.");
             return ExitCode.OK;
         }

@@ -5,6 +5,7 @@ import io.quorate.api.Lifetime;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.core.cluster.SizeLimit;
+import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.PageUnavailable;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.redis.Arguments;
@@ -117,6 +118,7 @@ public final class InternalCommands {
                     evicted++;
                 }
             }
+            reportToMigration(selected, evicted);
             return new Reply.Array(List.of(new Reply.Int(examined), new Reply.Int(evicted), new Reply.Int(bytes)));
         });
     }
@@ -127,6 +129,22 @@ public final class InternalCommands {
         } catch (PageUnavailable unavailable) {
             // The result is discarded. Continuing finds the missing pages of the other keys in the same round.
             return 0;
+        }
+    }
+
+    /** A migration must not replay a change onto an evicted key, so it learns of an eviction atomically with it. */
+    private static void reportToMigration(Keyspace database, long evicted) throws CommandException {
+        Bytes key = ReservedKeys.ofMigration(0).getFirst();
+        if (evicted > 0 && database.stored(key).flatMap(CollectionType::of).equals(Optional.of(CollectionType.HASH))) {
+            StoredHash positions = StoredHash.open(database, key);
+            long earlier = positions
+                    .get(ReservedKeys.EVICTIONS)
+                    .map(Bytes::toString)
+                    .filter(count -> count.matches("\\d{1,18}"))
+                    .map(Long::valueOf)
+                    .orElse(0L);
+            positions.put(ReservedKeys.EVICTIONS, Bytes.utf8(Long.toString(earlier + evicted)), false);
+            database.save(key, positions.finish());
         }
     }
 

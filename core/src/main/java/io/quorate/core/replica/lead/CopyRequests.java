@@ -1,5 +1,6 @@
 package io.quorate.core.replica.lead;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.api.Revision;
 import io.quorate.core.log.Change;
@@ -15,6 +16,7 @@ import io.quorate.core.replica.lock.Claim;
 import io.quorate.core.replica.state.WorkerMemory;
 import io.quorate.core.wire.CopyCommandsV1;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Evaluates the {@link CopyCommandsV1}, which use the state of the leader instead of a keyspace. */
 final class CopyRequests {
@@ -53,29 +55,46 @@ final class CopyRequests {
                         changes.after(
                                 Databases.of(command.at(1)),
                                 Revision.parse(command.keyword(2)).orElse(Revision.NONE)));
-            case CopyCommandsV1.SNAPSHOT ->
-                log(request, Claim.toList(command.at(2)), () -> {
-                    leader.openEntry().close();
-                    leader.openEntry().add(new Change.Time());
-                    leader.openEntry().close();
-                    snapshots.open(
-                            command.at(1).compact(), command.at(2).compact(), Long.parseLong(command.keyword(3)));
-                });
-            default ->
-                log(request, Claim.toClear(), () -> {
-                    readOnly.set(Databases.of(command.at(1)), command.keyword(2).equals("ON"));
-                    leader.commits().await(leader.openEntry().lastAssignedIndex(), waiters::wakeAll);
-                });
+            case CopyCommandsV1.SNAPSHOT -> openSnapshot(request, command);
+            default -> setReadOnly(request, command, waiters);
         };
     }
 
-    private Next log(LongRequests.Request request, Claim claim, Runnable change) {
+    private Next openSnapshot(LongRequests.Request request, Arguments command) {
+        Claim claim = Claim.toList(command.at(2));
         if (leader.locks().blocks(claim)) {
             return new Next.AwaitLocks(claim);
         }
-        change.run();
+        leader.openEntry().close();
+        leader.openEntry().add(new Change.Time());
+        leader.openEntry().close();
+        snapshots.open(command.at(1).compact(), command.at(2).compact(), Long.parseLong(command.keyword(3)));
+        return replyAtCommit(request, Reply.OK);
+    }
+
+    private Next setReadOnly(LongRequests.Request request, Arguments command, Waiters waiters) {
+        String mode = command.keyword(2);
+        if (mode.equals("ON") && leader.locks().blocks(Claim.toClear())) {
+            return new Next.AwaitLocks(Claim.toClear());
+        }
+        List<Bytes> keys = Stream.concat(Stream.of(command.at(1)), command.from(3).stream())
+                .toList();
+        readOnly.set(keys.stream().map(Databases::of).toList(), !mode.equals("OFF"));
+        leader.commits().await(leader.openEntry().lastAssignedIndex(), waiters::wakeAll);
+        if (!mode.equals(CopyCommandsV1.NO_WAIT)) {
+            return replyAtCommit(request, Reply.OK);
+        }
+        return replyAtCommit(
+                request,
+                new Reply.Array(keys.stream()
+                        .filter(key -> leader.locks().blocks(Claim.toList(Databases.prefix(Databases.of(key)))))
+                        .<Reply>map(key -> new Reply.Bulk(key.compact()))
+                        .toList()));
+    }
+
+    private Next replyAtCommit(LongRequests.Request request, Reply reply) {
         request.pending().view.require(leader.openEntry().lastAssignedIndex());
-        return reply(request, Reply.OK);
+        return reply(request, reply);
     }
 
     private void read(LongRequests.Request request, Arguments command) {

@@ -69,10 +69,10 @@ final class ReadOnlyDatabases implements LeaderComponent {
                         && (InternalCommands.find(own).isPresent() || DeliveryCommands.isHousekeeping(own)));
     }
 
-    /** Logs the change. No key may be locked, so that no earlier write takes effect after it. */
-    void set(int database, boolean isReadOnly) {
-        if (has(database) != isReadOnly) {
-            databases.set(database, isReadOnly);
+    /** Logs the change. An earlier write that holds its locks may still take effect after it. */
+    void set(List<Integer> changed, boolean isReadOnly) {
+        if (changed.stream().anyMatch(database -> has(database) != isReadOnly)) {
+            changed.forEach(database -> databases.set(database, isReadOnly));
             leader.openEntry().makeRoomFor(List.of(), Optional.of(SystemKeys.READ_ONLY));
             leader.openEntry().putSystem(SystemKeys.READ_ONLY, Bytes.wrap(databases.toByteArray()), Record.NEVER);
             report(databases);

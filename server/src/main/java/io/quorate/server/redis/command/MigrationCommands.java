@@ -2,6 +2,7 @@ package io.quorate.server.redis.command;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.activity.MigrationState;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.CommandFamily;
@@ -9,8 +10,10 @@ import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.LeaderCommand;
+import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.delivery.DeliveryCommands;
 import io.quorate.core.wire.CopyCommandsV1;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -27,25 +30,43 @@ final class MigrationCommands {
                 CommandFamily.KEY.writes("QUORATE.SETTLE", 1, "", atLeader).withKeys(0, 0, 0);
         return List.of(
                 ofPartition(CommandFamily.KEY.reads(CopyCommandsV1.CHANGES, 3, "", atLeader)),
-                ofPartition(CommandFamily.KEY.writes(CopyCommandsV1.READ_ONLY, 3, "", atLeader)),
+                ofPartition(CommandFamily.KEY.writes(CopyCommandsV1.READ_ONLY, -3, "", atLeader)),
                 settle.withHandler((arguments, client) -> {
                     require(arguments, client, client.database(), true);
                     return new Prepared.Keyed(settle, DeliveryCommands.sweepAll(), Optional.empty());
                 }),
+                CommandFamily.SERVER.keyless(
+                        "QUORATE.LEVEL",
+                        1,
+                        "",
+                        (_, client) -> new Prepared.Immediate(
+                                () -> new Reply.Int(client.cluster().level()))),
                 CommandFamily.SERVER.keyless("QUORATE.REPORT", 5, "", MigrationCommands::report));
     }
 
     private static CommandSpec<Preparation> ofPartition(CommandSpec<LeaderCommand> spec) {
         return spec.withHandler((arguments, client) -> {
-            Bytes key = Databases.stored(client.database(), arguments.at(1));
-            CommandSpec.checkKey(key, 0);
-            require(arguments, client, Databases.of(key), spec.mayWrite());
-            if (spec.mayWrite() && !List.of("ON", "OFF").contains(arguments.keyword(2))) {
+            List<Bytes> words = new ArrayList<>(List.of(Bytes.utf8(spec.name())));
+            for (int at = 1; at < arguments.count(); at++) {
+                words.add(at == 2 ? arguments.at(at) : storedKey(arguments, at, client, spec.mayWrite()));
+            }
+            boolean isUpgraded = client.cluster().level() >= FeatureLevel.V0_6;
+            List<String> modes = isUpgraded ? List.of("ON", "OFF", CopyCommandsV1.NO_WAIT) : List.of("ON", "OFF");
+            if (spec.mayWrite()
+                    && (!modes.contains(arguments.keyword(2))
+                            || arguments.count() > 2 + (isUpgraded ? Databases.COUNT : 1))) {
                 throw Errors.syntax();
             }
-            return new Prepared.Keyed(
-                    spec, new Arguments(List.of(Bytes.utf8(spec.name()), key, arguments.at(2))), Optional.empty());
+            return new Prepared.Keyed(spec, new Arguments(words), Optional.empty());
         });
+    }
+
+    private static Bytes storedKey(Arguments arguments, int at, ClientState client, boolean writes)
+            throws CommandException {
+        Bytes key = Databases.stored(client.database(), arguments.at(at));
+        CommandSpec.checkKey(key, 0);
+        require(arguments, client, Databases.of(key), writes);
+        return key;
     }
 
     /** {@code QUORATE.REPORT direction phase lagMillis keys}. */

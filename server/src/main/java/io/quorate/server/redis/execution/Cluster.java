@@ -94,6 +94,11 @@ public final class Cluster {
         service.clientLeft();
     }
 
+    /** The cluster's {@link FeatureLevel}. */
+    public int level() {
+        return service.level();
+    }
+
     public boolean acceptsLargeRequests() {
         return service.level() >= FeatureLevel.V0_4;
     }
