@@ -22,6 +22,7 @@ import io.quorate.server.store.ChunkedSnapshotSource;
 import io.quorate.server.store.ContentDigest;
 import io.quorate.server.store.GenerationRule;
 import io.quorate.server.store.ReplicaState;
+import io.quorate.server.store.Shrinkage;
 import io.quorate.server.store.SpaceKey;
 import io.quorate.server.store.StoreFormat;
 import io.quorate.server.store.StoreOpenException;

@@ -11,6 +11,7 @@ import io.quorate.core.port.StoredChange;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.server.store.KeyCountsV1;
 import io.quorate.server.store.ReplicaState;
+import io.quorate.server.store.Shrinkage;
 import io.quorate.server.threads.BackgroundThreads;
 import java.io.UncheckedIOException;
 import java.util.BitSet;

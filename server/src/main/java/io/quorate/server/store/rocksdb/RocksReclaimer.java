@@ -1,6 +1,7 @@
 package io.quorate.server.store.rocksdb;
 
 import io.quorate.server.store.ReplicaState;
+import io.quorate.server.store.Shrinkage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;

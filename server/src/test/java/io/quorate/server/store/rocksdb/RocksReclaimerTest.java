@@ -13,6 +13,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.port.SnapshotSource;
 import io.quorate.core.port.StoredChange;
+import io.quorate.server.store.Shrinkage;
 import io.quorate.server.store.StoreOpenException;
 import io.quorate.server.store.StoreSamples;
 import java.io.File;

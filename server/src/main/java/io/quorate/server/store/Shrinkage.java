@@ -1,14 +1,14 @@
-package io.quorate.server.store.rocksdb;
+package io.quorate.server.store;
 
 import java.util.HashMap;
 import java.util.Map;
 
 /**
  * Notices that the replicas of a database have shrunk enough to be worth a full compaction (ADR 72). A steady load, whose
- * writes replace what it deletes, leaves its garbage to RocksDB's own compactions. Thread-safe.
+ * writes replace what it deletes, leaves its garbage to the ordinary compactions. Thread-safe.
  */
-final class Shrinkage {
-    static final long MIN_BYTES = 32L << 20;
+public final class Shrinkage {
+    public static final long MIN_BYTES = 32L << 20;
 
     /** A compaction rewrites at most this many bytes for each that it frees. */
     private static final int MAX_LIVE_PER_FREED = 2;
@@ -21,7 +21,7 @@ final class Shrinkage {
     private long peakBytes;
 
     /** Records the size of a replica. The keys of a replaced generation are reclaimed without a full compaction. */
-    synchronized void counted(int partition, int keyGeneration, long bytes) {
+    public synchronized void counted(int partition, int keyGeneration, long bytes) {
         Size before = byPartition.getOrDefault(partition, new Size(keyGeneration, 0, 0));
         long peak = before.keyGeneration() == keyGeneration ? Math.max(before.peakBytes(), bytes) : bytes;
         byPartition.put(partition, new Size(keyGeneration, bytes, peak));
@@ -29,12 +29,12 @@ final class Shrinkage {
         peakBytes += peak - before.peakBytes();
     }
 
-    synchronized boolean isWorthCompacting() {
+    public synchronized boolean isWorthCompacting() {
         return peakBytes - liveBytes >= Math.max(MIN_BYTES, liveBytes / MAX_LIVE_PER_FREED);
     }
 
     /** Called when a full compaction starts. */
-    synchronized void reset() {
+    public synchronized void reset() {
         byPartition.replaceAll((_, size) -> new Size(size.keyGeneration(), size.bytes(), size.bytes()));
         peakBytes = liveBytes;
     }
