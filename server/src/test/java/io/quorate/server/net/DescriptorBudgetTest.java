@@ -6,12 +6,14 @@ import com.sun.management.UnixOperatingSystemMXBean;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.quorate.server.http.Waiting;
 import io.vertx.core.Vertx;
+import io.vertx.core.internal.VertxInternal;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -80,6 +82,14 @@ class DescriptorBudgetTest {
             long before = openDescriptors();
             for (int i = 0; i < 100; i++) {
                 clients.add(new Socket(InetAddress.getLoopbackAddress(), port));
+            }
+
+            // Each iteration of the accepting loop would take at least one connection.
+            for (int i = 0; i < clients.size(); i++) {
+                ((VertxInternal) vertx)
+                        .acceptorEventLoopGroup()
+                        .schedule(() -> {}, 1, TimeUnit.MILLISECONDS)
+                        .get();
             }
 
             assertThat(openDescriptors() - before - clients.size()).isLessThan(20);
