@@ -2,6 +2,7 @@ package io.quorate.core.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.LongStream;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.ScanOutcome;
@@ -65,6 +66,20 @@ class CopyRequestsTest extends RedisScenario {
         run("wait 3s", "settle");
         assertThat(cluster.worker("w1").views).isEmpty();
         assertSnapshotHasEnded();
+    }
+
+    @Test
+    void aReadMayTakeLongerThanItsTimeout() {
+        call(1, "RPUSH a job");
+        call(0, "QUORATE.SNAPSHOT s {redis:1} 60000");
+        run("hold w1 tasks");
+        send(0, "QUORATE.AT s QUORATE.READ {redis:1}a 0 1");
+        LongStream.range(0, 2 * TIMEOUT_NANOS / 100_000_000).forEach(_ -> run("wait 100ms", "settle"));
+        assertThat(isPending()).isTrue();
+        run("release w1");
+        awaitReply();
+        assertThat(TransferCommands.page(done().replies().getFirst()).elements())
+                .hasSize(1);
     }
 
     @Test

@@ -30,7 +30,9 @@ public final class PinnedSnapshots implements LeaderComponent {
 
     private static final int MAX_QUEUED_READS = 256;
 
-    private record Read(LongEvaluation.Input input, Consumer<Optional<Reply>> callback) {}
+    private static final long PROGRESS_NANOS = 250 * Now.NANOS_PER_MILLI;
+
+    private record Read(LongEvaluation.Input input, Runnable progress, Consumer<Optional<Reply>> callback) {}
 
     private static final class Snapshot {
         final Bytes prefix;
@@ -42,6 +44,8 @@ public final class PinnedSnapshots implements LeaderComponent {
         /** Receives the reply of the current run; null while there is none. */
         @Nullable Consumer<Optional<Reply>> running = _ -> {};
 
+        Runnable progress = () -> {};
+        long progressNanos;
         long endNanos;
 
         Snapshot(Bytes prefix, Entry start, long idleNanos) {
@@ -87,15 +91,18 @@ public final class PinnedSnapshots implements LeaderComponent {
         }
     }
 
-    /** @param callback receives no reply if the snapshot has ended, or lacks the command's key */
-    public void read(Bytes id, LongEvaluation.Input input, Consumer<Optional<Reply>> callback) {
+    /**
+     * @param progress runs periodically while the read does, because a large element takes longer than a request's timeout
+     * @param callback receives no reply if the snapshot has ended, or lacks the command's key
+     */
+    public void read(Bytes id, LongEvaluation.Input input, Runnable progress, Consumer<Optional<Reply>> callback) {
         Snapshot snapshot = snapshots.get(id);
         if (snapshot == null
                 || !input.request().command().at(1).startsWith(snapshot.prefix)
                 || snapshot.reads.size() == MAX_QUEUED_READS) {
             callback.accept(Optional.empty());
         } else {
-            snapshot.reads.add(new Read(input, callback));
+            snapshot.reads.add(new Read(input, progress, callback));
             advance(snapshot);
         }
     }
@@ -106,6 +113,9 @@ public final class PinnedSnapshots implements LeaderComponent {
         if (snapshot.running == null && !snapshot.reads.isEmpty()) {
             Read next = snapshot.reads.remove();
             snapshot.running = next.callback();
+            snapshot.progress = next.progress();
+            snapshot.progressNanos = context.nanos() + PROGRESS_NANOS;
+            context.wakeBy(snapshot.progressNanos);
             snapshot.task.prepare(next.input());
             replica.store().submit(new Effect.RunTask(replica.partition, snapshot.task));
         }
@@ -140,12 +150,23 @@ public final class PinnedSnapshots implements LeaderComponent {
     @Override
     public void tick() {
         for (Snapshot each : List.copyOf(snapshots.values())) {
+            if (each.running != null) {
+                reportProgress(each);
+            }
             if (each.endNanos > context.nanos()) {
                 context.wakeBy(each.endNanos);
             } else if (each.running == null) {
                 close(each);
             }
         }
+    }
+
+    private void reportProgress(Snapshot snapshot) {
+        if (snapshot.progressNanos <= context.nanos()) {
+            snapshot.progressNanos = context.nanos() + PROGRESS_NANOS;
+            snapshot.progress.run();
+        }
+        context.wakeBy(snapshot.progressNanos);
     }
 
     @Override

@@ -143,6 +143,17 @@ public final class SnapshotRead implements LongTask {
             this.bytes = rootBytes;
         }
 
+        /** A page in chunks announces its size here, before any memory is taken for it. */
+        @Override
+        public void countCopied(int copied) {
+            bytes = Math.max(bytes, copied);
+        }
+
+        @Override
+        public boolean isOverLimit() {
+            return bytes > MAX_INLINE_BYTES;
+        }
+
         @Override
         public @Nullable Bytes read(CollectionType type, Bytes pageKey) {
             Optional<Record> page = bytes > MAX_INLINE_BYTES ? Optional.empty() : host.read(Space.PAGES, pageKey);

@@ -103,6 +103,7 @@ final class CopyRequests {
         snapshots.read(
                 command.at(1),
                 new LongEvaluation.Input(read, input.scope(), input.events(), input.misdirected(), input.level()),
+                () -> leader.longLocks().reportProgress(request.pending().origin),
                 reply -> request.pending()
                         .proceed(reply.map(found -> reply(request, found)).orElse(ENDED)));
     }
