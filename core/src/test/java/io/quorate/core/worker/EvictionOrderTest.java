@@ -73,9 +73,13 @@ class EvictionOrderTest extends RedisScenario {
         }
     }
 
-    /** A limit makes the leader flush, so that the store has all pages. */
     private long storedBytes() {
         pause();
+        run("checkpoint w1", "settle");
+        return flushedBytes();
+    }
+
+    private long flushedBytes() {
         return cluster.worker("w1").disk.counts(ScenarioCluster.PARTITION, UnflushedKeys.NONE).stream()
                 .filter(counts -> counts.database() == 1)
                 .mapToLong(KeyCounts::bytes)
@@ -88,8 +92,6 @@ class EvictionOrderTest extends RedisScenario {
 
     /** Limits the database to a share of its present size, and returns the limit. */
     private long shrink(double share, Policy policy) {
-        limit(1, Policy.NOEVICTION);
-        call(1, "SET trigger 1");
         long bytes = (long) (storedBytes() * share);
         limit(bytes, policy);
         call(1, "SET trigger 1 EX 99999999");
@@ -149,6 +151,15 @@ class EvictionOrderTest extends RedisScenario {
         pause();
         assertThat(existing(first)).isBetween(count * 41 / 100, count * 46 / 100);
         assertThat(existing(last)).isBetween(count * 41 / 100, count * 46 / 100);
+    }
+
+    /** The size that operators see includes only the pages that are flushed. */
+    @Test
+    void theSizeIsKeptCurrentBelowTheLimit() {
+        limit(1 << 20, Policy.NOEVICTION);
+        call(1, "RPUSH jobs" + (" " + "j".repeat(1_000)).repeat(100));
+        pause();
+        assertThat(flushedBytes()).isBetween(100_000L, 120_000L);
     }
 
     /** Measuring them reads more than a command may on the event loop. */
