@@ -163,8 +163,15 @@ class RedisProfileIT {
         redis.functionLoad("#!lua name=full\nredis.register_function{function_name='note', flags={'allow-oom'},"
                 + " callback=function() " + write + " end}");
         assertThat(redis.fcall("note", List.of(), List.of())).isEqualTo("OK");
-        redis.unlink("large");
-        assertThat(redis.set("note", "2")).isEqualTo("OK");
+        try (Jedis other = connect(cluster, "w1")) {
+            other.select(200);
+            other.set("moved", "1");
+            assertThat(run(cluster, 0, "database list")).doesNotContainPattern("(?ms)^6 +(\\d) .*^200 +\\1 ");
+            redis.unlink("large");
+            assertThat(other.move("moved", 6))
+                    .as("a write from another partition")
+                    .isOne();
+        }
     }
 
     @Test
