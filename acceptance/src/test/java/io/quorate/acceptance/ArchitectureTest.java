@@ -120,6 +120,7 @@ class ArchitectureTest {
                                 "io.quorate.server.text..",
                                 "io.quorate.server.fault..",
                                 "io.quorate.server.files..",
+                                "io.quorate.server.heap..",
                                 "io.quorate.server.net..",
                                 "io.quorate.server.threads.."))
                 .because("adapters meet in wiring: take a port of core as a constructor argument")

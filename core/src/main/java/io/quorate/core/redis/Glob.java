@@ -1,7 +1,6 @@
 package io.quorate.core.redis;
 
 import io.quorate.api.Bytes;
-import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -57,14 +56,15 @@ public final class Glob {
             parseElement();
         }
         List<Bytes> literals = new ArrayList<>();
-        ByteArrayOutputStream run = new ByteArrayOutputStream();
+        byte[] run = new byte[end + 1];
+        int length = 0;
         for (int index = 0; index <= end; index++) {
             int value = onlyValue(index);
             if (value != NONE) {
-                run.write(value);
-            } else if (run.size() > 0) {
-                literals.add(Bytes.wrap(run.toByteArray()));
-                run.reset();
+                run[length++] = (byte) value;
+            } else if (length > 0) {
+                literals.add(Bytes.copyOf(run, 0, length));
+                length = 0;
             }
         }
         return literals;

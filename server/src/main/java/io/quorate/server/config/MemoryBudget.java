@@ -1,7 +1,6 @@
 package io.quorate.server.config;
 
 import com.sun.management.OperatingSystemMXBean;
-import io.quorate.api.Limits;
 import io.quorate.core.replica.rules.WorkerSettings;
 import java.lang.management.ManagementFactory;
 import java.util.Optional;
@@ -22,19 +21,6 @@ import java.util.Optional;
  */
 public record MemoryBudget(
         long tableBytes, long workBytes, long storeBytes, long cacheBytes, long retainedBytes, long spareBytes) {
-    /** The memory of all long requests in this process. */
-    public static final long LONG_REQUEST_BYTES = Runtime.getRuntime().maxMemory() / 3;
-
-    /**
-     * The size of the largest value that this process can also replace, export and import. Each of those takes up to four
-     * copies of it, and some pages (ADR 108).
-     */
-    public static final long AFFORDABLE_VALUE_BYTES =
-            Math.min((LONG_REQUEST_BYTES - (16 << 20)) / 4, Limits.MAX_STRING_BYTES);
-
-    /** A value of up to {@link Limits#MAX_LARGE_VALUE_BYTES} is accepted whenever its own request fits into memory. */
-    public static final int MAX_ARGUMENT_BYTES = (int) Math.max(AFFORDABLE_VALUE_BYTES, Limits.MAX_LARGE_VALUE_BYTES);
-
     private static final long PROCESS_OVERHEAD_BYTES = 24L << 20;
 
     /** With a smaller budget, a single value of the maximum size would not fit. */

@@ -18,15 +18,14 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** The databases of a leader's partition that have a size limit. */
 public final class SizeLimits implements LeaderComponent {
     /** As in Redis, the commands with which tools inspect all keys do not count as a use. */
-    private static final Set<String> INSPECTIONS =
-            Set.of("TYPE", "OBJECT", "MEMORY", "TTL", "PTTL", "EXPIRETIME", "PEXPIRETIME");
+    private static final List<String> INSPECTIONS =
+            List.of("TYPE", "OBJECT", "MEMORY", "TTL", "PTTL", "EXPIRETIME", "PEXPIRETIME");
 
     private final Replica replica;
     private final WorkerContext context;

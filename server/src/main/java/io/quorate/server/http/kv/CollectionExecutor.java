@@ -12,7 +12,7 @@ import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
-import io.quorate.server.config.MemoryBudget;
+import io.quorate.server.heap.HeapLimits;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.HttpSettings;
 import io.quorate.server.http.exchange.ProblemException;
@@ -38,7 +38,7 @@ final class CollectionExecutor {
 
     /** The largest element in Base64, which is decoded without those copies, and the other elements of its page. */
     static final long MAX_ELEMENTS_BYTES =
-            Math.max(MAX_JSON_BYTES, MemoryBudget.AFFORDABLE_VALUE_BYTES * 4 / 3 + PAGE_BYTES);
+            Math.max(MAX_JSON_BYTES, HeapLimits.AFFORDABLE_VALUE_BYTES * 4 / 3 + PAGE_BYTES);
 
     private final WorkerService service;
     private final HttpSettings settings;
@@ -72,7 +72,7 @@ final class CollectionExecutor {
                         settings.maxValueBytes(),
                         service.level() < FeatureLevel.V0_6
                                 ? Limits.MAX_LARGE_VALUE_BYTES
-                                : MemoryBudget.MAX_ARGUMENT_BYTES);
+                                : HeapLimits.MAX_ARGUMENT_BYTES);
     }
 
     /** Buffers a body with such a value. In JSON, a large one may take twice its size. */

@@ -8,7 +8,7 @@ import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
 import io.quorate.core.collection.CollectionType;
-import io.quorate.server.config.MemoryBudget;
+import io.quorate.server.heap.HeapLimits;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.MediaTypes;
 import io.quorate.server.http.exchange.ProblemException;
@@ -82,7 +82,7 @@ public final class Representations {
                             case Limits.MAX_VALUE_BYTES ->
                                 " bytes (MAX_VALUE_BYTES). If that setting is higher, write the value with PUT /kv/{key} once every node runs release 0.4.0.";
                             default ->
-                                maxValueBytes == MemoryBudget.MAX_ARGUMENT_BYTES
+                                maxValueBytes == HeapLimits.MAX_ARGUMENT_BYTES
                                         ? " bytes that this worker's heap allows. Raise it with QUORATE_JAVA_OPTS=-Xmx."
                                         : " bytes (MAX_VALUE_BYTES).";
                         });
@@ -186,11 +186,11 @@ public final class Representations {
     static long maxStringBytes(Exchange exchange) {
         String accepted = String.valueOf(exchange.header(KvHeaders.MAX_BYTES));
         if (accepted.matches("\\d{1,10}")) {
-            return Math.min(Long.parseLong(accepted), MemoryBudget.MAX_ARGUMENT_BYTES);
+            return Math.min(Long.parseLong(accepted), HeapLimits.MAX_ARGUMENT_BYTES);
         }
         return hasAgent(exchange, JDK_AGENT) || hasAgent(exchange, "quorate-java")
                 ? Limits.MAX_LARGE_VALUE_BYTES
-                : MemoryBudget.MAX_ARGUMENT_BYTES;
+                : HeapLimits.MAX_ARGUMENT_BYTES;
     }
 
     static boolean isChunkedString(CollectionSummary summary) {

@@ -24,8 +24,8 @@ import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.core.replica.state.Responder;
 import io.quorate.core.transaction.TransactionReply;
-import io.quorate.server.config.MemoryBudget;
 import io.quorate.server.fault.InjectedFaults;
+import io.quorate.server.heap.HeapLimits;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -130,7 +130,7 @@ public final class Cluster {
     /** Rejects a value that a leader with the same heap would reject. */
     public void checkLength(int length) throws CommandException {
         Errors.checkSetting(length, maxValueBytes());
-        Errors.checkHeap(length, MemoryBudget.MAX_ARGUMENT_BYTES, service.level());
+        Errors.checkHeap(length, HeapLimits.MAX_ARGUMENT_BYTES, service.level());
     }
 
     public ClusterMap map() {

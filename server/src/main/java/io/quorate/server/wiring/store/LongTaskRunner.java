@@ -13,7 +13,7 @@ import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.replica.state.LongTask;
 import io.quorate.core.worker.WorkerCore;
-import io.quorate.server.config.MemoryBudget;
+import io.quorate.server.heap.HeapLimits;
 import io.quorate.server.redis.peers.SharedScripts.Killed;
 import io.quorate.server.threads.BackgroundThreads;
 import io.quorate.server.wiring.Clock;
@@ -54,7 +54,7 @@ public final class LongTaskRunner {
     private static final int MAX_CHANNELS = 4_096;
 
     /** The workers of a process share it, as they share the heap. */
-    private static final AtomicLong FREE_BYTES = new AtomicLong(MemoryBudget.LONG_REQUEST_BYTES);
+    private static final AtomicLong FREE_BYTES = new AtomicLong(HeapLimits.LONG_REQUEST_BYTES);
 
     private final KeyValueStore store;
     private final StoreExecutor.Core core;

@@ -16,7 +16,7 @@ import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.ScriptEngine;
-import io.quorate.server.config.MemoryBudget;
+import io.quorate.server.heap.HeapLimits;
 import io.quorate.server.redis.ServerCalls;
 import io.quorate.server.redis.execution.SharedState;
 import io.quorate.server.redis.peers.ScanPositions.Position;
@@ -195,7 +195,7 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
 
     @Override
     public int maxArgumentBytes() {
-        return MemoryBudget.MAX_ARGUMENT_BYTES;
+        return HeapLimits.MAX_ARGUMENT_BYTES;
     }
 
     @Override

@@ -4,8 +4,8 @@ import io.quorate.api.Limits;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.ClientMemory;
 import io.quorate.core.replica.rules.WorkerSettings;
-import io.quorate.server.config.MemoryBudget;
 import io.quorate.server.config.Setting;
+import io.quorate.server.heap.HeapLimits;
 import io.quorate.server.http.exchange.HttpSettings;
 import io.quorate.server.http.outgoing.ScanPositionClient;
 import io.quorate.server.http.worker.WorkerHttp;
@@ -40,7 +40,7 @@ final class ClientServers {
         @Override
         public long requestBytes() {
             // The margin is for the key and the other arguments.
-            return MemoryBudget.AFFORDABLE_VALUE_BYTES + 2L * Limits.MAX_VALUE_BYTES;
+            return HeapLimits.AFFORDABLE_VALUE_BYTES + 2L * Limits.MAX_VALUE_BYTES;
         }
 
         @Override
