@@ -69,11 +69,13 @@ class CopyRequestsTest extends RedisScenario {
     }
 
     @Test
-    void aReadMayTakeLongerThanItsTimeout() {
+    void aReadAndThoseBehindItMayTakeLongerThanTheirTimeout() {
         call(1, "RPUSH a job");
         call(0, "QUORATE.SNAPSHOT s {redis:1} 60000");
         run("hold w1 tasks");
         send(0, "QUORATE.AT s QUORATE.READ {redis:1}a 0 1");
+        run("settle");
+        send(0, "QUORATE.AT s QUORATE.READ {redis:1}a 0 2");
         LongStream.range(0, 2 * TIMEOUT_NANOS / 100_000_000).forEach(_ -> run("wait 100ms", "settle"));
         assertThat(isPending()).isTrue();
         run("release w1");

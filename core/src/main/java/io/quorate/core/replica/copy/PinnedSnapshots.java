@@ -92,7 +92,7 @@ public final class PinnedSnapshots implements LeaderComponent {
     }
 
     /**
-     * @param progress runs periodically while the read does, because a large element takes longer than a request's timeout
+     * @param progress runs periodically until the read has ended, because a large element takes longer than a request's timeout
      * @param callback receives no reply if the snapshot has ended, or lacks the command's key
      */
     public void read(Bytes id, LongEvaluation.Input input, Runnable progress, Consumer<Optional<Reply>> callback) {
@@ -165,6 +165,7 @@ public final class PinnedSnapshots implements LeaderComponent {
         if (snapshot.progressNanos <= context.nanos()) {
             snapshot.progressNanos = context.nanos() + PROGRESS_NANOS;
             snapshot.progress.run();
+            List.copyOf(snapshot.reads).forEach(queued -> queued.progress().run());
         }
         context.wakeBy(snapshot.progressNanos);
     }
