@@ -106,6 +106,15 @@ class TransferLimitsIT {
     }
 
     @Test
+    void anImportIntoADatabaseThatEvictsWarnsAndLeavesWholeKeys() throws Exception {
+        limit("1MiB --policy allkeys-random");
+        script(redis, "for i = 1, 1200 do redis.call('HSET', 'h' .. (i % 4 + 1), i, string.rep('x', 8000)) end");
+        assertThat(run(2, "import --strict redis://127.0.0.1:" + redis + CONTROLLER))
+                .contains("0 rejected", "database 1", "evict");
+        assertThat(lengths(QUORATE)).isSubsetOf(":0\r\n", ":300\r\n");
+    }
+
+    @Test
     void checkReadsTheParametersUsersAndClientsOfTheSource() throws Exception {
         assertThat(run(0, "migrate check" + sides)).doesNotContain("timeout", "denies", "Users", "renamed");
         call(redis, "CONFIG SET timeout 300; ACL SETUSER app on >secret ~* +get");

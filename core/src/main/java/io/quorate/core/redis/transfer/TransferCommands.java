@@ -138,6 +138,16 @@ public final class TransferCommands {
                 Elements.pack(elements)));
     }
 
+    /**
+     * Whether a command adds to an upload that has begun. A size limit admits it like the rest of one RESTORE. An upload
+     * cannot be evicted, so those that fill a database would otherwise wait for each other until they expire.
+     */
+    public static boolean continuesUpload(AtomicCommand command) {
+        return command instanceof Arguments arguments
+                && arguments.keyword(0).equals(WRITE.name())
+                && !arguments.at(2).isEmpty();
+    }
+
     private static Reply runWrite(Arguments arguments, Keyspace keyspace) throws CommandException {
         Bytes key = arguments.at(1);
         Bytes source = arguments.at(2);

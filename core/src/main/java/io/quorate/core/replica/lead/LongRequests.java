@@ -11,6 +11,7 @@ import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
+import io.quorate.core.redis.transfer.TransferCommands;
 import io.quorate.core.replica.evaluation.LongEvaluation;
 import io.quorate.core.replica.lock.Claim;
 import io.quorate.core.replica.lock.Footprint;
@@ -251,11 +252,13 @@ final class LongRequests implements LeaderComponent {
         }
         // A command that changes two databases moves a key out of the selected one.
         if (result.databases().stream()
-                .filter(database -> result.databases().cardinality() == 1
-                        || database != run.batch().database())
-                .mapToObj(database -> limits.sizes.of(Databases.prefix(database)))
-                .flatMap(Optional::stream)
-                .anyMatch(database -> database.refuses(result.spaceUse()))) {
+                        .filter(database -> result.databases().cardinality() == 1
+                                || database != run.batch().database())
+                        .mapToObj(database -> limits.sizes.of(Databases.prefix(database)))
+                        .flatMap(Optional::stream)
+                        .anyMatch(database -> database.refuses(result.spaceUse()))
+                && !TransferCommands.continuesUpload(
+                        run.batch().atomicCommands().getFirst())) {
             log.add(Errors.failure(Errors.OVER_LIMIT));
             finish(run);
             return;

@@ -16,6 +16,7 @@ import io.quorate.core.redis.SpaceUse;
 import io.quorate.core.redis.command.BlockingCommand;
 import io.quorate.core.redis.command.Interpreter;
 import io.quorate.core.redis.command.LeaderCommands;
+import io.quorate.core.redis.transfer.TransferCommands;
 import io.quorate.core.replica.entry.OpenEntry;
 import io.quorate.core.replica.evaluation.CommandEvaluator;
 import io.quorate.core.replica.evaluation.CommandEvaluator.Done;
@@ -273,7 +274,8 @@ final class RedisEvaluator {
         LimitedDatabase limited = limits.sizes.isEmpty()
                 ? null
                 : limits.sizes.use(batch.running, done.changes().usedKeys()).orElse(null);
-        boolean isFull = limited != null && limited.refuses(done.spaceUse());
+        boolean isFull =
+                limited != null && limited.refuses(done.spaceUse()) && !TransferCommands.continuesUpload(batch.running);
         if (limited != null
                 && (isFull
                         ? (log.hasChanges() || limited.mayHaveRoom()) && batch.mayAwaitCount()
