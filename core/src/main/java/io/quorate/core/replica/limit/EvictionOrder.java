@@ -86,7 +86,7 @@ final class EvictionOrder {
     }
 
     /** The fraction breaks ties regardless of the order of the keys. */
-    double rank(KeySample.Key key) {
+    double rank(KeySample.Candidate key) {
         double fraction = fraction(key.name(), seed);
         return switch (kind) {
             case RECENCY, FREQUENCY -> {

@@ -17,7 +17,7 @@ import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.redis.command.InternalCommands;
 import io.quorate.core.redis.transfer.StagingKeys;
-import io.quorate.core.replica.limit.KeySample.Key;
+import io.quorate.core.replica.limit.KeySample.Candidate;
 import io.quorate.core.replica.lock.Claim;
 import io.quorate.core.replica.lock.Locks;
 import io.quorate.core.replica.state.Replica;
@@ -66,7 +66,7 @@ final class Evictor {
         void ended();
     }
 
-    private record Ranked(Key key, double rank) {}
+    private record Ranked(Candidate key, double rank) {}
 
     final EvictionOrder order;
     final KeySample sample = new KeySample();
@@ -120,12 +120,12 @@ final class Evictor {
         return limit.policy().mayEvict(record.expiresMillis() != Record.NEVER);
     }
 
-    private static Key key(Bytes name, Record record, long valueBytes) {
-        return new Key(
+    private static Candidate key(Bytes name, Record record, long valueBytes) {
+        return new Candidate(
                 name, name.length() + OVERHEAD_BYTES + valueBytes, record.modifiedMillis(), record.expiresMillis());
     }
 
-    private static Key key(KeyedRecord listed) {
+    private static Candidate key(KeyedRecord listed) {
         Value value = listed.record().value();
         long bytes = CollectionSummary.of(value)
                 .map(summary -> guess(summary.type(), summary.length()))
@@ -165,7 +165,7 @@ final class Evictor {
     }
 
     /** Reads the candidates of the page at the hand, and the key after it. */
-    private void scan(Round round, BiConsumer<List<Key>, Optional<Bytes>> onScanned) {
+    private void scan(Round round, BiConsumer<List<Candidate>, Optional<Bytes>> onScanned) {
         long index = replica.table().applied().index();
         var request =
                 new ScanRequest(replica.partition, prefix, hand, PAGE_KEYS, ScanRequest.MAX_BYTES, ScanDetail.KEYS);
@@ -174,7 +174,7 @@ final class Evictor {
                         request,
                         Bytes.EMPTY,
                         page -> {
-                            List<Key> candidates = page.records().stream()
+                            List<Candidate> candidates = page.records().stream()
                                     .filter(each -> isCandidate(each.record()))
                                     .map(Evictor::key)
                                     .toList();
@@ -216,7 +216,7 @@ final class Evictor {
         return ranked.get(position).rank();
     }
 
-    private boolean isLocked(Key key) {
+    private boolean isLocked(Candidate key) {
         return !locks.isEmpty() && locks.blocks(Claim.toPass(Map.of(key.name(), Claim.Mode.EXCLUSIVE)));
     }
 
@@ -250,7 +250,7 @@ final class Evictor {
         List<Integer> chosen = new ArrayList<>();
         long bytes = 0;
         for (int at = 0; at < victims.size() && chosen.size() < PAGE_KEYS && bytes < wantedBytes; at++) {
-            Key key = victims.get(at).key();
+            Candidate key = victims.get(at).key();
             if (order.rank(key) <= victims.get(at).rank() && !sample.isOutdated(key) && !isLocked(key)) {
                 chosen.add(at);
                 bytes += key.bytes();

@@ -21,10 +21,10 @@ final class KeySample {
     private static final long SEED = -1;
 
     /** @param bytes for a collection, a guess from its length */
-    record Key(Bytes name, long bytes, long modifiedMillis, long expiresMillis) {}
+    record Candidate(Bytes name, long bytes, long modifiedMillis, long expiresMillis) {}
 
     /** @param index the applied index at which the key was like this */
-    private record Sampled(Key key, long index) {}
+    private record Sampled(Candidate key, long index) {}
 
     private final NavigableMap<Bytes, Sampled> keys = new TreeMap<>();
 
@@ -49,33 +49,33 @@ final class KeySample {
         unitBytes = 1;
     }
 
-    Collection<Key> keys() {
+    Collection<Candidate> keys() {
         return keys.values().stream().map(Sampled::key).toList();
     }
 
     /** The bytes of the database that a sampled key stands for. */
-    long weight(Key key) {
+    long weight(Candidate key) {
         return Math.max(unitBytes, key.bytes());
     }
 
-    private boolean includes(Key key) {
+    private boolean includes(Candidate key) {
         return EvictionOrder.fraction(key.name(), SEED) * unitBytes < key.bytes();
     }
 
     /** Whether the sample knows that the key has been written again. */
-    boolean isOutdated(Key key) {
+    boolean isOutdated(Candidate key) {
         Sampled current = keys.get(key.name());
         return current != null && current.key().modifiedMillis() > key.modifiedMillis();
     }
 
-    void put(Key key, long index) {
+    void put(Candidate key, long index) {
         if (!includes(key)) {
             keys.remove(key.name());
             return;
         }
         // The name may be a view of a large entry.
         Bytes name = key.name().compact();
-        keys.put(name, new Sampled(new Key(name, key.bytes(), key.modifiedMillis(), key.expiresMillis()), index));
+        keys.put(name, new Sampled(new Candidate(name, key.bytes(), key.modifiedMillis(), key.expiresMillis()), index));
         while (keys.size() > MAX_KEYS) {
             unitBytes *= 2;
             keys.values().removeIf(each -> !includes(each.key()));
@@ -96,11 +96,11 @@ final class KeySample {
     }
 
     /** Replaces a range with what a scan at an applied index has found there. Later writes stay. */
-    void scanned(Bytes from, Optional<Bytes> to, Collection<Key> found, long index) {
+    void scanned(Bytes from, Optional<Bytes> to, Collection<Candidate> found, long index) {
         (to.isPresent() ? keys.subMap(from, to.get()) : keys.tailMap(from))
                 .values()
                 .removeIf(each -> each.index() <= index);
-        for (Key key : found) {
+        for (Candidate key : found) {
             if (includes(key) && !keys.containsKey(key.name())) {
                 put(key, index);
             }
@@ -108,7 +108,7 @@ final class KeySample {
     }
 
     /** Returns how far a search for wanted keys can skip ahead: to the sampled key before the next one that is wanted. */
-    Bytes skip(Bytes from, Predicate<Key> isWanted) {
+    Bytes skip(Bytes from, Predicate<Candidate> isWanted) {
         Bytes position = from;
         for (Sampled each : keys.tailMap(from).values()) {
             if (isWanted.test(each.key())) {
