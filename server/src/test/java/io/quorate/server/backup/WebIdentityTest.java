@@ -67,6 +67,7 @@ class WebIdentityTest {
     private void handle(HttpExchange exchange) throws IOException {
         if (exchange.getRequestMethod().equals("GET")) {
             sessions.add(exchange.getRequestHeaders().getFirst("X-Amz-Security-Token"));
+            exchange.getResponseHeaders().add("ETag", "\"1\"");
             respond(exchange, 200, "content");
             return;
         }

@@ -58,11 +58,12 @@ class LimitRollbackTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'return 1 ', 30000", "'a = 1 ', 20000", "'a = b or c ', 2001"})
+    @CsvSource({"'return 1 ', 500000", "'return 1 ', 30000", "'a = 1 ', 20000", "'a = b or c ', 2001"})
     void aScriptThatIsTooLargeAbortsItsTransaction(String statement, int count) {
         connection.send("MULTI", "SET {t}first 1", "EVAL '" + statement.repeat(count) + "' 0");
         connection.replies();
-        assertThat(connection.call("EXEC")).startsWith("-EXECABORT");
+        assertThat(connection.call("EXEC"))
+                .matches("-EXECABORT .*|-ERR the script is too large .*; nothing was changed");
         assertThat(cluster.records).isEmpty();
     }
 
