@@ -2,7 +2,6 @@ package io.quorate.core.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.LongStream;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.ScanOutcome;
@@ -16,6 +15,7 @@ import io.quorate.core.wire.CopyCommandsV1;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Snapshots, changed keys and read-only databases at a leader. Databases 1 and 2 share the partition. */
