@@ -222,6 +222,10 @@ public final class ClientMemory {
             return announcedBytes > 0 && !acquireReserve();
         }
 
+        public long heldBytes() {
+            return holder.heldBytes();
+        }
+
         public boolean hasReserve() {
             return hasReserve;
         }

@@ -58,6 +58,15 @@ class ProbesTest {
     }
 
     @Test
+    void clientInfoHasEveryFieldThatRedisPyParses() {
+        var connection = workers.connect("w1", ServerMode.STANDALONE);
+        String info = " " + workers.call(connection, "CLIENT INFO");
+        for (String field : "id age idle db sub psub multi qbuf qbuf-free obl argv-mem oll omem tot-mem".split(" ")) {
+            assertThat(info).containsPattern(" " + field + "=-?\\d+ ");
+        }
+    }
+
+    @Test
     void slowCommandsAreDrawn() {
         AtomicLong nanos = new AtomicLong();
         var registry = FakeConnection.newRegistry(() -> nanos.addAndGet(TimeUnit.SECONDS.toNanos(1)));

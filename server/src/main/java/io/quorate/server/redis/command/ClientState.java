@@ -450,7 +450,7 @@ public final class ClientState {
         caller(Caller.anonymous(address()));
     }
 
-    /** Returns this connection's line in CLIENT LIST. */
+    /** Returns this connection's line in CLIENT LIST. redis-py 4 fails unless it has all of Redis's buffers. */
     String line() {
         int queued = transaction == null ? -1 : transaction.commands().size();
         return "id=" + id + " addr=" + remote + " laddr=" + local + " name="
@@ -460,7 +460,8 @@ public final class ClientState {
                 + " db=" + database + " sub=" + subscriber.count(Topic.Kind.CHANNEL) + " psub="
                 + subscriber.count(Topic.Kind.PATTERN) + " ssub=" + subscriber.count(Topic.Kind.SHARD_CHANNEL)
                 + " multi=" + queued + " watch="
-                + watched.revisions().size() + " omem=" + output.unsentBytes() + " cmd="
+                + watched.revisions().size() + " qbuf=0 qbuf-free=0 argv-mem=0 obl=0 oll=0 omem=" + output.unsentBytes()
+                + " tot-mem=" + memory.heldBytes() + " cmd="
                 + lastCommand.toLowerCase(Locale.ROOT)
                 + " user=" + user() + " redir=" + (tracker == null ? -1 : tracker.redirect) + " lib-name="
                 + Errors.abbreviate(library) + " lib-ver="
