@@ -214,4 +214,16 @@ class ValueCommandsTest {
         assertThat(connection.call("DBSIZE")).startsWith("-LOADING ");
         assertThat(connection.call("PING")).isEqualTo("+PONG");
     }
+
+    /** ioredis keeps its queued commands while INFO has loading:1, and rejects them all if INFO fails. */
+    @Test
+    void infoReportsThatAWorkerWithoutAMapIsLoading() {
+        int partitions = cluster.partitions;
+        cluster.partitions = 0;
+        assertThat(connection.call("INFO")).contains("redis_version:").containsPattern("\\sloading:1");
+        assertThat(connection.call("INFO persistence")).containsPattern("\\sloading:1");
+        assertThat(connection.call("INFO server")).startsWith("-LOADING ");
+        cluster.partitions = partitions;
+        assertThat(connection.call("INFO")).containsPattern("\\sloading:0");
+    }
 }

@@ -85,8 +85,11 @@ final class InfoCommand {
         List<String> wanted = arguments.from(1).stream()
                 .map(each -> Arguments.keyword(each).toLowerCase(Locale.ROOT))
                 .toList();
-        client.cluster().requirePartitioning();
         InfoCommand info = new InfoCommand(wanted);
+        if (!info.isWanted("persistence")) {
+            // Only that section tells the client that the cluster's settings are still unknown.
+            client.cluster().requirePartitioning();
+        }
         String question = wanted.contains("replication") ? "INFO" : "";
         return Prepared.deferredReply(callback -> client.replicaOf(
                 question, master -> info.measureDatabase(client, () -> info.collect(client, master, callback))));
@@ -100,13 +103,22 @@ final class InfoCommand {
         statistics(client);
         replication(client.settings(), cluster.map(), replicaOf);
         cluster(client.settings(), cluster.map(), cluster.status());
+        if (isLoading(client)) {
+            callback.accept(reply());
+            return;
+        }
         countKeys(
                 client, counts -> callback.accept(keyspace(client.settings(), counts)), () -> callback.accept(reply()));
+    }
+
+    private static boolean isLoading(ClientState client) {
+        return client.cluster().partitioning().isEmpty();
     }
 
     /** Operators divide used_memory by maxmemory, so both describe the selected database if it has a limit. */
     private void measureDatabase(ClientState client, Runnable next) {
         if (isWanted("memory")
+                && !isLoading(client)
                 && client.settings().config().get().limitOf(client.database()).maxBytes() > 0) {
             client.registry().keyCount(client.settings().mode()).bytes(client.cluster(), client.database(), bytes -> {
                 databaseBytes = OptionalLong.of(bytes);
@@ -130,8 +142,7 @@ final class InfoCommand {
                     .toList();
             if (!wanted.contains(KEYSPACE)
                     || readable.isEmpty()
-                    || client.settings().mode() == ServerMode.CLUSTER
-                    || cluster.partitioning().isEmpty()) {
+                    || client.settings().mode() == ServerMode.CLUSTER) {
                 otherwise.run();
             } else {
                 KeyCount.countEach(cluster, readable, turn, onCounted);
@@ -246,7 +257,7 @@ final class InfoCommand {
         section(
                 "Persistence",
                 """
-                loading:0
+                loading:%d
                 async_loading:0
                 rdb_changes_since_last_save:0
                 rdb_bgsave_in_progress:0
@@ -262,6 +273,7 @@ final class InfoCommand {
                 aof_last_bgrewrite_status:ok
                 aof_last_write_status:%s
                 """.formatted(
+                                        isLoading(client) ? 1 : 0,
                                         Instant.now().getEpochSecond(),
                                         status.checks().getOrDefault(DISK_CHECK, true) ? "ok" : "err")
                         + ABSENT_PERSISTENCE);
