@@ -268,6 +268,12 @@ public record AccessRules(
                 : Optional.empty();
     }
 
+    /** Whether the caller authenticated with what is now its user's old password. */
+    public boolean usesOldPassword(Caller caller) {
+        String old = users.getOrDefault(caller.user(), User.NEW).oldPassword();
+        return !old.isEmpty() && old.equals(caller.credentialHash());
+    }
+
     public boolean hasOldPasswords() {
         return users.values().stream().anyMatch(user -> !user.oldPassword().isEmpty());
     }

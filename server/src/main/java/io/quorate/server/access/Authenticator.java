@@ -200,8 +200,7 @@ public final class Authenticator implements AccessService {
     /** An unknown user name is not logged, because it may be a password typed into the wrong field. */
     private void audit(Credentials credentials, String source, AuthResult result) {
         if (result instanceof AuthResult.Authenticated(Caller known)) {
-            User user = access.rules().users().getOrDefault(known.user(), User.NEW);
-            audit("sign-in", known, known.credentialHash().equals(user.oldPassword()) ? "old password" : "", "right");
+            audit("sign-in", known, access.rules().usesOldPassword(known) ? "old password" : "", "right");
             return;
         }
         String user = access.rules().users().containsKey(credentials.user()) ? credentials.user() : "";

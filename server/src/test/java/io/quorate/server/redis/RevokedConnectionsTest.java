@@ -69,6 +69,13 @@ class RevokedConnectionsTest {
             return in.readLine();
         }
 
+        String info() throws IOException {
+            call("CLIENT INFO");
+            String line = in.readLine();
+            assertThat(in.readLine()).isEmpty();
+            return line;
+        }
+
         void assertClosedWithoutAnError() throws IOException {
             assertThat(in.readAllLines()).noneMatch(line -> line.startsWith("-"));
         }
@@ -135,6 +142,17 @@ class RevokedConnectionsTest {
 
         outdated.assertClosedWithoutAnError();
         assertThat(updated.call("PING")).isEqualTo("+PONG");
+    }
+
+    @Test
+    void aConnectionThatWasOpenedBeforeARotationShowsThatItHasTheOldPassword() throws IOException {
+        Client outdated = new Client("old");
+        assertThat(outdated.info()).doesNotContain("password");
+
+        update(RULES.withUser("ann", ANN.withPassword(NEW_HASH, true)));
+
+        assertThat(outdated.info()).contains(" user=ann password=old ");
+        assertThat(new Client("new").info()).doesNotContain("password");
     }
 
     @Test

@@ -463,7 +463,8 @@ public final class ClientState {
                 + watched.revisions().size() + " qbuf=0 qbuf-free=0 argv-mem=0 obl=0 oll=0 omem=" + output.unsentBytes()
                 + " tot-mem=" + memory.heldBytes() + " cmd="
                 + lastCommand.toLowerCase(Locale.ROOT)
-                + " user=" + user() + " redir=" + (tracker == null ? -1 : tracker.redirect) + " lib-name="
+                + " user=" + user() + (settings.access().rules().usesOldPassword(caller) ? " password=old" : "")
+                + " redir=" + (tracker == null ? -1 : tracker.redirect) + " lib-name="
                 + Errors.abbreviate(library) + " lib-ver="
                 + Errors.abbreviate(libraryVersion)
                 + " resp=" + protocol + " worker=" + settings.shared().peers().self() + "\n";
