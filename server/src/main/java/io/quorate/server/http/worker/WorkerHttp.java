@@ -309,8 +309,8 @@ public final class WorkerHttp {
 
     private void compact(Exchange exchange) {
         exchange.route(exchange.path());
-        if (!List.of("GET", "HEAD", "POST").contains(exchange.method())) {
-            Routes.methodNotAllowed(exchange, "GET, HEAD, POST");
+        if (!List.of("GET", "POST").contains(exchange.method())) {
+            Routes.methodNotAllowed(exchange, "GET, POST");
             return;
         }
         boolean starts = exchange.method().equals("POST");
