@@ -31,11 +31,9 @@ public final class UsedKey {
     boolean isWatched;
 
     /** The ID of the pages of the value that the first change replaced; null if it saw no value. */
-    @Nullable
-    Bytes replacedId;
+    @Nullable Bytes replacedId;
 
-    @Nullable
-    Value value;
+    @Nullable Value value;
 
     Lifetime lifetime = KEEP;
 

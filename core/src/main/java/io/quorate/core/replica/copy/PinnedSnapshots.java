@@ -42,8 +42,7 @@ public final class PinnedSnapshots implements LeaderComponent {
         final Deque<Read> reads = new ArrayDeque<>();
 
         /** Receives the reply of the current run; null while there is none. */
-        @Nullable
-        Consumer<Optional<Reply>> running = _ -> {};
+        @Nullable Consumer<Optional<Reply>> running = _ -> {};
 
         Runnable progress = () -> {};
         long progressNanos;

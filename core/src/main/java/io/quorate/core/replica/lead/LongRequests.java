@@ -60,8 +60,7 @@ final class LongRequests implements LeaderComponent {
         final long startedNanos;
 
         /** The keys that have changed since the snapshot; null if that is unknown or does not matter. */
-        @Nullable
-        Set<Bytes> changed;
+        @Nullable Set<Bytes> changed;
 
         boolean sharesMemory;
         boolean isWriting;

@@ -36,15 +36,13 @@ final class PendingBatch extends PipelineRequest implements CommandEvaluator.Pen
     int rounds;
 
     /** The result, once the request has been evaluated. */
-    @Nullable
-    RedisBatchLog result;
+    @Nullable RedisBatchLog result;
 
     /** Set if the request is an attempt of a blocking command. */
     Waiters.@Nullable Waiter waiter;
 
     /** The blocking command for later attempts. */
-    @Nullable
-    Arguments resolved;
+    @Nullable Arguments resolved;
 
     /** The earlier rounds that exceeded the budget, which the missing records may have caused. */
     int exceededRounds;

@@ -70,8 +70,7 @@ final class MemTable {
     }
 
     /** Returns the key's state, or null if older tables or the store must be consulted. */
-    @Nullable
-    Lookup get(Space space, Bytes key) {
+    @Nullable Lookup get(Space space, Bytes key) {
         Bytes state = of(space).get(key);
         if (state == null) {
             return space.isClientData() && cleared.contains(key) ? Lookup.Absent.ABSENT : null;

@@ -135,8 +135,7 @@ public final class Exchange {
         return Query.parse(target.query(), supported);
     }
 
-    @Nullable
-    public String header(CharSequence name) {
+    @Nullable public String header(CharSequence name) {
         return request.getHeader(name);
     }
 

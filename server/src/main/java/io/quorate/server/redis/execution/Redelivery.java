@@ -53,8 +53,7 @@ public final class Redelivery {
     }
 
     /** Notes a command in the database. Returns null if pops from it are final. */
-    @Nullable
-    DeliveryTracker tracker(int database) {
+    @Nullable DeliveryTracker tracker(int database) {
         if (database == 0 || !settings.config().get().redeliver()) {
             return isOn() && settings.redeliver().contains(database) ? trackers.get(database) : null;
         }

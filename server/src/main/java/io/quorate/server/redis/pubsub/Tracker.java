@@ -67,8 +67,7 @@ public final class Tracker {
     public boolean isReversed;
 
     /** Null once tracking is off. The table of keys may refer to this object for longer. */
-    @Nullable
-    Target target;
+    @Nullable Target target;
 
     private final Map<Bytes, ReadsInFlight> inFlight = new HashMap<>();
     private final UndeclaredReads undeclared;
