@@ -2,7 +2,6 @@ package io.quorate.core.collection;
 
 import io.quorate.api.Bytes;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -30,21 +29,15 @@ public final class Tree {
     private static final int MIN_DETACHED_ITEMS = 128;
 
     /** The heap memory of a returned item without its bytes, including what a command derives from it. */
-    private static final int ITEM_HEAP_BYTES = 192;
+    static final int ITEM_HEAP_BYTES = 192;
 
     /** A long request reads a range of this many items with a {@link TreeReader}. */
     private static final int MIN_STREAMED_ITEMS = 1_024;
 
-    /** Fewer items are put one by one. */
-    private static final int MIN_BATCH_ITEMS = 4;
-
-    /** Bounds the memory of {@link #putAll}. */
-    private static final int MAX_BATCH_ITEMS = 4_096;
-
     static final long UNCOUNTED = -1;
 
     /** Where an item was added. A tree that grows at one end leaves full pages behind. */
-    private enum Growth {
+    enum Growth {
         START,
         MIDDLE,
         END
@@ -101,7 +94,7 @@ public final class Tree {
         return root;
     }
 
-    /** Takes the result of a {@link TreeBuilder}. */
+    /** Takes the result of a {@link TreeBuilder} or {@link TreeMerger}. */
     void root(Page built) {
         root = built;
         size = UNCOUNTED;
@@ -286,92 +279,7 @@ public final class Tree {
      * @param replaced gets the key and the previous value of an item. Of a repeated key, it may get only the first
      */
     public <T> void putAll(List<T> elements, Function<T, Item> toItem, BiConsumer<Bytes, Bytes> replaced) {
-        List<Item> batch = new ArrayList<>();
-        PageUnavailable.forEach(elements, element -> {
-            Item item = toItem.apply(element);
-            boolean isSmall = (long) item.key().length() + item.value().length() <= LEAF_BYTES;
-            if (isSmall && elements.size() >= MIN_BATCH_ITEMS) {
-                batch.add(item);
-                if (batch.size() == MAX_BATCH_ITEMS) {
-                    putBatch(batch, replaced);
-                }
-            } else {
-                putBatch(batch, replaced);
-                put(item.key(), item.value()).ifPresent(before -> replaced.accept(item.key(), before));
-            }
-        });
-        putBatch(batch, replaced);
-    }
-
-    /** Empties the batch. */
-    private void putBatch(List<Item> batch, BiConsumer<Bytes, Bytes> replaced) {
-        if (batch.isEmpty()) {
-            return;
-        }
-        List<Item> ascending = new ArrayList<>(batch.size());
-        for (Item item : new SortedView<>(batch, Tree::sortKey, Comparator.comparing(Item::key))) {
-            if (!ascending.isEmpty() && ascending.getLast().key().equals(item.key())) {
-                ascending.removeLast();
-            }
-            ascending.add(item);
-        }
-        batch.forEach(item -> pages.admitCopy(item.key().length()));
-        batch.clear();
-        // The items, the leaf that may get them all, and its parts.
-        long copies = 3L * Page.bytesOf(ascending) + (long) ITEM_HEAP_BYTES * ascending.size();
-        pages.hold(copies);
-        List<PageUnavailable> misses = new ArrayList<>(0);
-        root = merge(root, ascending, replaced, misses);
-        size = UNCOUNTED;
-        growRoot(Growth.MIDDLE);
-        pages.hold(-copies);
-        if (!misses.isEmpty()) {
-            throw misses.getFirst();
-        }
-    }
-
-    private static long sortKey(Item item) {
-        return item.key().wordAt(0, item.key().length()) ^ Long.MIN_VALUE;
-    }
-
-    /** Like {@link #edit}, for ascending items. It leaves out those of missing pages, so that the source records all. */
-    private Page merge(Page page, List<Item> items, BiConsumer<Bytes, Bytes> replaced, List<PageUnavailable> misses) {
-        pages.admitCopy(page.bytes());
-        BytePacker packer = new BytePacker(page.bytes() + Page.bytesOf(page.isLeaf() ? items : List.of()))
-                .bigEndian(page.height(), 1);
-        // A second cursor, so that both only move forward.
-        Page source = Page.of(page.content());
-        int copied = 0;
-        for (int from = 0, to; from < items.size(); from = to) {
-            Item first = items.get(from);
-            int index = page.search(first.key());
-            to = from + 1;
-            while (!page.isLeaf()
-                    && to < items.size()
-                    && page.covers(index, items.get(to).key())) {
-                to++;
-            }
-            source.copyTo(packer, copied, index);
-            copied = page.isLeaf() && !page.hasKeyAt(index, first.key()) ? index : index + 1;
-            if (page.isLeaf()) {
-                if (copied > index) {
-                    replaced.accept(first.key(), page.value(index));
-                }
-                packer.string(first.key()).string(first.value());
-                continue;
-            }
-            Page before = pages.tryRead(page.child(index));
-            if (before == null) {
-                misses.add(pages.unavailable());
-                copied = index;
-                continue;
-            }
-            Page after = merge(before, items.subList(from, to), replaced, misses);
-            for (Item child : store(page, index, before, after, Growth.MIDDLE)) {
-                packer.string(child.key()).string(child.value());
-            }
-        }
-        return source.finish(packer, copied);
+        new TreeMerger(this, replaced).putAll(elements, toItem);
     }
 
     /** Inserts an item before the one at a position. Only for trees that are not ordered by key. */
@@ -410,7 +318,7 @@ public final class Tree {
         growRoot(edit.growth());
     }
 
-    private void growRoot(Growth growth) {
+    void growRoot(Growth growth) {
         while (root.bytes() > (root.isLeaf() ? inlineBytes : INTERIOR_BYTES) && canSplit(root)) {
             List<Item> children = split(Bytes.EMPTY, root, growth).stream()
                     .map(part -> reference(part.separator(), pages.add(part.page()), part.page()))
@@ -459,7 +367,7 @@ public final class Tree {
     }
 
     /** Writes a child, in parts if it is too large, and returns the entries for its parent. */
-    private List<Item> store(Page parent, int index, Page before, Page after, Growth growth) {
+    List<Item> store(Page parent, int index, Page before, Page after, Growth growth) {
         long number = parent.child(index);
         List<SplitPage> parts = split(parent.key(index), after, growth);
         boolean keepsLast =
