@@ -123,6 +123,11 @@
         <version>${project.version}</version>
       </dependency>
       <dependency>
+        <groupId>com.google.re2j</groupId>
+        <artifactId>re2j</artifactId>
+        <version>1.8</version>
+      </dependency>
+      <dependency>
         <groupId>org.luaj</groupId>
         <artifactId>luaj-jse</artifactId>
         <version>3.0.1</version>

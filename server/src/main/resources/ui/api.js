@@ -269,6 +269,7 @@ function itemOf(item, aheadMillis) {
   return {
     key: item.key ?? { keyBase64: item.keyBase64 },
     size: item.size,
+    contentType: item.contentType,
     collection: item.collection,
     expiresAt: item.expiresMillis === undefined ? null : item.expiresMillis + aheadMillis,
   };
@@ -289,10 +290,16 @@ function queryOf(parameters) {
   return Object.entries(parameters).filter(([, value]) => value).map(([name, value]) => `${name}=${encoded(value)}`).join("&");
 }
 
+/** The content type of a JSON document. */
+export const DOCUMENT = "application/vnd.quorate.document+json";
+
+/** Whether a summary stands for a long string or document, and not for a collection. */
+export const isChunked = ({ type }) => type === "string" || type === "document";
+
 /** The beginning of a value, or the type and length of a collection. */
 export function previewOf({ value, valueBase64, collection }) {
-  if (collection?.type === "string") {
-    return `string, ${collection.length.toLocaleString()} bytes`;
+  if (collection && isChunked(collection)) {
+    return `${collection.type}, ${collection.length.toLocaleString()} bytes`;
   }
   if (collection) {
     return `${collection.type}, ${collection.length.toLocaleString()} ${collection.length === 1 ? "element" : "elements"}`;

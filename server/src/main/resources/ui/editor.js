@@ -1,7 +1,7 @@
-/** Edits a string value. A write applies only to the revision that the user has seen. */
+/** Edits a string or a JSON document. A write applies only to the revision that the user has seen. */
 
 import { html, useLayoutEffect, useMemo, useRef, useState } from "./vendor/htm-preact-standalone.js";
-import { CONDITION_FAILED, previewOf, Problem, readIfPresent, write, writePart } from "./api.js";
+import { CONDITION_FAILED, DOCUMENT, previewOf, Problem, readIfPresent, write, writePart } from "./api.js";
 import { bytesOf, fromHex, isPlainText, textOf, toHex } from "./bytes.js";
 import { byteSize } from "./format.js";
 import { Failure, Field, Results, useRequest } from "./parts.js";
@@ -50,6 +50,7 @@ export function Editor({ name, base, onDone }) {
   const [draft, setDraft] = useState(() => draftOf(base));
   const [ttl, setTtl] = useState("");
   const [type, setType] = useState("");
+  const [isDocument, setIsDocument] = useState(base?.contentType === DOCUMENT);
   const [conflict, setConflict] = useState(/** @type {{ theirs: Version | null, mine: Uint8Array } | null} */ (null));
   const [state, run] = useRequest();
   const form = useRef(null);
@@ -61,8 +62,8 @@ export function Editor({ name, base, onDone }) {
     if (!mine) {
       throw invalid("The value must consist of pairs of hexadecimal digits.");
     }
-    const kept = replaced?.collection ? null : replaced?.contentType;
-    const contentType = type.trim() || draft.file?.type || kept || (draft.isHex && textOf(mine) === undefined ? "application/octet-stream" : null);
+    const kept = replaced?.collection || replaced?.contentType === DOCUMENT ? null : replaced?.contentType;
+    const contentType = isDocument ? DOCUMENT : type.trim() || draft.file?.type || kept || (draft.isHex && textOf(mine) === undefined ? "application/octet-stream" : null);
     if (contentType && /[^ -~]/.test(contentType)) {
       throw invalid("A content type consists of printable ASCII characters.");
     }
@@ -101,12 +102,15 @@ export function Editor({ name, base, onDone }) {
         ${(/** @type {Id} */ id) => html`<textarea id=${id} class="mono" rows="10" spellcheck="false" value=${draft.text}
           onInput=${typed((text) => setDraft({ ...draft, text }))}></textarea>`}
       <//>`}
+    <label class="check">
+      <input type="checkbox" checked=${isDocument} onChange=${() => setIsDocument(!isDocument)} /> JSON document, for the JSON commands of Redis
+    </label>
     <div class="row two">
       <${Field} label="TTL" hint="Such as 30s or 2h, or none">
         ${(/** @type {Id} */ id) => html`<input id=${id} autocomplete="off" placeholder=${base ? "unchanged" : "none"} value=${ttl} onInput=${typed(setTtl)} />`}
       <//>
       <${Field} label="Content type" hint="Such as image/png">
-        ${(/** @type {Id} */ id) => html`<input id=${id} autocomplete="off" placeholder=${draft.file?.type || (base ? "unchanged" : "none")} value=${type} onInput=${typed(setType)} />`}
+        ${(/** @type {Id} */ id) => html`<input id=${id} autocomplete="off" disabled=${isDocument} placeholder=${draft.file?.type || (base ? "unchanged" : "none")} value=${type} onInput=${typed(setType)} />`}
       <//>
     </div>
     <${Field} label="Upload a file">${(/** @type {Id} */ id) => html`<input id=${id} type="file" onChange=${upload} />`}<//>

@@ -1,7 +1,7 @@
 /** One key of the Data view: its current version, and the actions on it. */
 
 import { html, useEffect, useMemo, useRef, useState } from "./vendor/htm-preact-standalone.js";
-import { nameOf, previewOf, readIfPresent, remove } from "./api.js";
+import { DOCUMENT, isChunked, nameOf, previewOf, readIfPresent, remove } from "./api.js";
 import { bytesOf } from "./bytes.js";
 import { Editor } from "./editor.js";
 import { Elements, largeString } from "./elements.js";
@@ -58,7 +58,7 @@ export function KeyPanel({ name, mayWrite, closeHref, onChanged }) {
       </p>` : version !== undefined && html`<p class="confirm">
         ${mayWrite && !version?.collection && html`<button type="button" class="primary" onClick=${() => begin("edit")}>${version ? "Edit" : "Create"}</button>`}
         ${bytes && html`<button type="button" onClick=${() => download(nameOf(name), bytes)}>Download</button>`}
-        ${version?.collection?.type === "string" &&
+        ${version?.collection && isChunked(version.collection) &&
         html`<button type="button" disabled=${state.busy} onClick=${() => run(async () => download(nameOf(name), await largeString(name)))}>Download</button>`}
         ${mayWrite && version && html`<button type="button" class="quiet" onClick=${() => begin("delete")}>Delete…</button>`}
       </p>`}`}
@@ -72,7 +72,7 @@ export function KeyPanel({ name, mayWrite, closeHref, onChanged }) {
 /** @param {Version} version */
 function factsOf(version) {
   return [
-    ["Type", version.collection ? previewOf(/** @type {any} */ (version)) : "string"],
+    ["Type", version.collection ? previewOf(/** @type {any} */ (version)) : version.contentType === DOCUMENT ? "document" : "string"],
     ["Content type", version.collection ? null : version.contentType],
     ["TTL", version.expiresAt === null ? "none" : html`<${TimeLeft} until=${version.expiresAt} />`],
     ["Revision", html`<code>${version.revision}</code>`],

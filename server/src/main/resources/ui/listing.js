@@ -1,7 +1,7 @@
 /** The keys with a prefix, one page at a time. Keys that share their next part are one row, like a directory. */
 
 import { html, useEffect, useRef, useState } from "./vendor/htm-preact-standalone.js";
-import { keysOf, list, nameOf } from "./api.js";
+import { DOCUMENT, isChunked, keysOf, list, nameOf } from "./api.js";
 import { byteSize, counted } from "./format.js";
 import { onListKeys, Table, Text, TimeLeft } from "./parts.js";
 import { PollStatus, usePoll } from "./poll.js";
@@ -15,7 +15,7 @@ const MAX_PAGES_BACK = 1_000;
 
 /**
  * @typedef {import("./route.js").Key} Key
- * @typedef {{ key: Key, revision?: string, size?: number, expiresAt?: number | null, collection?: { type: string, length: number } }} Item
+ * @typedef {{ key: Key, revision?: string, size?: number, contentType?: string, expiresAt?: number | null, collection?: { type: string, length: number } }} Item
  * @typedef {{ items: Item[], prefixes?: Key[], cursor?: string }} Page
  */
 
@@ -72,9 +72,9 @@ export function Listing({ prefix, isTree, worker, omitted, hidden, selected, cha
 }
 
 /** @param {{ item: Item }} properties */
-function Details({ item: { collection, size, expiresAt } }) {
+function Details({ item: { collection, contentType, size, expiresAt } }) {
   return html`
-    <td>${collection?.type ?? "string"}</td>
-    <td class="nowrap numbers">${collection ? counted(collection.length, collection.type === "string" ? "byte" : "element") : size === undefined ? "–" : byteSize(size)}</td>
+    <td>${collection?.type ?? (contentType === DOCUMENT ? "document" : "string")}</td>
+    <td class="nowrap numbers">${collection ? counted(collection.length, isChunked(collection) ? "byte" : "element") : size === undefined ? "–" : byteSize(size)}</td>
     <td>${expiresAt ? html`<${TimeLeft} until=${expiresAt} />` : html`<span class="muted">none</span>`}</td>`;
 }

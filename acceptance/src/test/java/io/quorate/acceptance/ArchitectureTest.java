@@ -92,6 +92,7 @@ class ArchitectureTest {
                 .onlyDependOnClassesThat(resideInAnyPackage(
                                 "java..",
                                 "org.jspecify..",
+                                "com.google.re2j",
                                 "io.quorate.api..",
                                 "io.quorate.redis..",
                                 "io.quorate.core.redis",

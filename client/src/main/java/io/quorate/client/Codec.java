@@ -24,10 +24,19 @@ public interface Codec<T> {
 
     /** Returns a codec that stores objects as text, such as the JSON of a library of your choice. */
     static <T> Codec<T> ofText(Function<T, String> format, Function<String, T> parse) {
+        return of(format.andThen(Value::json), parse);
+    }
+
+    /** Like {@link #ofText}, but stores JSON documents, on which Redis clients can use the JSON commands. */
+    static <T> Codec<T> ofDocuments(Function<T, String> format, Function<String, T> parse) {
+        return of(format.andThen(Value::document), parse);
+    }
+
+    private static <T> Codec<T> of(Function<T, Value> format, Function<String, T> parse) {
         return new Codec<>() {
             @Override
             public Value encode(T object) {
-                return Value.json(format.apply(object));
+                return format.apply(object);
             }
 
             @Override

@@ -69,6 +69,7 @@ final class RedisLibrary {
         Reply reply = rejection.isPresent()
                 ? new Reply.ErrorReply("ERR " + rejection.get())
                 : call.machine.host.call(argv(call));
+        reply = reply instanceof Reply.Versioned both ? both.in(call.machine.replies.isResp3) : reply;
         // This also ends the run if the command has exceeded the budget.
         call.meter.charge(COMMAND_WORK);
         call.meter.unwind(reply instanceof Reply.ErrorReply ? 1 : 0);

@@ -13,7 +13,7 @@ import java.util.Map;
 final class Replies {
 
     /** Leaves room for the array of a transaction, and for the request's outcome. */
-    static final int MAX_DEPTH = Reply.MAX_DEPTH - 4;
+    static final int MAX_DEPTH = 124;
 
     /** The work of converting a value, and of encoding the reply afterwards. */
     private static final int VALUE_WORK = 8;
@@ -50,6 +50,7 @@ final class Replies {
             case Reply.MapReply(var pairs) -> isResp3 ? map(pairs) : array(Reply.flattened(pairs));
             case Reply.PairArray(var pairs) -> array(isResp3 ? Reply.nested(pairs) : Reply.flattened(pairs));
             case Reply.NestedMap(var pairs) -> isResp3 ? map(pairs) : array(Reply.nested(pairs));
+            case Reply.Versioned both -> toValue(both.in(isResp3));
         };
     }
 

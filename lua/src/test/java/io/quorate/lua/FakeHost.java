@@ -55,6 +55,7 @@ final class FakeHost implements ScriptEngine.Host {
             case Reply.MapReply(var pairs) -> "%" + describe(Reply.flattened(pairs));
             case Reply.NestedMap(var pairs) -> "%" + describe(Reply.flattened(pairs));
             case Reply.PairArray(var pairs) -> describe(Reply.nested(pairs));
+            case Reply.Versioned both -> describe(both.resp3());
         };
     }
 

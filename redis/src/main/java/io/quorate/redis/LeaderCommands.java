@@ -16,6 +16,7 @@ import io.quorate.redis.collection.SortCommand;
 import io.quorate.redis.collection.SortedSetCommands;
 import io.quorate.redis.command.CommandIndex;
 import io.quorate.redis.command.CommandSpec;
+import io.quorate.redis.json.JsonCommands;
 import io.quorate.redis.key.CopyCommands;
 import io.quorate.redis.key.ExpiryCommands;
 import io.quorate.redis.key.FieldExpiryCommands;
@@ -54,6 +55,7 @@ public final class LeaderCommands implements CommandEngine {
                     FieldExpiryCommands.all(),
                     GeoCommands.all(),
                     HyperLogLogCommands.all(),
+                    JsonCommands.all(),
                     SortCommand.all(),
                     KeyCommands.all(),
                     CopyCommands.all(),

@@ -6,6 +6,7 @@ import io.quorate.api.Revision;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.CommandEngine;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
@@ -40,7 +41,7 @@ public final class CommandFixture {
     public CommandFixture(long nowMillis) {
         keyspace = new Keyspace(
                 new Keyspace.Context(
-                        1, nowMillis, MAX_VALUE_BYTES, new KeyspaceEvents("Eg$lshztn", 1), RedisEnvironment.NONE),
+                        1, nowMillis, MAX_VALUE_BYTES, new KeyspaceEvents("Eg$lshztdn", 1), RedisEnvironment.NONE),
                 new PartitionView() {
                     private long ids;
 
@@ -58,10 +59,15 @@ public final class CommandFixture {
 
     /** Runs a space-separated command, and returns its reply as text. */
     public String call(String line) {
-        Arguments command =
-                new Arguments(Stream.of(line.split(" ")).map(Bytes::utf8).toList());
-        return text(
-                new Interpreter(keyspace).run(command, new CommandEngine.Scope("", permissions, Map.of(), _ -> true)));
+        return text(run(line.split(" ")));
+    }
+
+    public Reply run(String... arguments) {
+        return run(new Arguments(Stream.of(arguments).map(Bytes::utf8).toList()));
+    }
+
+    public Reply run(AtomicCommand command) {
+        return new Interpreter(keyspace).run(command, new CommandEngine.Scope("", permissions, Map.of(), _ -> true));
     }
 
     public int changedPages() {
@@ -78,7 +84,7 @@ public final class CommandFixture {
         return events;
     }
 
-    private static String text(Reply reply) {
+    public static String text(Reply reply) {
         return switch (reply) {
             case Reply.Simple(String text) -> text;
             case Reply.ErrorReply(String text) -> text;
@@ -92,6 +98,7 @@ public final class CommandFixture {
             case Reply.MapReply(var pairs) -> text(new Reply.Array(Reply.flattened(pairs)));
             case Reply.PairArray(var pairs) -> text(new Reply.Array(Reply.flattened(pairs)));
             case Reply.NestedMap(var pairs) -> text(new Reply.Array(Reply.flattened(pairs)));
+            case Reply.Versioned both -> text(both.resp2());
             default -> reply.toString();
         };
     }

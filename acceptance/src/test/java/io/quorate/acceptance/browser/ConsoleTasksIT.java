@@ -15,6 +15,7 @@ import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.SelectOption;
 import io.quorate.acceptance.cluster.ClusterUnderTest;
 import io.quorate.acceptance.cluster.Quorate;
+import io.quorate.acceptance.harness.RedisConnection;
 import io.quorate.acceptance.redis.ExternalPrograms;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -105,6 +106,24 @@ class ConsoleTasksIT {
             assertThat(key).containsText("Saved.");
             assertThat(other.get("user:73519:name")).isEqualTo("mine");
             assertThat(other.ttl("user:73519:name")).isBetween(3_000L, 3_700L);
+        }
+    }
+
+    @Test
+    void aJsonDocumentIsCreatedAndListed() throws IOException {
+        try (RedisConnection redis = new RedisConnection(cluster.redisPort("w1"));
+                Page page = browser.open(cluster, ColorScheme.LIGHT, "data?prefix=order:&key=order:1")) {
+            Locator key = card(page, "Key");
+            button(key, "Create").click();
+            key.getByLabel("JSON document").check();
+            field(key, "Value").fill("{\"total\": 5");
+            button(key, "Save").click();
+            assertThat(key).containsText("EOF while parsing an object");
+            field(key, "Value").fill("{\"total\": 5}");
+            button(key, "Save").click();
+            assertThat(card(page, "Keys")).containsText("document");
+            assertThat(redis.call("JSON.NUMINCRBY", "order:1", "total", "1")).isEqualTo("6");
+            assertThat(key.locator("pre")).containsText("\"total\": 6");
         }
     }
 

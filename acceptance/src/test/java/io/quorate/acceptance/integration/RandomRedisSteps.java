@@ -1,6 +1,6 @@
 package io.quorate.acceptance.integration;
 
-import io.quorate.api.Bytes;
+import io.quorate.api.Value;
 import io.quorate.redis.rdb.Payload;
 import io.quorate.redis.rdb.ValueWriter;
 import java.nio.charset.StandardCharsets;
@@ -170,7 +170,7 @@ final class RandomRedisSteps {
     }
 
     private static String payload(String value) {
-        return new String(Payload.encode(ValueWriter.of(Bytes.utf8(value))).toArray(), StandardCharsets.ISO_8859_1);
+        return new String(Payload.encode(ValueWriter.of(Value.json(value))).toArray(), StandardCharsets.ISO_8859_1);
     }
 
     private static List<String> lines(String text) {

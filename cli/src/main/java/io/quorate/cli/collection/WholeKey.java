@@ -10,6 +10,7 @@ import io.quorate.cli.redis.RespClient;
 import io.quorate.redis.rdb.Payload;
 import io.quorate.redis.rdb.RdbFormat;
 import io.quorate.redis.rdb.ValueWriter;
+import io.quorate.redis.transfer.StringElements;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -28,21 +29,24 @@ public record WholeKey(Bytes key, Record record, Optional<ElementSpool> elements
 
     /** @param expiresMillis a Unix time, which may have passed, or {@link Record#NEVER} */
     public static WholeKey of(Bytes key, Bytes string, long expiresMillis) {
-        return of(new KeyedRecord(
-                key, Record.of(Value.raw(string, Value.OCTET_STREAM), Revision.NONE, 0, expiresMillis)));
+        return of(key, Value.raw(string, Value.OCTET_STREAM), expiresMillis);
+    }
+
+    private static WholeKey of(Bytes key, Value value, long expiresMillis) {
+        return of(new KeyedRecord(key, Record.of(value, Revision.NONE, 0, expiresMillis)));
     }
 
     /** Decodes a value of the RDB format. As in Redis, an empty collection is no key. */
     public static Optional<WholeKey> decode(
-            Bytes key, long expiresMillis, Function<Consumer<Element>, Optional<Bytes>> reader) {
+            Bytes key, long expiresMillis, Function<Consumer<Element>, Optional<Value>> reader) {
         return decode(key, expiresMillis, new ElementSpool(), reader);
     }
 
     /** @param elements an empty spool, which the result takes over */
     public static Optional<WholeKey> decode(
-            Bytes key, long expiresMillis, ElementSpool elements, Function<Consumer<Element>, Optional<Bytes>> reader) {
+            Bytes key, long expiresMillis, ElementSpool elements, Function<Consumer<Element>, Optional<Value>> reader) {
         try {
-            Optional<WholeKey> string = reader.apply(elements::add).map(bytes -> of(key, bytes, expiresMillis));
+            Optional<WholeKey> string = reader.apply(elements::add).map(value -> of(key, value, expiresMillis));
             return elements.isEmpty()
                     ? string
                     : Optional.of(of(key, Bytes.EMPTY, expiresMillis).with(elements));
@@ -64,6 +68,11 @@ public record WholeKey(Bytes key, Record record, Optional<ElementSpool> elements
         return new WholeKey(name, record, elements);
     }
 
+    public boolean isDocument() {
+        return elements.map(all -> StringElements.isDocument(all.iterator().next()))
+                .orElse(record.value().isDocument());
+    }
+
     public long bytes() {
         return record.value().bytes().length()
                 + elements.map(ElementSpool::bytes).orElse(0L);
@@ -71,8 +80,7 @@ public record WholeKey(Bytes key, Record record, Optional<ElementSpool> elements
 
     /** See {@link ValueWriter#of(Iterable, RdbFormat)}. */
     public ValueWriter encode(RdbFormat reader) {
-        return elements.map(all -> ValueWriter.of(all, reader))
-                .orElseGet(() -> ValueWriter.of(record.value().bytes()));
+        return elements.map(all -> ValueWriter.of(all, reader)).orElseGet(() -> ValueWriter.of(record.value()));
     }
 
     /** Returns the Redis command that writes the key. */

@@ -50,7 +50,7 @@ public final class DirectoryTarget extends PartialExport {
 
     @Override
     public boolean holds(CollectionSummary collection) {
-        return collection.type().equals("string") && collection.length() <= Limits.MAX_LARGE_VALUE_BYTES;
+        return collection.isChunked() && collection.length() <= Limits.MAX_LARGE_VALUE_BYTES;
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.quorate.cli.redis.RedisAddress;
 import io.quorate.cli.redis.RespClient;
 import io.quorate.cli.redis.Servers;
 import io.quorate.cli.source.RedisCollections;
+import io.quorate.redis.json.JsonCommands;
 import io.quorate.redis.rdb.Payload;
 import io.quorate.redis.rdb.RdbException;
 import java.io.IOException;
@@ -111,7 +112,7 @@ public final class DryRun {
                         new Finding(false, "The source " + reason + ", so the cutover needs --writes-stopped.")));
         list(source.attempt("MODULE", "LIST")).stream()
                 .map(module -> text(list(module).get(1)))
-                .filter(name -> !name.equals("lua"))
+                .filter(name -> !List.of("lua", "json", JsonCommands.MODULE).contains(name))
                 .forEach(name -> findings.add(new Finding(
                         false,
                         "The source has the module " + name

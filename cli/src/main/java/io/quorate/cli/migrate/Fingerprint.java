@@ -5,8 +5,10 @@ import static io.quorate.cli.redis.RespClient.number;
 import io.quorate.api.Bytes;
 import io.quorate.api.Element;
 import io.quorate.api.Record;
+import io.quorate.api.Value;
 import io.quorate.cli.Printable;
 import io.quorate.cli.redis.RespClient;
+import io.quorate.redis.json.JsonCommands;
 import io.quorate.redis.rdb.Payload;
 import io.quorate.redis.rdb.RdbException;
 import java.util.List;
@@ -47,8 +49,9 @@ final class Fingerprint {
         }
     }
 
-    private void addString(Bytes value) {
-        type = "string";
+    private void addString(Value string) {
+        Bytes value = string.bytes();
+        type = string.isDocument() ? JsonCommands.TYPE : "string";
         // PFCOUNT caches its estimate in the value, but not in Quorate.
         content = value.startsWith(HYPERLOGLOG) && value.length() >= ESTIMATE_END
                 ? hash(0, List.of(value.view(0, ESTIMATE_START), value.view(ESTIMATE_END, value.length())))

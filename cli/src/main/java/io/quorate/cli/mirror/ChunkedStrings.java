@@ -36,7 +36,7 @@ final class ChunkedStrings {
         for (int index = 0; index < keys.size(); index++) {
             Optional<Record> chunked = records.get(index)
                     .filter(record -> CollectionSummary.of(record.value())
-                            .filter(summary -> summary.type().equals("string"))
+                            .filter(CollectionSummary::isChunked)
                             .isPresent());
             if (chunked.isPresent()) {
                 // A version that has been replaced equals no other, and can be neither copied nor overwritten.

@@ -6,9 +6,11 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Element;
 import io.quorate.api.Limits;
 import io.quorate.api.Record;
+import io.quorate.api.Value;
 import io.quorate.cli.collection.ElementSpool;
 import io.quorate.cli.collection.WholeKey;
 import io.quorate.cli.rdb.AppendOnlyFiles.LaterWrites;
+import io.quorate.redis.json.Meter;
 import io.quorate.redis.rdb.Crc64;
 import io.quorate.redis.rdb.RdbException;
 import io.quorate.redis.rdb.RdbFormat;
@@ -179,10 +181,10 @@ public final class RdbReader {
         }
     }
 
-    private Optional<Bytes> value(int type, Consumer<Element> sink) {
+    private Optional<Value> value(int type, Consumer<Element> sink) {
         Consumer<Element> counted = _ -> pendingBytes = 0;
-        Optional<Bytes> string =
-                new ValueReader(in, version, keepsElements ? counted.andThen(sink) : counted).read(type);
+        Optional<Value> string =
+                new ValueReader(in, version, new Meter(), keepsElements ? counted.andThen(sink) : counted).read(type);
         if (isOversized) {
             throw RdbException.unsupported("an element has more than " + Limits.MAX_STRING_BYTES + " bytes");
         }

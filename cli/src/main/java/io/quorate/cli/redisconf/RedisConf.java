@@ -83,7 +83,10 @@ public final class RedisConf {
         Optional<Refusal> refusal = Stream.of(Refusal.values())
                 .filter(each -> each.names().contains(name))
                 .findFirst();
-        if (refusal.isPresent()) {
+        if (refusal.equals(Optional.of(Refusal.LOADMODULE))) {
+            // Every line counts, not only the last.
+            Refusal.LOADMODULE.check(given);
+        } else if (refusal.isPresent()) {
             refusable.put(refusal.get(), given);
         } else if (name.equals(Directive.USER.text())) {
             users.add(given);

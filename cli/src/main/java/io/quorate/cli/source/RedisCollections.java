@@ -15,6 +15,10 @@ import io.quorate.cli.collection.ElementSpool;
 import io.quorate.cli.collection.WholeKey;
 import io.quorate.cli.rdb.RdbRecord;
 import io.quorate.cli.redis.RespClient;
+import io.quorate.core.redis.CommandException;
+import io.quorate.redis.json.JsonCommands;
+import io.quorate.redis.json.Meter;
+import io.quorate.redis.json.Parser;
 import io.quorate.redis.stream.StreamId;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -42,7 +46,7 @@ import tools.jackson.databind.node.ObjectNode;
  * is read. Not thread-safe.
  */
 public final class RedisCollections {
-    public static final Set<String> TYPES = Set.of("hash", "list", "set", "zset", "stream");
+    public static final Set<String> TYPES = Set.of("hash", "list", "set", "zset", "stream", JsonCommands.TYPE);
     public static final long NO_TTL = -1;
 
     private static final int STEP_ELEMENTS = 1_000;
@@ -76,6 +80,15 @@ public final class RedisCollections {
                         ? Optional.empty()
                         : unsupported(database, "its type " + type + " cannot be imported");
             }
+            if (type.equals(JsonCommands.TYPE)) {
+                Object text = redis.attempt("JSON.GET", key);
+                if (text instanceof byte[] json) {
+                    return document(database, named, Bytes.wrap(json));
+                } else if (text instanceof JedisDataException error && !isWrongType(error)) {
+                    return unsupported(database, "JSON.GET failed: " + error.getMessage());
+                }
+                continue;
+            }
             elements = new ElementSpool();
             if (read(type) && !elements.isEmpty()) {
                 return asJson && !type.equals("stream")
@@ -85,6 +98,19 @@ public final class RedisCollections {
             elements.close();
         }
         return unsupported(database, "it kept changing while it was read; pause its writers");
+    }
+
+    private static boolean isWrongType(JedisDataException error) {
+        return text(error.getMessage()).matches("(?s)WRONGTYPE.*|.*wrong Redis type");
+    }
+
+    private Optional<RdbRecord> document(int database, WholeKey named, Bytes json) {
+        try {
+            Value document = Value.raw(Parser.canonical(json, new Meter()), Value.DOCUMENT);
+            return Optional.of(new RdbRecord.Key(database, named.with(document)));
+        } catch (CommandException invalid) {
+            return unsupported(database, "its JSON is invalid: " + invalid.getMessage());
+        }
     }
 
     private Optional<RdbRecord> unsupported(int database, String reason) {

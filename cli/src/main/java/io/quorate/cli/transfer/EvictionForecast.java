@@ -32,7 +32,7 @@ final class EvictionForecast {
             before = before == null ? cluster.get() : before;
             long elements = whole.elements()
                     .map(spool -> spool.summary())
-                    .filter(summary -> !summary.type().equals("string"))
+                    .filter(summary -> !summary.isChunked())
                     .map(summary -> summary.length())
                     .orElse(0L);
             addedBytes.merge(

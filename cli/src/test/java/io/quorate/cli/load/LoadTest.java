@@ -165,13 +165,13 @@ class LoadTest {
         assertStops("dump.rdb: it is empty", "redis-check-rdb");
         write("dump.rdb", snapshot("key").substring(0, 12));
         assertStops("dump.rdb", "ends too early", "redis-check-rdb");
-        write("dump.rdb", "REDIS0009\7\1m\u0081\105\u00e2\122\70\u00df\u0091\54\3\0" + NO_CHECKSUM);
-        assertStops("the key 'm' of database 0", "module type ReJSON-RL", "rename or delete");
+        write("dump.rdb", "REDIS0009\7\1m\u0081\105\u00e2\126\70\u00df\u0091\54\3\0" + NO_CHECKSUM);
+        assertStops("the key 'm' of database 0", "module type ReJWON-RL", "rename or delete");
 
         write("appendonly.aof", commands("INCR a") + "\0".repeat(9));
         assertStops("the command at byte 21 is corrupt", "redis-check-aof");
-        write("appendonly.aof", commands("JSON.SET a $ 1"));
-        assertStops("JSON.SET, which Quorate lacks");
+        write("appendonly.aof", commands("BF.ADD a 1"));
+        assertStops("BF.ADD, which Quorate lacks");
         write("appendonly.aof", commands("SELECT 256"));
         assertStops("database 256");
         write("appendonly.aof", commands("EVALSHA abc 0"));

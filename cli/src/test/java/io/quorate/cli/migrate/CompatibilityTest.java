@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CompatibilityTest {
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
-        cmdstat_json.set;       calls=1,;    true;  JSON.SET
+        cmdstat_bf.add;         calls=1,;    true;  BF.ADD
         cmdstat_object|freq;    calls=1,;    true;  OBJECT FREQ
         cmdstat_client|foo;     calls=1,;    true;  CLIENT FOO
         cmdstat_client|pause;   calls=1,;    false; CLIENT PAUSE

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.server.config.InvalidSettingsException;
@@ -146,13 +147,19 @@ class RedisConfTest {
                 .hasMessageNotContaining("hunter2");
     }
 
+    @Test
+    void theJsonModulesAreBuiltIn() {
+        assertThatCode(() -> Configs.ofLines("loadmodule /modules/rejson.so;loadmodule libjson.so"))
+                .doesNotThrowAnyException();
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "replicaof a 1",
                 "slaveof a 1",
                 "rename-command FLUSHALL \"\"",
-                "loadmodule a.so",
+                "loadmodule a.so;loadmodule /modules/rejson.so",
                 "cluster-enabled yes",
                 "min-replicas-to-write 1",
                 "min-slaves-to-write 2",

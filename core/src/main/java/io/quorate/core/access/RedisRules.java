@@ -26,6 +26,7 @@ public final class RedisRules {
             "stream",
             "geo",
             "hyperloglog",
+            "json",
             "read",
             "write",
             "pubsub",

@@ -121,8 +121,18 @@ public final class StoredCollection {
                 stored.contentType());
     }
 
+    /** Whether a stored value is a JSON document, which may be in chunks. */
+    public static boolean isDocument(Value stored) {
+        return stored.contentType().equals(CollectionType.STRING.contentType())
+                ? new ChunkedString(open(stored, (_, _) -> null)).contentType().equals(Value.DOCUMENT)
+                : stored.isDocument();
+    }
+
     /** Returns the feature level that a stored value needs. */
     public static int levelOf(Value stored) {
+        if (isDocument(stored)) {
+            return FeatureLevel.V0_6;
+        }
         if (stored.contentType().equals(CollectionType.STRING.contentType())
                 && lengthOf(stored) <= Limits.MAX_VALUE_BYTES) {
             return FeatureLevel.V0_5;
@@ -148,7 +158,10 @@ public final class StoredCollection {
         if (type.isEmpty()) {
             return stored;
         }
-        return stored.withValue(new CollectionSummary(type.get().label(), lengthOf(stored.value())).toValue());
+        String label = isDocument(stored.value())
+                ? CollectionSummary.DOCUMENT
+                : type.get().label();
+        return stored.withValue(new CollectionSummary(label, lengthOf(stored.value())).toValue());
     }
 
     /** Returns the Redis collection that a value from {@link #summarize} names; empty for any other value. */

@@ -26,6 +26,7 @@ public final class Errors {
                     + PROFILE_ADVICE;
     public static final String ABORTED = "EXECABORT Transaction discarded because of previous errors.";
     public static final String NO_FIELD_EXPIRY = "ERR fields cannot expire until every node runs release 0.4.0";
+    public static final String NO_DOCUMENTS = "ERR JSON documents cannot be used until every node runs release 0.6.0";
     static final String DEADLINE = "TRYAGAIN the read was not answered in time";
 
     public static final Reply.ErrorReply NO_SCRIPT = failure("NOSCRIPT No matching script. Please use EVAL.");

@@ -157,6 +157,11 @@ public final class Keyspace {
     }
 
     public static boolean isString(Value value) {
+        return isStringOrDocument(value) && !StoredCollection.isDocument(value);
+    }
+
+    /** A JSON document is stored as a string is. */
+    public static boolean isStringOrDocument(Value value) {
         return CollectionType.ofContentType(value.contentType()).isEmpty();
     }
 
@@ -330,6 +335,9 @@ public final class Keyspace {
         if (!canExist(key)) {
             refuse(key);
             return;
+        }
+        if (partition.level() < FeatureLevel.V0_6 && StoredCollection.isDocument(value)) {
+            budget.stop(Errors.NO_DOCUMENTS);
         }
         if (context.events().has(KeyspaceEvents.NEW)
                 && !exists(key)

@@ -11,8 +11,8 @@ import java.util.stream.IntStream;
 /** A RESP reply. Its encoding depends on the protocol version. */
 public sealed interface Reply {
 
-    /** The maximum nesting of arrays, sets and maps. */
-    int MAX_DEPTH = 128;
+    /** The maximum nesting of arrays, sets and maps. Below feature level 7, which adds documents, it is 128. */
+    int MAX_DEPTH = 136;
 
     /** An upper bound of the bytes that the type and length of a reply take. */
     int HEADER_BYTES = 12;
@@ -90,6 +90,13 @@ public sealed interface Reply {
     record NestedMap(List<Map.Entry<Reply, Reply>> items) implements Reply {
         public NestedMap {
             items = List.copyOf(items);
+        }
+    }
+
+    /** The replies of a JSON command that has a different one in each version of the protocol. */
+    record Versioned(Reply resp2, Reply resp3) implements Reply {
+        public Reply in(boolean isResp3) {
+            return isResp3 ? resp3 : resp2;
         }
     }
 
@@ -177,6 +184,7 @@ public sealed interface Reply {
                     case MapReply(var items) -> sizeOfPairs(items, overhead);
                     case PairArray(var items) -> sizeOfPairs(items, overhead);
                     case NestedMap(var items) -> sizeOfPairs(items, overhead);
+                    case Versioned(Reply resp2, Reply resp3) -> size(resp2, overhead) + size(resp3, overhead);
                 };
     }
 

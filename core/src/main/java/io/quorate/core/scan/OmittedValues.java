@@ -6,7 +6,7 @@ import io.quorate.api.Value;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** A scan of keys replaces each string value with its size, in decimal digits. Before 0.3.0 it sent no bytes. */
+/** A scan of keys replaces each string value with its size, in decimal digits. Only a document keeps its content type. */
 public final class OmittedValues {
     private static final Pattern SIZE = Pattern.compile("\\d{1,9}");
 
@@ -16,7 +16,7 @@ public final class OmittedValues {
     public static Record of(Record record) {
         Value size = new Value(
                 Bytes.utf8(Integer.toString(record.value().bytes().length())),
-                "",
+                record.value().isDocument() ? Value.DOCUMENT : "",
                 record.value().form());
         return record.withValue(size).withOrigin("");
     }

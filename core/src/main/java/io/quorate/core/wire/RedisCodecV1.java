@@ -39,7 +39,7 @@ import java.util.Optional;
  * </pre>
  *
  * <p>An optional field is preceded by a flag. The type of a reply is its first byte in RESP3, or {@code 0} for a null
- * array.
+ * array. From feature level 7, {@code v} precedes a reply for RESP2 and one for RESP3.
  */
 public final class RedisCodecV1 {
 
@@ -331,6 +331,10 @@ public final class RedisCodecV1 {
             case Reply.MapReply(var items) -> writePairs(typed(writer, '%'), items);
             case Reply.PairArray(var items) -> writePairs(typed(writer, 't'), items);
             case Reply.NestedMap(var items) -> writePairs(typed(writer, 'g'), items);
+            case Reply.Versioned(Reply resp2, Reply resp3) -> {
+                writeReply(typed(writer, 'v'), resp2);
+                writeReply(writer, resp3);
+            }
         }
     }
 
@@ -376,6 +380,7 @@ public final class RedisCodecV1 {
             case '%' -> new Reply.MapReply(readPairs(reader, depth + 1));
             case 't' -> new Reply.PairArray(readPairs(reader, depth + 1));
             case 'g' -> new Reply.NestedMap(readPairs(reader, depth + 1));
+            case 'v' -> new Reply.Versioned(readReply(reader, depth + 1), readReply(reader, depth + 1));
             default -> throw reader.unknown("reply type", type);
         };
     }

@@ -62,6 +62,8 @@ final class RedisSamples {
             new Reply.PairArray(List.of(Map.entry(Reply.ZERO, Reply.ONE))),
             new Reply.NestedMap(List.of(Map.entry(Reply.ONE, Reply.ZERO))));
 
+    private static final List<Reply> VERSIONED = List.of(new Reply.Versioned(Reply.ONE, Reply.NULL));
+
     private RedisSamples() {}
 
     static List<Format<?>> formats() {
@@ -87,13 +89,15 @@ final class RedisSamples {
                                 "all-types",
                                 new RetryRecord(900, true, false, REPLIES),
                                 "pairs",
-                                new RetryRecord(900, true, false, PAIRS))),
+                                new RetryRecord(900, true, false, PAIRS),
+                                "versioned",
+                                new RetryRecord(900, true, false, VERSIONED))),
                         values -> new RetryRecord(
                                 values.below(1 << 30),
                                 values.anyBoolean(),
                                 values.anyBoolean(),
                                 values.anyBoolean()
-                                        ? PAIRS
+                                        ? (values.anyBoolean() ? PAIRS : VERSIONED)
                                         : REPLIES.subList(values.below(REPLIES.size()), REPLIES.size())),
                         RedisCodecV1::encode,
                         RedisCodecV1::decodeRetryRecord),

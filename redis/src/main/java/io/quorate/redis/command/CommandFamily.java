@@ -25,6 +25,7 @@ public enum CommandFamily {
     STREAM,
     GEO,
     HYPERLOGLOG,
+    JSON,
     /** Commands that are unknown or not supported. */
     OTHER;
 

@@ -3,6 +3,7 @@ package io.quorate.redis.key;
 import static io.quorate.redis.command.CommandFamily.KEY;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.CollectionSummary;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
@@ -20,6 +21,7 @@ import io.quorate.core.redis.SpaceUse;
 import io.quorate.redis.command.CommandFamily;
 import io.quorate.redis.command.CommandSpec;
 import io.quorate.redis.command.CommandSpec.Span;
+import io.quorate.redis.json.JsonCommands;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -62,6 +64,12 @@ public final class KeyCommands {
     }
 
     static String typeName(Value value) {
+        if (StoredCollection.isDocument(value)
+                || CollectionSummary.of(value)
+                        .filter(summary -> summary.type().equals(CollectionSummary.DOCUMENT))
+                        .isPresent()) {
+            return JsonCommands.TYPE;
+        }
         return CollectionType.of(value)
                 .or(() -> StoredCollection.summarizedType(value))
                 .map(CollectionType::label)

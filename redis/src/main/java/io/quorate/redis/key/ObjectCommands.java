@@ -53,8 +53,9 @@ public final class ObjectCommands {
             throw Errors.arity("object|encoding");
         }
         return keyspace.stored(arguments.at(2))
-                .map(value -> Reply.bulk(
-                        open(value, keyspace).map(ObjectCommands::encoding).orElseGet(() -> encoding(value.bytes()))))
+                .map(value -> Reply.bulk(open(value, keyspace)
+                        .map(ObjectCommands::encoding)
+                        .orElseGet(() -> value.isDocument() ? "raw" : encoding(value.bytes()))))
                 .orElse(Reply.NULL);
     }
 

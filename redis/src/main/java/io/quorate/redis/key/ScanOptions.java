@@ -73,6 +73,6 @@ public record ScanOptions(Glob glob, int count, Optional<String> type) {
 
     /** Whether the TYPE option admits a value, which may be the summary of a collection. */
     public boolean admits(Value value) {
-        return type.isEmpty() || type.get().equals(KeyCommands.typeName(value));
+        return type.isEmpty() || type.get().equalsIgnoreCase(KeyCommands.typeName(value));
     }
 }

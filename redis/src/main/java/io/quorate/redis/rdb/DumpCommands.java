@@ -46,9 +46,9 @@ public final class DumpCommands {
         if (value == null) {
             return Reply.NULL;
         }
-        if (Keyspace.isString(value)) {
-            Bytes string = StoredString.load(keyspace, value).bytes();
-            keyspace.hold(string.length());
+        if (Keyspace.isStringOrDocument(value)) {
+            Value string = StoredString.load(keyspace, value);
+            keyspace.hold(string.bytes().length());
             return new Reply.Bulk(Payload.encode(ValueWriter.of(string)));
         }
         StoredCollection collection = keyspace.collectionOrEmpty(

@@ -2,6 +2,8 @@ package io.quorate.redis.rdb;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Element;
+import io.quorate.api.Value;
+import io.quorate.redis.json.Meter;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Optional;
@@ -53,14 +55,14 @@ public final class Payload {
     }
 
     /** See {@link ValueReader#read}. */
-    public static Optional<Bytes> decode(Bytes payload, Consumer<Element> sink) {
+    public static Optional<Value> decode(Bytes payload, Consumer<Element> sink) {
         RdbException.require(isIntact(payload), NOT_INTACT);
-        return decodeIntact(payload, _ -> true, sink);
+        return decodeIntact(payload, _ -> true, new Meter(), sink);
     }
 
-    static Optional<Bytes> decodeIntact(Bytes payload, LongPredicate admits, Consumer<Element> sink) {
+    static Optional<Value> decodeIntact(Bytes payload, LongPredicate admits, Meter meter, Consumer<Element> sink) {
         RdbInput in = open(payload, admits);
-        Optional<Bytes> string = new ValueReader(in, version(payload), sink).read(in.unsignedByte());
+        Optional<Value> string = new ValueReader(in, version(payload), meter, sink).read(in.unsignedByte());
         RdbException.require(in.isAtEnd(), "data follows the value");
         return string;
     }

@@ -15,6 +15,8 @@ import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.redis.collection.Scores;
 import io.quorate.redis.collection.StoredSortedSet;
+import io.quorate.redis.command.StoredString;
+import io.quorate.redis.json.Meter;
 import io.quorate.redis.transfer.Elements;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +41,7 @@ final class RestoredValue {
             List.of(CollectionType.HASH, CollectionType.LIST, CollectionType.SET, CollectionType.ZSET);
 
     private final Keyspace keyspace;
-    private final Optional<Bytes> string;
+    private final Optional<Value> string;
     private @Nullable StoredCollection collection;
     private long countedBytes;
 
@@ -59,7 +61,8 @@ final class RestoredValue {
             throw new CommandException("ERR " + Payload.NOT_INTACT);
         }
         try {
-            string = Payload.decodeIntact(payload, this::admit, this::add);
+            string = Payload.decodeIntact(payload, this::admit, new Meter(keyspace.budget()), this::add);
+            string.ifPresent(value -> checkLength(value.bytes().length(), false));
             RdbException.require(string.isPresent() || collection != null, "the collection is empty");
             RdbException.require(collection == null || build(collection), "an element is repeated");
         } catch (RdbException rejected) {
@@ -171,7 +174,7 @@ final class RestoredValue {
     /** The key must not exist. */
     void save(Bytes key, Lifetime lifetime) {
         if (collection == null) {
-            keyspace.put(key, Value.raw(string.orElseThrow(), Value.OCTET_STREAM), lifetime);
+            StoredString.put(keyspace, key, string.orElseThrow(), lifetime);
         } else {
             keyspace.save(key, collection);
             keyspace.stored(key).ifPresent(value -> keyspace.put(key, value, lifetime));

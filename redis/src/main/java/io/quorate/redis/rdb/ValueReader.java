@@ -10,6 +10,7 @@ import io.quorate.api.Value;
 import io.quorate.core.collection.ChunkedString;
 import io.quorate.core.redis.CommandException;
 import io.quorate.redis.collection.Scores;
+import io.quorate.redis.json.Meter;
 import io.quorate.redis.rdb.PackedReader.Encoding;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -19,17 +20,18 @@ import java.util.function.Supplier;
  * Decodes a value into {@link Element}s, one at a time. It checks the encoding, but not what the elements mean together, such
  * as whether a member is repeated.
  */
-public record ValueReader(RdbInput in, int version, Consumer<Element> sink) {
+public record ValueReader(RdbInput in, int version, Meter meter, Consumer<Element> sink) {
     private static final String MODULE_ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+    private static final int MODULE_VERSION_BITS = 10;
     private static final int PLAIN_NODE = 1;
     private static final int PACKED_NODE = 2;
     private static final long NO_TTL = -1;
     private static final String INVALID_SCORE = "a score is not a number";
 
-    /** Returns a string of up to {@link Limits#MAX_VALUE_BYTES}. Any other value goes to the sink. */
-    public Optional<Bytes> read(int type) {
+    /** Returns a document, or a string of up to {@link Limits#MAX_VALUE_BYTES}. Any other value goes to the sink. */
+    public Optional<Value> read(int type) {
         if (type == ValueType.STRING) {
-            return string(in.openString());
+            return string(in.openString()).map(bytes -> Value.raw(bytes, Value.OCTET_STREAM));
         }
         if (RdbFormat.isValkey(version) && type > ValueType.HASH_2) {
             throw unknown(type);
@@ -55,11 +57,10 @@ public record ValueReader(RdbInput in, int version, Consumer<Element> sink) {
             case ValueType.HASH_LISTPACK_EX_PRE_GA, ValueType.HASH_LISTPACK_EX -> packedExpiringFields(type);
             case ValueType.STREAM, ValueType.STREAM_2, ValueType.STREAM_3, ValueType.STREAM_4, ValueType.STREAM_5 ->
                 new StreamReader(in, type, sink).read();
-            case ValueType.MODULE -> throw RdbException.corrupt("only its module can read the type " + moduleType());
+            case ValueType.MODULE ->
+                throw RdbException.corrupt("only its module can read the type " + moduleType(in.number()));
             case ValueType.MODULE_2 -> {
-                String name = moduleType();
-                skipModuleData(in);
-                throw RdbException.unsupported("the module type " + name + " is not supported");
+                return Optional.of(module(in.number()));
             }
             case ValueType.ARRAY -> {
                 skipArray();
@@ -176,11 +177,18 @@ public record ValueReader(RdbInput in, int version, Consumer<Element> sink) {
                         : Element.of(Kind.EXPIRING_FIELD, name, value, in.text(expiresMillis)));
     }
 
-    /** An ID has nine characters of 6 bits, and a version of 10 bits. */
-    private String moduleType() {
-        long id = in.number();
+    private Value module(long id) {
+        if (id >>> MODULE_VERSION_BITS == JsonModule.ID >>> MODULE_VERSION_BITS) {
+            return new JsonModule(in, meter).read((int) (id - JsonModule.ID));
+        }
+        skipModuleData(in);
+        throw RdbException.unsupported("the module type " + moduleType(id) + " is not supported");
+    }
+
+    /** An ID has nine characters of 6 bits, and a version. */
+    private static String moduleType(long id) {
         StringBuilder name = new StringBuilder();
-        for (int shift = Long.SIZE - 6; shift >= 10; shift -= 6) {
+        for (int shift = Long.SIZE - 6; shift >= MODULE_VERSION_BITS; shift -= 6) {
             name.append(MODULE_ALPHABET.charAt((int) (id >>> shift) & 63));
         }
         return name.toString();

@@ -3,9 +3,11 @@ package io.quorate.redis.rdb;
 import io.quorate.api.Bytes;
 import io.quorate.api.Element;
 import io.quorate.api.Element.Kind;
+import io.quorate.api.Value;
 import io.quorate.core.collection.ChunkedString;
 import io.quorate.core.redis.Arguments;
 import io.quorate.redis.transfer.Elements;
+import io.quorate.redis.transfer.StringElements;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -22,8 +24,13 @@ public record ValueWriter(int type, Consumer<RdbOutput> content) {
 
     private static final Bytes ZEROS = Bytes.wrap(new byte[ChunkedString.CHUNK_BYTES]);
 
-    public static ValueWriter of(Bytes string) {
-        return new ValueWriter(ValueType.STRING, out -> out.string(string));
+    /** @param value a string or a document */
+    public static ValueWriter of(Value value) {
+        return string(value.isDocument(), out -> out.string(value.bytes()));
+    }
+
+    private static ValueWriter string(boolean isDocument, Consumer<RdbOutput> content) {
+        return isDocument ? JsonModule.writer(content) : new ValueWriter(ValueType.STRING, content);
     }
 
     /**
@@ -34,8 +41,9 @@ public record ValueWriter(int type, Consumer<RdbOutput> content) {
      *     their counters
      */
     public static ValueWriter of(Iterable<Element> elements, RdbFormat reader) {
-        return switch (Elements.typeOf(elements.iterator().next())) {
-            case STRING -> new ValueWriter(ValueType.STRING, out -> writeChunks(out, elements));
+        Element first = elements.iterator().next();
+        return switch (Elements.typeOf(first)) {
+            case STRING -> string(StringElements.isDocument(first), out -> writeChunks(out, elements));
             case LIST -> counted(ValueType.LIST, elements, ValueWriter::writeParts);
             case SET -> counted(ValueType.SET, elements, ValueWriter::writeParts);
             case ZSET ->

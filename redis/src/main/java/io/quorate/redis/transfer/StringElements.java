@@ -37,6 +37,11 @@ public final class StringElements {
         return first.kind() == Kind.STRING_HEADER && number(first) <= Limits.MAX_VALUE_BYTES;
     }
 
+    /** Whether this is the header of a JSON document. */
+    public static boolean isDocument(Element first) {
+        return first.kind() == Kind.STRING_HEADER && first.parts().getLast().equals(Bytes.utf8(Value.DOCUMENT));
+    }
+
     /** Returns the value of a string that fits in memory, from the elements that a leader has sent. */
     public static Value join(Element header, Iterator<Element> chunks) {
         byte[] bytes = new byte[(int) number(header)];

@@ -24,6 +24,8 @@ import io.quorate.core.redis.StagingKeys;
 import io.quorate.redis.command.CommandFamily;
 import io.quorate.redis.command.CommandSpec;
 import io.quorate.redis.command.StoredString;
+import io.quorate.redis.json.Meter;
+import io.quorate.redis.json.Parser;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -71,7 +73,8 @@ public final class TransferCommands {
     private TransferCommands() {}
 
     public static List<CommandSpec<LeaderCommand>> all() {
-        return List.of(READ, WRITE, LOAD, STAGE, ROOT, ElementEdit.SPEC);
+        return List.of(
+                READ, WRITE, LOAD, STAGE, ROOT, ElementEdit.SPEC, DocumentCommands.SELECT, DocumentCommands.PATCH);
     }
 
     /** Returns an atomic command whose reply is a {@link #page}, an error, or null if the key does not exist. */
@@ -169,9 +172,11 @@ public final class TransferCommands {
         keyspace.delete(target);
         Bytes owner = staged.isPresent() ? source : target;
         Value value;
-        if (isLast && collection.type() == CollectionType.STRING && collection.length() <= Limits.MAX_VALUE_BYTES) {
+        ChunkedString string = collection.type() == CollectionType.STRING ? new ChunkedString(collection) : null;
+        if (isLast && string != null && string.contentType().equals(Value.DOCUMENT)) {
+            value = Value.raw(validated(string, keyspace), Value.DOCUMENT);
+        } else if (isLast && string != null && string.length() <= Limits.MAX_VALUE_BYTES) {
             // As after SET, it is one record, however its source has stored it.
-            ChunkedString string = new ChunkedString(collection);
             value = StoredString.valueOf(string.read(0, string.length()), string.contentType());
         } else {
             keyspace.save(owner, collection);
@@ -181,9 +186,26 @@ public final class TransferCommands {
             value = keyspace.valueFor(target, keyspace.stored(owner).orElseThrow(), owner);
         }
         keyspace.delete(owner);
-        keyspace.put(
-                target, value, expiresMillis == Record.NEVER ? Lifetime.FOREVER : new Lifetime.Until(expiresMillis));
+        Lifetime lifetime = expiresMillis == Record.NEVER ? Lifetime.FOREVER : new Lifetime.Until(expiresMillis);
+        if (value.isDocument()) {
+            StoredString.put(keyspace, target, value, lifetime);
+        } else {
+            keyspace.put(target, value, lifetime);
+        }
         return keyspace.budget().endCommand(Reply.OK);
+    }
+
+    /** The key has been deleted already, so an error discards all changes. */
+    private static Bytes validated(ChunkedString document, Keyspace keyspace) throws CommandException {
+        try {
+            keyspace.hold(document.length());
+            Bytes text = Parser.canonical(document.read(0, document.length()), new Meter(keyspace.budget()));
+            keyspace.checkLength(text.length());
+            return text.compact();
+        } catch (CommandException invalid) {
+            keyspace.budget().stop("ERR the document is invalid: " + invalid.getMessage());
+            throw invalid;
+        }
     }
 
     private static StoredCollection create(Keyspace keyspace, Element first, boolean isLast) throws CommandException {
@@ -209,7 +231,7 @@ public final class TransferCommands {
     private static Reply runLoad(Arguments arguments, Keyspace keyspace) throws CommandException {
         Value value = keyspace.stored(arguments.at(1)).orElse(null);
         if (value != null && Keyspace.isCollection(value)) {
-            value = Keyspace.isString(value)
+            value = Keyspace.isStringOrDocument(value)
                             && StoredCollection.lengthOf(value)
                                     <= keyspace.context().environment().maxArgumentBytes()
                     ? StoredString.load(keyspace, value)
@@ -242,7 +264,7 @@ public final class TransferCommands {
         return new Arguments(List.of(text(ROOT.name()), key, staging));
     }
 
-    private static Reply reply(Keyspace keyspace, Bytes key, Optional<Value> value) {
+    static Reply reply(Keyspace keyspace, Bytes key, Optional<Value> value) {
         return value.isEmpty()
                 ? Reply.NULL
                 : new Reply.Array(Stream.of(

@@ -459,6 +459,7 @@ class RedisEvaluatorTest {
                 items.stream().map(RedisEvaluatorTest::text).collect(Collectors.joining(","));
             case Reply.DoubleReply(String text) -> text;
             case Reply.NestedMap(var items) -> text(new Reply.Array(Reply.nested(items)));
+            case Reply.Versioned both -> text(both.resp2());
             default -> "nil";
         };
     }

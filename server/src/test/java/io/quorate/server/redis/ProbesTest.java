@@ -17,8 +17,8 @@ class ProbesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
-            STANDALONE; MODULE LIST; ''
-            STANDALONE; MODULE LOAD json.so; -ERR modules are not supported.*
+            STANDALONE; MODULE LIST; .*ReJSON.*80800.*
+            STANDALONE; MODULE LOAD json.so; -ERR modules cannot be loaded.*
             STANDALONE; INFO memory; .* used_memory_lua:[1-9].* number_of_cached_scripts:\\d+ .* mem_allocator:jvm
             STANDALONE; INFO stats; .* sync_full:0 .* io_threaded_writes_processed:0
             STANDALONE; INFO replication; .* master_replid:[0-9a-f]{40} master_repl_offset:0 repl_backlog_active:0 .*

@@ -90,6 +90,11 @@ public final class WriteCommands {
         private String contentType = Value.OCTET_STREAM;
 
         @Option(
+                names = "--document",
+                description = "Stores the value or the file as a JSON document, for the JSON commands of Redis.")
+        private boolean isDocument;
+
+        @Option(
                 names = "--ttl",
                 paramLabel = "TIME",
                 description = "The key's time to live, such as 500ms, 30s, 10m, 2h or 7d. Default: no expiry.")
@@ -113,10 +118,13 @@ public final class WriteCommands {
                 throw CommandFailedException.usage(
                         "Specify the value either as an argument (quorate put KEY VALUE) or with --file.");
             }
-            if (value != null) {
-                return Value.json(value);
+            if (isDocument && !contentType.equals(Value.OCTET_STREAM)) {
+                throw CommandFailedException.usage("--document cannot be combined with --content-type.");
             }
-            return Value.raw(new ValueFile(String.valueOf(file)).read(), contentType);
+            if (value != null) {
+                return isDocument ? Value.document(value) : Value.json(value);
+            }
+            return Value.raw(new ValueFile(String.valueOf(file)).read(), isDocument ? Value.DOCUMENT : contentType);
         }
     }
 

@@ -11,6 +11,7 @@ import io.quorate.cli.migrate.translate.Operation.Mode;
 import io.quorate.cli.redis.RespClient;
 import io.quorate.core.redis.Arguments;
 import io.quorate.redis.LeaderCommands;
+import io.quorate.redis.command.CommandFamily;
 import io.quorate.redis.command.CommandSpec;
 import java.util.List;
 import java.util.Optional;
@@ -103,6 +104,7 @@ public final class CommandTranslator {
                     .toList();
         }
         if (NOT_REPLAYABLE.contains(name)
+                || (spec.family() == CommandFamily.JSON && !assignsDocument(name, command))
                 || mayHaveTrimmedMore(name, command)
                 || command.count() > Operation.MAX_ARGUMENTS
                 || (database == 0
@@ -118,6 +120,14 @@ public final class CommandTranslator {
         }
         Operation update = update(name, keys, command);
         return name.equals("EXPIRE") || name.equals("PEXPIRE") ? withRelativeTtl(update) : List.of(update);
+    }
+
+    /** The JSON modules differ in paths, arithmetic and the order of members, so any other change is copied. */
+    private static boolean assignsDocument(String name, Arguments command) {
+        return name.equals("JSON.SET")
+                && command.count() == 4
+                && command.at(2).length() == 1
+                && (command.at(2).at(0) == '$' || command.at(2).at(0) == '.');
     }
 
     /** With DELREF or ACKED, Redis 8.8 propagates {@code MINID ~ id} as {@code MINID = id} with too low an ID. */

@@ -33,6 +33,11 @@ public record KeyCopy(
     public void write(WholeKey whole) throws IOException, CommandFailedException {
         List<?> ttl = expiresMillis == Record.NEVER ? List.of() : List.of("PXAT", expiry());
         ElementSpool elements = whole.elements().orElse(null);
+        if (whole.isDocument()) {
+            Bytes payload = Payload.encode(whole.encode(RdbFormat.REDIS_7_2));
+            emit(Mode.REPLACE, WholeKey.restore(key.name(), payload, expiresMillis, true));
+            return;
+        }
         if (elements == null) {
             emit(Mode.REPLACE, "SET", key.name(), whole.record().value().bytes(), ttl);
             return;

@@ -52,7 +52,9 @@ class CommandTranslatorTest {
         0 | SUNIONSTORE a b c                              | INVALIDATE a///
         0 | RENAME a {a}b                                  | UPDATE a {a}b///RENAME a {a}b
         9 | COPY a b DB 1                                  | INVALIDATE b///
-        9 | FLUSHDB; JSON.SET a . 1                        | ''
+        9 | FLUSHDB; BF.ADD a 1                            | ''
+        1 | JSON.SET a $ 1                                 | UPDATE a///JSON.SET a $ 1
+        1 | JSON.DEL a $.b                                 | INVALIDATE a///
         1 | PUBLISH a b                                    | ''
         """)
     void theLastCommandBecomesTheseOperations(int database, String commands, String expected) throws Exception {
@@ -78,7 +80,7 @@ class CommandTranslatorTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"JSON.SET a . 1, stopped at JSON.SET", "EVALSHA abc 0, lua-replicate-commands"})
+    @CsvSource({"BF.ADD a 1, stopped at BF.ADD", "EVALSHA abc 0, lua-replicate-commands"})
     void anUnsupportedCommandStopsTheMigration(String command, String message) {
         assertThatThrownBy(() -> translate(1, command)).hasMessageContaining(message);
     }

@@ -105,7 +105,7 @@ final class Evictor {
         }
         Value value = record.value();
         long bytes = CollectionType.of(value)
-                .map(type -> guess(type.label(), StoredCollection.lengthOf(value)))
+                .map(type -> guess(type == CollectionType.STRING, StoredCollection.lengthOf(value)))
                 .orElse((long) value.bytes().length());
         sample.put(key(name, record, bytes), index);
     }
@@ -122,13 +122,13 @@ final class Evictor {
     private static Candidate key(KeyedRecord listed) {
         Value value = listed.record().value();
         long bytes = CollectionSummary.of(value)
-                .map(summary -> guess(summary.type(), summary.length()))
+                .map(summary -> guess(summary.isChunked(), summary.length()))
                 .orElseGet(() -> (long) OmittedValues.size(value).orElse(0));
         return key(listed.key(), listed.record(), bytes);
     }
 
-    private static long guess(String type, long length) {
-        return type.equals(CollectionType.STRING.label()) ? length : length * OVERHEAD_BYTES;
+    private static long guess(boolean isString, long length) {
+        return isString ? length : length * OVERHEAD_BYTES;
     }
 
     /** Starts a round, which ends when it has freed enough, after the last key, or with a failure. */

@@ -12,6 +12,7 @@ import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
+import io.quorate.redis.transfer.DocumentCommands;
 import io.quorate.server.heap.HeapLimits;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.HttpSettings;
@@ -192,6 +193,7 @@ final class CollectionExecutor {
             case "READONLY" -> ProblemException.of(Problem.FORBIDDEN, detail);
             case "OOM" -> ProblemException.of(Problem.OVERLOADED, detail);
             case "MISCONF" -> ProblemException.of(Problem.DISK_FULL, detail);
+            case DocumentCommands.BAD_REQUEST -> ProblemException.badRequest(detail);
             case "WRONGTYPE" ->
                 ProblemException.badRequest(
                         "Key '" + key + "' holds a string, not a collection. Read it with GET /kv/{key}.");

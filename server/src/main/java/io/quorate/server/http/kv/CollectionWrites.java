@@ -117,7 +117,7 @@ public final class CollectionWrites {
         });
     }
 
-    private static Optional<Revision> expected(Condition condition) {
+    static Optional<Revision> expected(Condition condition) {
         return switch (condition) {
             case Condition.Always _ -> Optional.empty();
             case Condition.Absent _ -> Optional.of(Revision.NONE);
@@ -125,7 +125,7 @@ public final class CollectionWrites {
             when one.size() == 1 && !one.contains(Revision.NONE) -> Optional.of(one.getFirst());
             case Condition.AnyOf _, Condition.NoneOf _, Condition.Exists _ ->
                 throw ProblemException.badRequest(
-                        "A collection takes If-Match with one revision, or If-None-Match: *.");
+                        "This request takes If-Match with one revision, or If-None-Match: *.");
         };
     }
 

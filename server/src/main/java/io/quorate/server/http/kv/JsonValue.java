@@ -30,7 +30,7 @@ final class JsonValue {
 
     /** Returns the bytes to store: the UTF-8 encoding of a string, or the verbatim JSON text of any other value. */
     static Bytes in(Bytes body) {
-        byte[] text = withoutByteOrderMark(body);
+        byte[] text = withoutByteOrderMark(body).toArray();
         if (!isUtf8(text)) {
             throw ProblemException.badRequest("The JSON body is not well-formed UTF-8.");
         }
@@ -67,12 +67,12 @@ final class JsonValue {
         return Optional.of(Bytes.copyOf(text, from, to - from));
     }
 
-    private static byte[] withoutByteOrderMark(Bytes body) {
+    static Bytes withoutByteOrderMark(Bytes body) {
         boolean marked = body.length() >= BYTE_ORDER_MARK_BYTES
                 && body.at(0) == (byte) 0xEF
                 && body.at(1) == (byte) 0xBB
                 && body.at(2) == (byte) 0xBF;
-        return marked ? body.slice(BYTE_ORDER_MARK_BYTES, body.length()).toArray() : body.toArray();
+        return marked ? body.view(BYTE_ORDER_MARK_BYTES, body.length()) : body;
     }
 
     /** Also rejects UTF-16 and UTF-32, which contain zero bytes and which the parser would auto-detect. */

@@ -12,14 +12,16 @@ import io.quorate.core.port.WorkerService;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.HttpSettings;
 import io.quorate.server.http.exchange.Routes;
+import io.quorate.server.http.message.MediaTypes;
 import io.quorate.server.http.message.ProblemException;
 import io.quorate.server.http.message.Query;
 import io.quorate.server.http.message.RequestKeys;
+import io.vertx.core.http.HttpHeaders;
 import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * {@code /kv/{key}}: reads, writes, increments, expires or deletes one key.
+ * {@code /kv/{key}}: reads, writes, increments, patches, expires or deletes one key.
  *
  * <p>A write's condition, TTL and idempotency key are parsed by {@link WriteParameters} and its value by {@link
  * Representations}. {@link WriteResponses} maps the outcome to a response. {@link KvReads} handles reads.
@@ -53,7 +55,7 @@ public final class KvHandler {
             case "PUT" -> put(exchange);
             case "DELETE" -> delete(exchange);
             case "POST" -> add(exchange);
-            case "PATCH" -> expire(exchange);
+            case "PATCH" -> patch(exchange);
             default -> Routes.methodNotAllowed(exchange, "GET, HEAD, PUT, POST, PATCH, DELETE");
         }
     }
@@ -82,8 +84,11 @@ public final class KvHandler {
                 bodyFormat.form(),
                 body -> executor.convert(
                         exchange,
-                        bodyFormat.form() == ValueForm.RAW ? 0 : body.length(),
-                        () -> Representations.value(bodyFormat, body, maxBytes),
+                        bodyFormat.form() == ValueForm.RAW
+                                        && !bodyFormat.contentType().equals(Value.DOCUMENT)
+                                ? 0
+                                : body.length(),
+                        () -> Representations.value(bodyFormat, body, maxBytes, executor.level()),
                         store));
     }
 
@@ -118,6 +123,14 @@ public final class KvHandler {
         }
     }
 
+    private void patch(Exchange exchange) {
+        if (MediaTypes.isMergePatch(exchange.header(HttpHeaders.CONTENT_TYPE))) {
+            new DocumentPatches(executor).handle(exchange, key(exchange));
+        } else {
+            expire(exchange);
+        }
+    }
+
     private void expire(Exchange exchange) {
         Bytes key = key(exchange);
         Query query = exchange.query(List.of(WriteParameters.TTL, WriteParameters.W, WriteParameters.EXPLAIN));
@@ -126,7 +139,8 @@ public final class KvHandler {
                 .ttl()
                 .orElseThrow(() -> ProblemException.badRequest(
                         "PATCH changes a key's TTL and requires ?ttl=30s, for example, or ?ttl=none to"
-                                + " remove the TTL."));
+                                + " remove the TTL. To change a JSON document, send Content-Type: "
+                                + MediaTypes.MERGE_PATCH + "."));
         WriteRequest request = parameters.request(new Command.Retime(key, ttl, parameters.condition()));
         write(exchange, request, outcome -> WriteResponses.expire(exchange, request, outcome));
     }

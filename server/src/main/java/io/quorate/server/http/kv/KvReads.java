@@ -12,6 +12,7 @@ import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
 import io.quorate.core.port.WorkerService;
+import io.quorate.redis.transfer.DocumentCommands;
 import io.quorate.redis.transfer.TransferCommands;
 import io.quorate.server.fault.InjectedFaults;
 import io.quorate.server.http.exchange.Exchange;
@@ -39,9 +40,15 @@ final class KvReads {
 
     /**
      * @param condition the If-Match precondition
+     * @param path what to select in a JSON document
      * @param explain present if the client requested a trace
      */
-    private record Read(Exchange exchange, ReadRequest request, Condition condition, Optional<ReadTrace> explain) {
+    private record Read(
+            Exchange exchange,
+            ReadRequest request,
+            Condition condition,
+            Optional<Bytes> path,
+            Optional<ReadTrace> explain) {
         Consumer<JsonGenerator> explanation(Served served) {
             return json -> explain.ifPresent(trace -> trace.write(json, served));
         }
@@ -76,23 +83,27 @@ final class KvReads {
         ReadRequest request = ReadParameters.of(key, query);
         boolean explain = query.flag(WriteParameters.EXPLAIN);
         Condition condition = EntityTags.required(exchange.list(HttpHeaders.IF_MATCH));
-        Read read = new Read(exchange, request, condition, trace(key, explain));
+        Read read = new Read(exchange, request, condition, query.bytes(ReadParameters.PATH), trace(key, explain));
         service.as(exchange.caller())
                 .read(request, settings.requestTimeoutMillis(), exchange.guarded(outcome -> load(read, outcome)));
     }
 
-    /** A replica returns only the summary of a chunked string. The key is then read again, at the leader. */
+    /** A replica returns only the summary of a chunked string, and evaluates no path. The leader is then asked. */
     private void load(Read read, ReadOutcome outcome) {
         if (outcome instanceof ReadOutcome.Found(Record summarized, Served served)
-                && bytesToLoad(summarized, read.exchange()) > 0
-                && !KvHandler.MINIMAL.equals(read.exchange().header("Prefer"))) {
+                && (read.path().isPresent()
+                        || (bytesToLoad(summarized, read.exchange()) > 0
+                                && !KvHandler.MINIMAL.equals(read.exchange().header("Prefer"))))) {
+            read.path().ifPresent(_ -> Representations.requireDocuments(executor.level()));
             Bytes key = read.request().key();
             executor.run(
                     read.exchange(),
                     key,
                     false,
                     bytesToLoad(summarized, read.exchange()),
-                    List.of(TransferCommands.load(key)),
+                    List.of(read.path()
+                            .map(path -> DocumentCommands.select(key, path))
+                            .orElseGet(() -> TransferCommands.load(key))),
                     replies -> respond(
                             read,
                             TransferCommands.record(replies.getFirst())
@@ -105,7 +116,7 @@ final class KvReads {
 
     private static long bytesToLoad(Record record, Exchange exchange) {
         return CollectionSummary.of(record.value())
-                .filter(Representations::isChunkedString)
+                .filter(CollectionSummary::isChunked)
                 .map(CollectionSummary::length)
                 .filter(length -> length <= Representations.maxStringBytes(exchange))
                 .orElse(0L);

@@ -17,7 +17,9 @@ final class ReadParameters {
     private static final String MAX_STALENESS = "maxStaleness";
     private static final String MIN_REVISION = "minRevision";
 
-    static final List<String> PARAMETERS = List.of(CONSISTENCY, MAX_STALENESS, MIN_REVISION, WriteParameters.EXPLAIN);
+    static final String PATH = "path";
+    static final List<String> PARAMETERS =
+            List.of(CONSISTENCY, MAX_STALENESS, MIN_REVISION, PATH, WriteParameters.EXPLAIN);
 
     private ReadParameters() {}
 

@@ -7,7 +7,10 @@ import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
-import io.quorate.core.collection.CollectionType;
+import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.redis.CommandException;
+import io.quorate.redis.json.Meter;
+import io.quorate.redis.json.Parser;
 import io.quorate.server.heap.HeapLimits;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.message.KvHeaders;
@@ -54,13 +57,14 @@ public final class Representations {
         return new BodyFormat(ValueForm.RAW, stored);
     }
 
-    public static Value value(BodyFormat bodyFormat, Bytes body, int maxValueBytes) {
+    public static Value value(BodyFormat bodyFormat, Bytes body, int maxValueBytes, int level) {
         Bytes content = bodyFormat.form() == ValueForm.RAW ? body : JsonValue.in(body);
-        return checked(new Value(content, bodyFormat.contentType(), bodyFormat.form()), maxValueBytes);
+        return checked(new Value(content, bodyFormat.contentType(), bodyFormat.form()), maxValueBytes, level);
     }
 
-    /** Returns the value, or rejects the request if the value is too large or is the summary of a collection. */
-    static Value checked(Value value, int maxValueBytes) {
+    /** Returns the value as it is stored, or rejects the request. */
+    static Value checked(Value given, int maxValueBytes, int level) {
+        Value value = given.isDocument() ? document(given.bytes(), level) : given;
         if (value.contentType().equals(CollectionSummary.CONTENT_TYPE)) {
             throw ProblemException.badRequest("The content type " + CollectionSummary.CONTENT_TYPE
                     + " marks the summary of a Redis collection, which cannot be stored. To copy collections, use"
@@ -70,6 +74,25 @@ public final class Representations {
             throw tooLarge(maxValueBytes);
         }
         return value;
+    }
+
+    private static Value document(Bytes json, int level) {
+        requireDocuments(level);
+        try {
+            return Value.raw(
+                    Parser.canonical(JsonValue.withoutByteOrderMark(json), new Meter())
+                            .compact(),
+                    Value.DOCUMENT);
+        } catch (CommandException invalid) {
+            throw ProblemException.badRequest("The JSON document is invalid: " + invalid.getMessage() + ".");
+        }
+    }
+
+    static void requireDocuments(int level) {
+        if (level < FeatureLevel.V0_6) {
+            throw ProblemException.of(
+                    Problem.NOT_READY, "JSON documents cannot be used until every node runs release 0.6.0.");
+        }
     }
 
     public static ProblemException tooLarge(int maxValueBytes) {
@@ -155,8 +178,8 @@ public final class Representations {
     static Optional<ProblemException> wrongType(Bytes key, Value value) {
         return CollectionSummary.of(value)
                 .map(summary -> ProblemException.badRequest("Key '" + key + "' holds a "
-                        + (isChunkedString(summary)
-                                ? "string of " + summary.length()
+                        + (summary.isChunked()
+                                ? summary.type() + " of " + summary.length()
                                         + " bytes in chunks, which this response cannot contain. GET"
                                         + " /kv/{key} returns as much as the worker's heap"
                                         + " (QUORATE_JAVA_OPTS=-Xmx) and the Java client's"
@@ -175,7 +198,7 @@ public final class Representations {
      */
     public static Optional<ProblemException> unreadable(Exchange exchange, Bytes key, Value value) {
         return CollectionSummary.of(value)
-                .filter(summary -> isChunkedString(summary) && hasAgent(exchange, JDK_AGENT))
+                .filter(summary -> summary.isChunked() && hasAgent(exchange, JDK_AGENT))
                 .map(summary -> ProblemException.badRequest("Key '" + key + "' holds a string of " + summary.length()
                         + " bytes in chunks, which this client cannot read. Upgrade the Java client to release 0.4.0."
                         + " Other programs receive a summary if they set their own User-Agent."));
@@ -194,10 +217,6 @@ public final class Representations {
         return hasAgent(exchange, JDK_AGENT) || hasAgent(exchange, "quorate-java")
                 ? Limits.MAX_LARGE_VALUE_BYTES
                 : HeapLimits.MAX_ARGUMENT_BYTES;
-    }
-
-    static boolean isChunkedString(CollectionSummary summary) {
-        return summary.type().equals(CollectionType.STRING.label());
     }
 
     /** Writes the revision and the expiry time. */

@@ -1,5 +1,6 @@
 package io.quorate.server.http.message;
 
+import io.quorate.api.Value;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -7,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 public final class MediaTypes {
     public static final String JSON = "application/json";
     public static final String OCTET_STREAM = "application/octet-stream";
+    public static final String MERGE_PATCH = "application/merge-patch+json";
     private static final String FORM = "application/x-www-form-urlencoded";
 
     private MediaTypes() {}
@@ -15,6 +17,10 @@ public final class MediaTypes {
     public static boolean isJson(@Nullable String contentType) {
         return contentType != null
                 && (contentType.equals(JSON) || essence(contentType).equals(JSON));
+    }
+
+    public static boolean isMergePatch(@Nullable String contentType) {
+        return contentType != null && essence(contentType).equals(MERGE_PATCH);
     }
 
     /** Whether the type specifies a charset that is incompatible with UTF-8. */
@@ -33,7 +39,7 @@ public final class MediaTypes {
                         || contentType.isBlank()
                         || essence(contentType).equals(FORM)
                 ? OCTET_STREAM
-                : contentType.strip();
+                : essence(contentType).equals(Value.DOCUMENT) ? Value.DOCUMENT : contentType.strip();
     }
 
     /** The representation of a value that a client prefers. */

@@ -7,6 +7,7 @@ import io.quorate.api.Problem;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
+import io.quorate.api.Value;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.port.WorkerService;
@@ -233,6 +234,9 @@ public final class KvPrefixHandler {
             Representations.writeVersion(json, each.record());
             Representations.writeSummary(json, each.record().value());
             OmittedValues.size(each.record().value()).ifPresent(size -> json.writeNumberProperty("size", size));
+            if (each.record().value().isDocument()) {
+                json.writeStringProperty("contentType", Value.DOCUMENT);
+            }
         }
     }
 

@@ -119,7 +119,7 @@ final class ConnectionCommands {
                 new Reply.Int(client.id()),
                 Reply.bulk(mode.label()),
                 Reply.bulk(client.settings().discovery().replicaOf(mode).isPresent() ? "replica" : "master"),
-                Reply.array());
+                ServerCommands.MODULES);
     }
 
     /** Validates a client name, which appears in the space-separated output of CLIENT LIST. */

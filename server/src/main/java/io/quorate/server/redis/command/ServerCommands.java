@@ -7,6 +7,7 @@ import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
 import io.quorate.redis.command.CommandSpec;
+import io.quorate.redis.json.JsonCommands;
 import io.quorate.server.heap.ClientMemory;
 import io.quorate.server.redis.client.ClientState;
 import io.quorate.server.redis.client.Preparation;
@@ -35,13 +36,20 @@ final class ServerCommands {
     /** They make no difference: a shutdown is always graceful, and has nothing to save. */
     private static final Set<String> SHUTDOWN_OPTIONS = Set.of("NOSAVE", "SAVE", "NOW", "FORCE", "SAFE");
 
+    static final Reply MODULES = Reply.array(Reply.map(
+            "name ver path args",
+            Reply.bulk(JsonCommands.MODULE),
+            new Reply.Int(JsonCommands.MODULE_VERSION),
+            Reply.bulk(""),
+            Reply.array()));
+
     private ServerCommands() {}
 
     static List<CommandSpec<Preparation>> all() {
         return List.of(
                 SERVER.keyless("INFO", -1, "Returns information about this worker.", InfoCommand::of),
                 SERVER.keyless("CONFIG", -2, "Returns or sets configuration parameters.", ConfigCommand::of),
-                SERVER.keyless("MODULE", -2, "Lists the modules, of which there are none.", ServerCommands::module),
+                SERVER.keyless("MODULE", -2, "Lists the modules whose commands are built in.", ServerCommands::module),
                 SERVER.keyless("MONITOR", 1, "Streams the commands that all workers receive.", ServerCommands::monitor),
                 answer(
                         "LASTSAVE",
@@ -122,10 +130,11 @@ final class ServerCommands {
         return switch (arguments.keyword(1)) {
             case "LIST" -> {
                 Subcommands.requireArity(arguments, arguments.count() == 2);
-                yield Prepared.ofReply(Reply.array());
+                yield Prepared.ofReply(MODULES);
             }
             case "LOAD", "LOADEX", "UNLOAD" ->
-                throw new CommandException("ERR modules are not supported; use FUNCTION LOAD for code in Lua");
+                throw new CommandException(
+                        "ERR modules cannot be loaded or unloaded; use FUNCTION LOAD for code in Lua");
             default -> throw Errors.subcommand("MODULE", arguments.at(1));
         };
     }

@@ -106,6 +106,8 @@ public final class ReplyWriter {
             case Reply.PairArray(var pairs) -> elements = pairs(pairs, version, out);
             case Reply.NestedMap(var pairs) when version == RESP3 -> elements = pairs(pairs, version, out);
             case Reply.NestedMap(var pairs) -> elements = items('*', Reply.nested(pairs), version, out);
+            case Reply.Versioned both ->
+                elements = List.of(both.in(version == RESP3)).iterator();
         }
         return elements;
     }

@@ -168,10 +168,18 @@ final class RestoreRunner {
         return Stream.generate(() -> records).takeWhile(Iterator::hasNext).map(rest -> {
             KeyRecord next = rest.next();
             int level = StoredCollection.levelOf(next.record().value());
+            if (next.record().value().isDocument() && current.level >= level) {
+                // Any store holds a document that is one record.
+                return next;
+            }
             Optional<String> unsupported = unsupportedReason(current, level);
             if (unsupported.isPresent()) {
                 throw new BackupException("the backup has "
-                        + (level >= FeatureLevel.V0_4 ? "values in chunks or fields with TTLs" : "Redis collections")
+                        + switch (level) {
+                            case FeatureLevel.V0_3 -> "Redis collections";
+                            case FeatureLevel.V0_6 -> "JSON documents";
+                            default -> "values in chunks or fields with TTLs";
+                        }
                         + ", which " + unsupported.get());
             }
             return next;

@@ -1,0 +1,192 @@
+package io.quorate.acceptance.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.cluster.ClusterUnderTest;
+import io.quorate.acceptance.cluster.Quorate;
+import io.quorate.acceptance.contract.DocumentedCall.Sample;
+import io.quorate.acceptance.contract.RecordedExchange;
+import io.quorate.acceptance.harness.RedisConnection;
+import io.quorate.api.Bytes;
+import io.quorate.api.Value;
+import io.quorate.client.Codec;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.ReadResult;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.RedisClient;
+import redis.clients.jedis.RedisProtocol;
+import redis.clients.jedis.json.Path2;
+
+/** JSON documents in the sharded database, whose keys are mostly led by other workers than the client's. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(120)
+class DocumentsIT {
+    private static final String MERGE_PATCH = "application/merge-patch+json";
+    private static final int KEYS = 12;
+
+    private final ClusterUnderTest cluster = ClusterUnderTest.inOneProcess("documents", "--partitions", "4");
+    private final ContractClient http = new ContractClient(cluster);
+
+    @AfterAll
+    void close() {
+        http.close();
+        cluster.close();
+    }
+
+    private RedisConnection redis() throws IOException {
+        return new RedisConnection(cluster.redisPort("w1"));
+    }
+
+    private RecordedExchange send(String method, String target, String type, String body, String... header) {
+        Map<String, String> headers = new HashMap<>(Map.of("Content-Type", type));
+        if (header.length > 0) {
+            headers.put(header[0], header[1]);
+        }
+        return http.send("w2", new Sample(method, target, headers, body));
+    }
+
+    @Test
+    void jedisGetsTheRepliesOfItsProtocol() {
+        for (RedisProtocol protocol : RedisProtocol.values()) {
+            try (RedisClient jedis = RedisClient.builder()
+                    .hostAndPort("127.0.0.1", cluster.redisPort("w3"))
+                    .clientConfig(DefaultJedisClientConfig.builder()
+                            .protocol(protocol)
+                            .build())
+                    .build()) {
+                for (int number = 0; number < KEYS; number++) {
+                    String key = "jedis:" + number;
+                    jedis.jsonSet(key, "{\"n\": 9007199254740993, \"tags\": [\"é\"]}");
+                    assertThat(jedis.jsonNumIncrBy(key, Path2.of("$.n"), 0))
+                            .asString()
+                            .contains("9007199254740993");
+                    assertThat(jedis.jsonType(key, Path2.of("$.tags"))).containsExactly(List.class);
+                    assertThat(jedis.jsonGet(key, Path2.of("$.tags[0]"))).hasToString("[\"é\"]");
+                }
+            }
+        }
+    }
+
+    @Test
+    void commandsAndTransactionsSpanPartitions() throws IOException {
+        try (RedisConnection redis = redis();
+                RedisConnection other = redis()) {
+            assertThat(redis.callRaw("JSON.MSET a $ [1] b $ [2] c $ [3] d $ [4]"))
+                    .isEqualTo("+OK\r\n");
+            assertThat(redis.call("JSON.MSET", "a", "$", "0", "b", "$", "0", "c", "$", "{"))
+                    .startsWith("-EOF");
+            assertThat(redis.call("JSON.MGET", "a", "b", "none", "d", "[0]")).isEqualTo("[1, 2, $-1, 4]");
+            assertThat(redis.call("RENAME", "d", "e")).isEqualTo("+OK");
+            for (boolean interferes : List.of(true, false)) {
+                redis.call("WATCH", "e");
+                other.call(interferes ? "JSON.ARRAPPEND" : "JSON.ARRINDEX", "e", "$", "5");
+                redis.call("MULTI");
+                redis.call("JSON.NUMINCRBY", "a", "[0]", "1");
+                redis.call("JSON.ARRPOP", "e");
+                assertThat(redis.call("EXEC")).isEqualTo(interferes ? "[]" : "[2, 5]");
+            }
+            String script = "redis.setresp(tonumber(ARGV[1])); return redis.call('JSON.NUMINCRBY', KEYS[1], '$[0]', 1)";
+            assertThat(redis.call("EVAL", script, "1", "b", "2")).isEqualTo("[3]");
+            assertThat(redis.call("EVAL", script, "1", "b", "3")).isEqualTo("[:4]");
+        }
+    }
+
+    @Test
+    void theDeepestReplyReachesAnotherWorker() throws IOException {
+        try (RedisConnection redis = redis()) {
+            redis.call("HELLO", "3");
+            for (int number = 0; number < KEYS; number++) {
+                String key = "deep:" + number;
+                redis.call("MULTI");
+                redis.call("JSON.SET", key, "$", "[".repeat(127) + "1" + "]".repeat(127));
+                redis.call("JSON.GET", key, "FORMAT", "EXPAND", "$");
+                assertThat(redis.call("EXEC")).isEqualTo("[+OK, " + "[".repeat(129) + ":1" + "]".repeat(130));
+            }
+        }
+    }
+
+    @Test
+    void aChangeNotifiesSubscribersAndInvalidatesCaches() throws IOException {
+        try (RedisConnection redis = redis();
+                RedisConnection listener = new RedisConnection(cluster.redisPort("w2"))) {
+            redis.call("JSON.SET", "cached", "$", "{\"on\":true}");
+            listener.call("HELLO", "3");
+            listener.call("CLIENT", "TRACKING", "ON");
+            assertThat(listener.call("JSON.GET", "cached", "on")).isEqualTo("true");
+            send("PATCH", "/kv/cached", MERGE_PATCH, "{\"on\":false}");
+            assertThat(listener.read()).isEqualTo("[invalidate, [cached]]");
+            listener.call("SUBSCRIBE", "__keyspace@0__:cached");
+            redis.call("CONFIG", "SET", "notify-keyspace-events", "Kd");
+            redis.call("JSON.TOGGLE", "cached", "$.on");
+            assertThat(listener.read()).endsWith("json.toggle]");
+        }
+    }
+
+    @Test
+    void httpCreatesPatchesAndSelects() throws IOException {
+        assertThat(send("PUT", "/kv/h?ttl=1h", Value.DOCUMENT + "; charset=utf-8", "{ \"a\": {\"b\": 1, \"c\": 2} }")
+                        .status())
+                .isEqualTo(201);
+        String tag = send("PATCH", "/kv/h", MERGE_PATCH, "{\"a\":{\"b\":null},\"d\":[]}", "If-Match", "*")
+                .headers()
+                .firstValue("ETag")
+                .orElseThrow();
+        assertThat(http.send("w1", "GET", "/kv/h").text()).isEqualTo("{\"a\":{\"c\":2},\"d\":[]}");
+        assertThat(http.send("w3", "GET", "/kv/h?path=$..c").text()).isEqualTo("[2]");
+        assertThat(send("PATCH", "/kv/h", MERGE_PATCH, "{}", "If-Match", tag).status())
+                .isEqualTo(200);
+        assertThat(send("PATCH", "/kv/h", MERGE_PATCH, "{}", "If-Match", tag).status())
+                .isEqualTo(412);
+        assertThat(send("PATCH", "/kv/h-new", MERGE_PATCH, "{\"a\":null}").status())
+                .isEqualTo(201);
+        assertThat(http.send("w1", "GET", "/kv?prefix=h-new").text()).contains(Value.DOCUMENT);
+        http.sendJson("w1", "PUT", "/kv/h-string", "{\"value\":{\"a\":1}}");
+        assertThat(List.of(
+                        send("PUT", "/kv/h", Value.DOCUMENT, "{"),
+                        send("PATCH", "/kv/h", MERGE_PATCH, "{"),
+                        send("PATCH", "/kv/h-string", MERGE_PATCH, "{}"),
+                        http.send("w1", "GET", "/kv/h?path=$.."),
+                        http.send("w1", "GET", "/kv/h-string?path=$")))
+                .allMatch(rejected -> rejected.status() == 400);
+        try (RedisConnection redis = redis()) {
+            assertThat(redis.call("JSON.GET", "h", "a")).isEqualTo("{\"c\":2}");
+            assertThat(redis.call("TTL", "h")).startsWith(":3");
+            assertThat(redis.call("GET", "h-string")).isEqualTo("{\"a\":1}");
+            assertThat(redis.call("SCAN", "0", "MATCH", "h-*", "COUNT", "1000", "TYPE", "ReJSON-RL"))
+                    .isEqualTo("[0, [h-new]]");
+        }
+    }
+
+    @Test
+    void theJavaClientAndTheCommandLineCreateDocumentsOfAnySize() throws IOException {
+        String padding = "x".repeat(3 << 20);
+        try (QuorateClient client = QuorateClient.connect(cluster.address("c1"));
+                RedisConnection redis = redis()) {
+            client.typed(Codec.ofDocuments(text -> text, text -> text)).put("large", "{\"s\": \"" + padding + "\"}");
+            assertThat(send("PATCH", "/kv/large", MERGE_PATCH, "{\"n\":1}").status())
+                    .isEqualTo(200);
+            assertThat(redis.call("JSON.MGET", "large", "none", "missing", "n")).isEqualTo("[1, $-1, $-1]");
+            assertThat(redis.call("SCAN", "0", "MATCH", "large", "COUNT", "1000", "TYPE", "ReJSON-RL"))
+                    .isEqualTo("[0, [large]]");
+            Value read = ((ReadResult.Found) client.get("large")).value();
+            assertThat(read.isDocument()).isTrue();
+            assertThat(read.bytes()).isEqualTo(Bytes.utf8("{\"s\":\"" + padding + "\",\"n\":1}"));
+            assertThat(quorate("put", "cli", "[1, 2]", "--document").exitCode()).isZero();
+            assertThat(redis.call("JSON.ARRAPPEND", "cli", ".", "3")).isEqualTo(":3");
+            assertThat(quorate("get", "cli").output()).contains("[1,2,3]");
+            assertThat(quorate("put", "cli", "[1", "--document").output()).contains("EOF while parsing a list");
+        }
+    }
+
+    private Quorate.Ended quorate(String... arguments) {
+        return Quorate.run(Map.of("CONTROLLER", cluster.address("c1")), List.of(arguments));
+    }
+}

@@ -1,0 +1,99 @@
+package io.quorate.redis.json;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.LeaderCommand;
+import io.quorate.core.redis.SpaceUse;
+import io.quorate.redis.command.CommandFamily;
+import io.quorate.redis.command.CommandSpec;
+import io.quorate.redis.command.CommandSpec.Span;
+import java.util.List;
+
+/** The table of the JSON commands, and what HTTP does with a document. */
+public final class JsonCommands {
+
+    /** What TYPE returns for a document, and the name of its module type in RDB. */
+    public static final String TYPE = "ReJSON-RL";
+
+    /** The module and the release of Redis whose commands these are, as MODULE LIST names them. */
+    public static final String MODULE = "ReJSON";
+
+    public static final int MODULE_VERSION = 80_800;
+
+    private JsonCommands() {}
+
+    public static List<CommandSpec<LeaderCommand>> all() {
+        return List.of(
+                writes("SET", -4, "Sets the values at a path.", Assignments::set),
+                writes("MSET", -4, "Sets values in several documents.", Assignments::setAll)
+                        .withKeys(1, -1, 3, Span.ATOMIC),
+                writes("MERGE", -4, "Applies a merge patch at a path.", Assignments::merge),
+                removes("DEL", -2, "Removes the values at a path.", Assignments::delete),
+                removes("FORGET", -2, "The same as JSON.DEL.", Assignments::delete),
+                removes("CLEAR", -2, "Empties arrays and objects, and sets numbers to 0.", Assignments::clear),
+                reads("GET", -2, "Returns the values at paths.", Queries::get),
+                reads("MGET", -3, "Returns the values at a path in several documents.", Queries::getAll)
+                        .withKeys(1, -2, 1, Span.ATOMIC),
+                reads("TYPE", -2, "Returns the types of values.", Queries::type),
+                reads("RESP", -2, "Returns values as nested arrays.", Queries::resp),
+                reads("DEBUG", -2, "Returns the sizes of values.", Queries::debug)
+                        .withKeys(2, 2, 1),
+                reads("OBJKEYS", -2, "Returns the names of the members of objects.", Queries::names),
+                reads("OBJLEN", -2, "Counts the members of objects.", Queries::members),
+                writes("NUMINCRBY", 4, "Adds to numbers.", ScalarCommands::add),
+                writes("NUMMULTBY", 4, "Multiplies numbers.", ScalarCommands::multiply),
+                writes("NUMPOWBY", 4, "Raises numbers to a power.", ScalarCommands::power),
+                writes("TOGGLE", 3, "Negates Booleans.", ScalarCommands::toggle),
+                writes("STRAPPEND", -3, "Appends to strings.", ScalarCommands::append),
+                reads("STRLEN", -2, "Returns the lengths of strings in bytes.", ScalarCommands::length),
+                writes("ARRAPPEND", -4, "Appends values to arrays.", ArrayCommands::append),
+                writes("ARRINSERT", -5, "Inserts values into arrays.", ArrayCommands::insert),
+                removes("ARRPOP", -2, "Removes and returns an element of arrays.", ArrayCommands::pop),
+                removes("ARRTRIM", 5, "Trims arrays to a range.", ArrayCommands::trim),
+                reads("ARRINDEX", -4, "Finds a value in arrays.", ArrayCommands::index),
+                reads("ARRLEN", -2, "Returns the lengths of arrays.", ArrayCommands::length));
+    }
+
+    private static CommandSpec<LeaderCommand> reads(String name, int arity, String summary, Call.Command command) {
+        return CommandFamily.JSON.reads("JSON." + name, arity, summary, handler(command));
+    }
+
+    private static CommandSpec<LeaderCommand> writes(String name, int arity, String summary, Call.Command command) {
+        return CommandFamily.JSON.writes("JSON." + name, arity, summary, handler(command));
+    }
+
+    private static CommandSpec<LeaderCommand> removes(String name, int arity, String summary, Call.Command command) {
+        return writes(name, arity, summary, command).with(SpaceUse.REMOVES);
+    }
+
+    private static LeaderCommand handler(Call.Command command) {
+        return (arguments, keyspace) -> command.run(new Call(arguments, keyspace, meter(keyspace)));
+    }
+
+    /** Even a read needs the feature level, because an earlier release cannot decode some replies. */
+    private static Meter meter(Keyspace keyspace) throws CommandException {
+        if (keyspace.partition().level() < FeatureLevel.V0_6) {
+            throw CommandException.limit(Errors.NO_DOCUMENTS);
+        }
+        return new Meter(keyspace.budget());
+    }
+
+    /** Returns what JSON.GET does for a path in a document that exists. */
+    public static Bytes select(Keyspace keyspace, Bytes key, Bytes path) throws CommandException {
+        Meter meter = meter(keyspace);
+        Path parsed = PathParser.parse(path, meter);
+        return Queries.text(new Document(keyspace, key, meter), parsed, parsed.isLegacy());
+    }
+
+    /** Applies a merge patch to a document, or to nothing if the key does not exist. */
+    public static void patch(Keyspace keyspace, Bytes key, Bytes patch) throws CommandException {
+        Meter meter = meter(keyspace);
+        Document document = new Document(keyspace, key, meter);
+        Node target = document.exists() ? document.root() : Node.of(Bytes.EMPTY, meter);
+        document.replace(Assignments.merged(target, Node.of(Parser.canonical(patch, meter), meter)));
+        document.save();
+    }
+}
