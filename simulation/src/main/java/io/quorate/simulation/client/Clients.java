@@ -93,6 +93,7 @@ public final class Clients {
                 transactions,
                 new QueueClients(cluster, invariants, requestIds),
                 new LargeWrites(cluster, requestIds),
+                new Documents(cluster, requestIds),
                 new WatchedKeys(cluster, requestIds),
                 new Exports(cluster, invariants, requestIds),
                 new ChangeFollower(cluster, invariants, requestIds),

@@ -27,6 +27,8 @@ public enum Feature {
     PIPELINES(0.25),
     /** Redis collections of every type, and blocking pops. */
     COLLECTIONS(0.25),
+    /** JSON documents. */
+    DOCUMENTS(0.3),
     /** A slow disk makes its store fall behind. Otherwise writes keep piling up in the log. */
     WRITE_THROTTLE(0.5),
     /** The workers are in two regions. */

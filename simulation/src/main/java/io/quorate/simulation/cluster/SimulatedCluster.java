@@ -183,7 +183,7 @@ public final class SimulatedCluster {
 
     /** Whether some clients use Redis commands that stay in one partition. */
     public boolean hasRedisClients() {
-        return hasLargeEntries() || has(Feature.PIPELINES);
+        return hasLargeEntries() || has(Feature.PIPELINES) || has(Feature.DOCUMENTS);
     }
 
     /** Whether one entry can exceed the smallest limit on the backlog of a disk. */

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 public record CheckedWorkloads(
         ScriptCounters counters,
         CollectionClients collections,
+        DocumentClients documents,
         SharedQueue queue,
         ReliableQueue jobs,
         Transfers transfers,
@@ -25,6 +26,7 @@ public record CheckedWorkloads(
         this(
                 new ScriptCounters(cluster, violations),
                 new CollectionClients(cluster, violations),
+                new DocumentClients(cluster, violations),
                 new SharedQueue(cluster, violations),
                 new ReliableQueue(cluster, violations),
                 new Transfers(cluster, violations),
@@ -35,6 +37,7 @@ public record CheckedWorkloads(
     /** Whether a stored key was written by one of these workloads. */
     static boolean owns(String key) {
         return ScriptCounters.owns(key)
+                || key.startsWith(DocumentClients.KEY_PREFIX)
                 || key.startsWith(Transfers.KEY_PREFIX)
                 || key.startsWith(LockHolder.KEY_PREFIX);
     }
@@ -43,6 +46,7 @@ public record CheckedWorkloads(
     public void start(long seed) {
         counters.start();
         collections.start(seed);
+        documents.start();
         queue.start();
         jobs.start();
         transfers.start(seed);
@@ -56,6 +60,7 @@ public record CheckedWorkloads(
     public void check() {
         counters.check();
         collections.check();
+        documents.check();
         queue.check();
         jobs.check();
         transfers.check();
@@ -70,6 +75,8 @@ public record CheckedWorkloads(
                 counters.counts(),
                 "collection",
                 collections.counts(),
+                "document",
+                documents.counts(),
                 "pop",
                 queue.counts(),
                 "job",
@@ -89,6 +96,7 @@ public record CheckedWorkloads(
         transfers.close();
         counters.close();
         collections.close();
+        documents.close();
         queue.close();
         jobs.close();
     }
