@@ -3,6 +3,7 @@ package io.quorate.benchmarks;
 import io.quorate.benchmarks.command.CommandsCommand;
 import io.quorate.benchmarks.command.CostsCommand;
 import io.quorate.benchmarks.command.JobsCommand;
+import io.quorate.benchmarks.command.JsonCommand;
 import io.quorate.benchmarks.command.LargeCommand;
 import io.quorate.benchmarks.command.LoadCommand;
 import io.quorate.benchmarks.command.MixCommand;
@@ -29,6 +30,7 @@ import redis.clients.jedis.exceptions.JedisException;
             LoadCommand.class,
             MixCommand.class,
             CommandsCommand.class,
+            JsonCommand.class,
             PeersCommand.class,
             CostsCommand.class,
             LargeCommand.class,

@@ -201,14 +201,14 @@ public final class RedisCodec implements Codec {
         responses.failed(completed++, error);
     }
 
-    private static String text(ByteBuffer in, int begin, int end) {
+    static String text(ByteBuffer in, int begin, int end) {
         byte[] line = new byte[end - begin];
         in.get(begin, line);
         return new String(line, StandardCharsets.UTF_8).strip();
     }
 
     /** Returns the offset after the line that starts at {@code begin}. */
-    private static int lineEnd(ByteBuffer in, int begin) {
+    static int lineEnd(ByteBuffer in, int begin) {
         for (int at = begin; at < in.limit(); at++) {
             if (in.get(at) == '\n') {
                 return at + 1;
@@ -217,7 +217,7 @@ public final class RedisCodec implements Codec {
         return INCOMPLETE;
     }
 
-    private static int number(ByteBuffer in, int begin) {
+    static int number(ByteBuffer in, int begin) {
         boolean negative = in.get(begin) == '-';
         int number = 0;
         for (int at = negative ? begin + 1 : begin; in.get(at) != '\r'; at++) {
