@@ -59,7 +59,7 @@ class DocumentTransferIT {
             programs.run(quorate(target, "restore " + directory.resolve("backup")));
             assertIsFilled(copy);
             programs.run(quorate(source, "export " + directory.resolve("keys.ndjson")));
-            programs.run(quorate(source, "export " + directory.resolve("dump.rdb")));
+            programs.run(quorate(source, "export --format rdb " + directory.resolve("dump.rdb")));
             for (Object from : List.of(
                     directory.resolve("keys.ndjson"),
                     directory.resolve("dump.rdb"),

@@ -95,6 +95,13 @@ class WayBackIT {
     }
 
     @Test
+    void aDocumentStopsTheCopyToAServerWithoutItsModule() throws Exception {
+        server(Release.ORACLE);
+        call(QUORATE, "JSON.SET document $ [1]");
+        assertThat(run(1, "migrate follow" + sides)).contains("'document'", "needs the JSON module");
+    }
+
+    @Test
     void otherDataIsReplacedOnlyOnRequestAndDifferencesAreFound() throws Exception {
         server(Release.ORACLE);
         call(QUORATE, "MSET missing 1 value 1");

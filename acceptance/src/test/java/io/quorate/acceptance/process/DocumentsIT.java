@@ -84,6 +84,8 @@ class DocumentsIT {
             assertThat(redis.call("JSON.MSET", "a", "$", "0", "b", "$", "0", "c", "$", "{"))
                     .startsWith("-EOF");
             assertThat(redis.call("JSON.MGET", "a", "b", "none", "d", "[0]")).isEqualTo("[1, 2, $-1, 4]");
+            assertThat(redis.callRaw("JSON.MGET " + "a b c d ".repeat(500) + "[0]"))
+                    .isEqualTo("*2000\r\n" + "$1\r\n1\r\n$1\r\n2\r\n$1\r\n3\r\n$1\r\n4\r\n".repeat(500));
             assertThat(redis.call("RENAME", "d", "e")).isEqualTo("+OK");
             for (boolean interferes : List.of(true, false)) {
                 redis.call("WATCH", "e");
@@ -143,8 +145,9 @@ class DocumentsIT {
         assertThat(http.send("w3", "GET", "/kv/h?path=$..c").text()).isEqualTo("[2]");
         assertThat(send("PATCH", "/kv/h", MERGE_PATCH, "{}", "If-Match", tag).status())
                 .isEqualTo(200);
-        assertThat(send("PATCH", "/kv/h", MERGE_PATCH, "{}", "If-Match", tag).status())
-                .isEqualTo(412);
+        RecordedExchange stale = send("PATCH", "/kv/h", MERGE_PATCH, "{}", "If-Match", tag);
+        assertThat(stale.status()).isEqualTo(412);
+        assertThat(stale.headers().firstValue("ETag").orElseThrow()).isNotEqualTo(tag);
         assertThat(send("PATCH", "/kv/h-new", MERGE_PATCH, "{\"a\":null}").status())
                 .isEqualTo(201);
         assertThat(http.send("w1", "GET", "/kv?prefix=h-new").text()).contains(Value.DOCUMENT);

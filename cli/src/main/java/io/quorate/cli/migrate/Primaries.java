@@ -149,12 +149,12 @@ final class Primaries implements AutoCloseable {
         } catch (UnavailableException e) {
             throw withCause(e);
         } catch (CommandFailedException rejected) {
+            String reason = String.valueOf(rejected.getMessage());
             throw CommandTranslator.cannotApply(
                     "the key " + key,
-                    rejected.getMessage()
-                            + (String.valueOf(rejected.getMessage()).contains("bulk length")
-                                    ? " It exceeds the proto-max-bulk-len of Redis."
-                                    : ""));
+                    reason
+                            + (reason.contains("bulk length") ? " It exceeds the proto-max-bulk-len of Redis." : "")
+                            + (reason.contains("Bad data format") ? " A JSON document needs the JSON module." : ""));
         }
     }
 
@@ -180,7 +180,7 @@ final class Primaries implements AutoCloseable {
 
     private static RdbFormat format(RespClient server, WholeKey whole) {
         String valkey = server.info("valkey_version");
-        boolean isStream = whole.elements().orElseThrow().summary().type().equals("stream");
+        boolean isStream = whole.elements().filter(all -> all.summary().type().equals("stream")).isPresent();
         boolean isLikeValkey =
                 isStream ? !valkey.matches("|([78]|9\\.0)\\..*") || server.isAtLeast(8, 8, 0) : !valkey.isEmpty();
         return isLikeValkey ? RdbFormat.VALKEY_9 : server.isAtLeast(7, 0, 0) ? RdbFormat.REDIS_7_4 : RdbFormat.REDIS_5;

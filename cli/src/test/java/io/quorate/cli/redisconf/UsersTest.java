@@ -28,7 +28,7 @@ class UsersTest {
         allkeys allchannels -get allcommands ; write:, monitor, admin
         ~* +@all                            ; redis:+@all, write:, monitor, admin
         ~* &* +@all -@admin -@dangerous -script ; redis:&* +@all -@admin -@dangerous -script, write:
-        ~* +@READ +ping -@json              ; redis:-@all +@read +ping, write:
+        ~* +@READ +ping -@json -@bloom      ; redis:-@all +@read +ping -@json, write:
         %R~* &news &chat.* +@pubsub         ; redis:&news &chat.* -@all +@pubsub, read:
         ~app:* +get                         ; redis:-@all +get, write:{redis:16}app:, write:{redis:1}app:
         %R~a* %W~a* +get                    ; redis:-@all +get, read:{redis:16}a, read:{redis:1}a, write:{redis:16}a, write:{redis:1}a

@@ -36,7 +36,7 @@ public final class JsonCommands {
                 removes("CLEAR", -2, "Empties arrays and objects, and sets numbers to 0.", Assignments::clear),
                 reads("GET", -2, "Returns the values at paths.", Queries::get),
                 reads("MGET", -3, "Returns the values at a path in several documents.", Queries::getAll)
-                        .withKeys(1, -2, 1, Span.ATOMIC),
+                        .withKeys(1, -2, 1, Span.SPLITTABLE),
                 reads("TYPE", -2, "Returns the types of values.", Queries::type),
                 reads("RESP", -2, "Returns values as nested arrays.", Queries::resp),
                 reads("DEBUG", -2, "Returns the sizes of values.", Queries::debug)

@@ -21,6 +21,7 @@ public final class Meter {
     private final @Nullable Budget budget;
     private long maxSteps = MIN_STEPS;
     private long steps;
+    private long possibleSteps;
     private long heldBytes;
 
     public Meter(Budget budget) {
@@ -43,6 +44,14 @@ public final class Meter {
                     + " steps: use a path that selects less, or a simpler filter");
         }
         if (budget != null && !budget.charge(more)) {
+            throw new CommandException(budget.failure().text());
+        }
+    }
+
+    /** Leaves the event loop if a regular expression may take this many steps. */
+    void expectAtMost(long more) throws CommandException {
+        possibleSteps += more;
+        if (budget != null && !budget.admit(Budget.Usage.PATTERN_STEPS, possibleSteps)) {
             throw new CommandException(budget.failure().text());
         }
     }

@@ -18,6 +18,9 @@ final class Queries {
     private static final List<String> OPTIONS = List.of("INDENT", "NEWLINE", "SPACE", "FORMAT");
     private static final String IGNORED_OPTION = "NOESCAPE";
 
+    /** Each path scans the document again, so the limit of work grows by that of a document for this many. */
+    private static final int PATHS_PER_ALLOWANCE = 32;
+
     private Queries() {}
 
     static Reply get(Call call) throws CommandException {
@@ -61,6 +64,7 @@ final class Queries {
         Map<Bytes, Path> paths = new LinkedHashMap<>();
         for (int index : given) {
             paths.put(call.arguments().at(index), call.path(index));
+            call.meter().allowFor(document.root().length() / PATHS_PER_ALLOWANCE);
         }
         boolean areLegacy = paths.values().stream().allMatch(Path::isLegacy);
         Text object = new Text(call.meter()).add('{');

@@ -6,7 +6,10 @@ import io.quorate.api.Bytes;
 import io.quorate.core.redis.CommandException;
 import org.jspecify.annotations.Nullable;
 
-/** The operator {@code =~}. RE2 takes linear time, so the work of a match is charged before it starts. */
+/**
+ * The operator {@code =~}. For each character, RE2 runs at most the whole program, but mostly a small part of it. The first
+ * decides whether a command may stay on the event loop, and the second what it is charged.
+ */
 final class Regex implements Filter.Relation {
 
     private static final int MAX_BYTES = 1_024;
@@ -15,6 +18,9 @@ final class Regex implements Filter.Relation {
     private static final int MAX_SIZE = 100_000;
 
     private static final int COMPILE_STEPS_PER_SIZE = 16;
+
+    /** A character is charged one step for this many instructions of the program. */
+    private static final int USUAL_SHARE = 32;
 
     private Bytes source = Bytes.EMPTY;
 
@@ -35,9 +41,52 @@ final class Regex implements Filter.Relation {
         if (pattern == null) {
             return false;
         }
-        meter.charge(subject.length() * (1L + pattern.programSize() / 2));
+        meter.expectAtMost(subject.length() * (1L + pattern.programSize() / 2));
         meter.hold(4L * subject.length());
-        return pattern.matcher(subject.string().asUtf8().orElse("")).find();
+        String text = subject.string().asUtf8().orElse("");
+        try {
+            return pattern.matcher(new MeteredText(text, meter, 1 + pattern.programSize() / USUAL_SHARE))
+                    .find();
+        } catch (Stopped stopped) {
+            throw stopped.reason;
+        }
+    }
+
+    /** Carries the end of a command through the matcher. */
+    private static final class Stopped extends RuntimeException {
+        private final CommandException reason;
+
+        Stopped(CommandException reason) {
+            super(null, null, false, false);
+            this.reason = reason;
+        }
+    }
+
+    private record MeteredText(String text, Meter meter, int stepsPerCharacter) implements CharSequence {
+        @Override
+        public char charAt(int index) {
+            try {
+                meter.charge(stepsPerCharacter);
+            } catch (CommandException reason) {
+                throw new Stopped(reason);
+            }
+            return text.charAt(index);
+        }
+
+        @Override
+        public int length() {
+            return text.length();
+        }
+
+        @Override
+        public CharSequence subSequence(int start, int end) {
+            return text.subSequence(start, end);
+        }
+
+        @Override
+        public String toString() {
+            return text;
+        }
     }
 
     private static @Nullable Pattern compile(Bytes expression, Meter meter) throws CommandException {

@@ -2,6 +2,7 @@ package io.quorate.redis.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.IntStream;
 import io.quorate.api.Bytes;
 import io.quorate.api.CollectionSummary;
 import io.quorate.api.Lifetime;
@@ -84,6 +85,27 @@ class LargeDocumentsTest {
         assertThat(call("JSON.GET", "k", "$[?(@=~'((a{999}){999}){999}')]")).startsWith("ERR a regular expression has");
         assertThat(call("JSON.GET", "k", "$[?(@=~'^([0-9a-f]{2}:){5}[0-9a-f]{2}(-\\d{1,3}){0,3}$')]"))
                 .isEqualTo("[]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"^[a-z]{1,64}@[a-z.]{1,255}$", "foo.{0,100}bar", "(?i)(error|warning|fatal|timeout|denied)"})
+    void anOrdinaryExpressionSearchesALargeDocument(String expression) {
+        call("JSON.SET", "k", "$", "[" + ("\"" + "lorem ipsum ".repeat(90) + "\",").repeat(2_000) + "0]");
+        assertThat(call("JSON.GET", "k", "$[?(@=~'" + expression + "')]")).isEqualTo("[]");
+    }
+
+    @Test
+    void aSlowExpressionLeavesTheEventLoop() {
+        call("JSON.SET", "k", "$", "[\"" + "a".repeat(10_000) + "\"]");
+        assertThat(call("JSON.GET", "k", "$[?(@=~'[ab]{900}c')]")).isEqualTo("[]");
+        assertThat(partition.wasLong).isTrue();
+    }
+
+    @Test
+    void hundredsOfPathsAreReadAtOnce() {
+        call("JSON.SET", "k", "$", array(90_000));
+        Object paths = IntStream.range(0, 400).mapToObj(number -> "[" + (89_000 + number) + "].n").toList();
+        assertThat(call("JSON.GET", "k", paths)).endsWith(":1}");
     }
 
     @Test

@@ -57,7 +57,7 @@ final class SplitCommand {
     private Reply.@Nullable ErrorReply failure;
 
     SplitCommand(CommandSpec<?> spec, Arguments arguments, ClientState client, Pipeline pipeline) {
-        this.keys = (arguments.count() - 1) / spec.step();
+        this.keys = (arguments.count() + spec.lastKey()) / spec.step();
         this.spec = spec;
         this.arguments = arguments;
         this.client = client;
@@ -115,6 +115,8 @@ final class SplitCommand {
     private void sendNext(Call.Mode mode, Reply[] values, Consumer<Reply> callback) {
         if (sent < parts.size()) {
             Part part = parts.get(sent++);
+            // The arguments after the keys, such as the path of JSON.MGET.
+            part.args.addAll(arguments.from(arguments.count() + spec.lastKey() + 1));
             PartitionQueues queues = pipeline.queues();
             queues.add(queues.newCall(part.partition, mode, new Arguments(part.args)), reply -> {
                 sendNext(mode, values, callback);

@@ -196,7 +196,7 @@ final class CollectionExecutor {
             case DocumentCommands.BAD_REQUEST -> ProblemException.badRequest(detail);
             case "WRONGTYPE" ->
                 ProblemException.badRequest(
-                        "Key '" + key + "' holds a string, not a collection. Read it with GET /kv/{key}.");
+                        "Key '" + key + "' holds a string or a JSON document, not a collection. Read it with GET /kv/{key}.");
             default -> {
                 Problem ofWrite = error.contains(" at most ")
                                 || error.contains("the value is longer than ")

@@ -45,12 +45,12 @@ record DocumentPatches(CollectionExecutor executor) {
 
     /** The second reply has the new revision, unless the patch has run as a long request. */
     private static void respond(Exchange exchange, Bytes key, List<Reply> replies) {
+        Optional<Revision> current = TransferCommands.record(replies.getLast()).map(Record::revision);
         if (replies.getFirst().equals(TransferCommands.CONDITION_FAILED)) {
-            WriteResponses.reject(exchange, new Outcome.ConditionFailed(Revision.NONE));
+            WriteResponses.reject(exchange, new Outcome.ConditionFailed(current.orElse(Revision.NONE)));
             return;
         }
-        Optional<String> revision =
-                TransferCommands.record(replies.getLast()).map(Record::revision).map(Revision::toString);
+        Optional<String> revision = current.map(Revision::toString);
         revision.ifPresent(known -> exchange.with(KvHeaders.REVISION, known).with(HttpHeaders.ETAG, '"' + known + '"'));
         exchange.with(KvHeaders.OUTCOME, Problems.APPLIED)
                 .json(replies.getFirst().equals(Reply.ONE) ? 200 : 201, json -> {

@@ -2,6 +2,7 @@ package io.quorate.server.redis.command;
 
 import static io.quorate.redis.command.CommandFamily.SERVER;
 
+import io.quorate.redis.json.JsonCommands;
 import io.quorate.api.Bytes;
 import io.quorate.core.access.RedisRules;
 import io.quorate.core.redis.Arguments;
@@ -90,7 +91,7 @@ public final class CatalogCommands {
         return switch (arguments.keyword(3)) {
             case "PATTERN" -> spec -> pattern.matches(Bytes.utf8(lower(spec)));
             case "ACLCAT" -> spec -> categories(spec).contains(wanted);
-            case "MODULE" -> _ -> false;
+            case "MODULE" -> spec -> spec.family() == CommandFamily.JSON && wanted.equalsIgnoreCase(JsonCommands.MODULE);
             default -> throw Errors.syntax();
         };
     }
