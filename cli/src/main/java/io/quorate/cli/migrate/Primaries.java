@@ -180,7 +180,9 @@ final class Primaries implements AutoCloseable {
 
     private static RdbFormat format(RespClient server, WholeKey whole) {
         String valkey = server.info("valkey_version");
-        boolean isStream = whole.elements().filter(all -> all.summary().type().equals("stream")).isPresent();
+        boolean isStream = whole.elements()
+                .filter(all -> all.summary().type().equals("stream"))
+                .isPresent();
         boolean isLikeValkey =
                 isStream ? !valkey.matches("|([78]|9\\.0)\\..*") || server.isAtLeast(8, 8, 0) : !valkey.isEmpty();
         return isLikeValkey ? RdbFormat.VALKEY_9 : server.isAtLeast(7, 0, 0) ? RdbFormat.REDIS_7_4 : RdbFormat.REDIS_5;

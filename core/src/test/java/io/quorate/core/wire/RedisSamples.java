@@ -77,7 +77,13 @@ final class RedisSamples {
                         MessageCodecV1::decode),
                 new Format<>(
                         "redis-log-record",
-                        new TreeMap<>(Map.of("publish", published(KEY, true), "collection", collection(KEY))),
+                        new TreeMap<>(Map.of(
+                                "publish",
+                                published(KEY, true),
+                                "collection",
+                                collection(KEY),
+                                "document",
+                                document())),
                         values -> values.anyBoolean()
                                 ? published(values.key(), values.anyBoolean())
                                 : collection(values.key()),
@@ -117,6 +123,11 @@ final class RedisSamples {
                 new Change.PutSystem(
                         SystemKeys.ofRetry(-2, 3, 4), Record.of(slot, new Revision(2, 9), 1_000, 601_000)));
         return new LogRecord.EntryWritten(3, new Entry(2, 9, 2, 1_000, 8, changes));
+    }
+
+    private static LogRecord document() {
+        Record record = Record.of(Value.document("[1]"), new Revision(2, 9), 1_000, Record.NEVER);
+        return new LogRecord.EntryWritten(3, new Entry(2, 9, 2, 1_000, 8, List.of(new Change.Put(KEY, record))));
     }
 
     private static LogRecord collection(Bytes content) {

@@ -14,6 +14,7 @@ import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.RedisEnvironment;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,6 +79,34 @@ public final class StoredString {
         StoredString string = new StoredString(keyspace, value);
         string.growTo(value.bytes().length(), Limits.MAX_VALUE_BYTES);
         string.save(key, lifetime);
+    }
+
+    /**
+     * Like {@link #put}, with the key's TTL and content type. If most chunks stay as they are, it writes only the others.
+     *
+     * @param before what {@link #load} has returned for the key
+     */
+    public static void replace(Keyspace keyspace, Bytes key, Value before, Bytes after) {
+        Value stored = keyspace.stored(key).orElseThrow();
+        int length = after.length();
+        if (Keyspace.isCollection(stored) && length >= before.bytes().length()) {
+            int[] changed = IntStream.iterate(
+                            0, offset -> offset < length, offset -> offset + ChunkedString.CHUNK_BYTES)
+                    .filter(offset -> !before.bytes().hasAt(offset, chunkAt(after, offset)))
+                    .toArray();
+            if (changed.length <= length / ChunkedString.CHUNK_BYTES / 2) {
+                StoredString string = new StoredString(keyspace, stored);
+                string.growTo(length, Limits.MAX_VALUE_BYTES);
+                IntStream.of(changed).forEach(offset -> string.write(offset, chunkAt(after, offset)));
+                string.save(key, new Lifetime.Keep());
+                return;
+            }
+        }
+        put(keyspace, key, valueOf(after, before.contentType()), new Lifetime.Keep());
+    }
+
+    private static Bytes chunkAt(Bytes string, int offset) {
+        return string.view(offset, Math.min(string.length(), offset + ChunkedString.CHUNK_BYTES));
     }
 
     public int length() {

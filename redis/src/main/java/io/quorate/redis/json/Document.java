@@ -40,6 +40,7 @@ final class Document {
     private final Keyspace keyspace;
     private final Bytes key;
     private final Meter meter;
+    private final @Nullable Value loaded;
     private @Nullable Node root;
     private boolean isChanged;
 
@@ -48,11 +49,12 @@ final class Document {
         this.key = key;
         this.meter = meter;
         Value stored = keyspace.stored(key).orElse(null);
-        if (stored != null) {
-            if (!StoredCollection.isDocument(stored)) {
-                throw new CommandException("WRONGTYPE Existing key has wrong Redis type");
-            }
-            root = Node.of(StoredString.load(keyspace, stored).bytes(), meter);
+        if (stored != null && !StoredCollection.isDocument(stored)) {
+            throw new CommandException("WRONGTYPE Existing key has wrong Redis type");
+        }
+        this.loaded = stored == null ? null : StoredString.load(keyspace, stored);
+        if (loaded != null) {
+            root = Node.of(loaded.bytes(), meter);
             meter.allowFor(root.length());
         }
     }
@@ -177,10 +179,15 @@ final class Document {
 
     /** Stores the document if it has changed, and keeps the key's TTL. */
     void save() {
-        if (isChanged && root == null) {
+        if (!isChanged) {
+            return;
+        }
+        if (root == null) {
             keyspace.delete(key);
-        } else if (isChanged && root != null) {
-            StoredString.put(keyspace, key, Value.raw(root.source().compact(), Value.DOCUMENT), new Lifetime.Keep());
+        } else if (loaded == null) {
+            StoredString.put(keyspace, key, Value.raw(root.source().compact(), Value.DOCUMENT), Lifetime.FOREVER);
+        } else {
+            StoredString.replace(keyspace, key, loaded, root.source().compact());
         }
     }
 

@@ -43,10 +43,10 @@ public final class JsonCommands {
                         .withKeys(2, 2, 1),
                 reads("OBJKEYS", -2, "Returns the names of the members of objects.", Queries::names),
                 reads("OBJLEN", -2, "Counts the members of objects.", Queries::members),
-                writes("NUMINCRBY", 4, "Adds to numbers.", ScalarCommands::add),
-                writes("NUMMULTBY", 4, "Multiplies numbers.", ScalarCommands::multiply),
-                writes("NUMPOWBY", 4, "Raises numbers to a power.", ScalarCommands::power),
-                writes("TOGGLE", 3, "Negates Booleans.", ScalarCommands::toggle),
+                changes("NUMINCRBY", 4, "Adds to numbers.", ScalarCommands::add),
+                changes("NUMMULTBY", 4, "Multiplies numbers.", ScalarCommands::multiply),
+                changes("NUMPOWBY", 4, "Raises numbers to a power.", ScalarCommands::power),
+                changes("TOGGLE", 3, "Negates Booleans.", ScalarCommands::toggle),
                 writes("STRAPPEND", -3, "Appends to strings.", ScalarCommands::append),
                 reads("STRLEN", -2, "Returns the lengths of strings in bytes.", ScalarCommands::length),
                 writes("ARRAPPEND", -4, "Appends values to arrays.", ArrayCommands::append),
@@ -63,6 +63,11 @@ public final class JsonCommands {
 
     private static CommandSpec<LeaderCommand> writes(String name, int arity, String summary, Call.Command command) {
         return CommandFamily.JSON.writes("JSON." + name, arity, summary, handler(command));
+    }
+
+    /** As in Redis, such a command also runs in a database at its size limit. */
+    private static CommandSpec<LeaderCommand> changes(String name, int arity, String summary, Call.Command command) {
+        return writes(name, arity, summary, command).with(SpaceUse.REARRANGES);
     }
 
     private static CommandSpec<LeaderCommand> removes(String name, int arity, String summary, Call.Command command) {

@@ -2,7 +2,6 @@ package io.quorate.redis.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.IntStream;
 import io.quorate.api.Bytes;
 import io.quorate.api.CollectionSummary;
 import io.quorate.api.Lifetime;
@@ -16,6 +15,7 @@ import io.quorate.redis.PartitionFixture;
 import io.quorate.redis.transfer.StringElements;
 import io.quorate.redis.transfer.TransferCommands;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,12 +59,29 @@ class LargeDocumentsTest {
     }
 
     @Test
+    void onlyTheChangedChunksAreLogged() {
+        call("JSON.SET", "k", "$", array(100_000));
+        call("PEXPIRE", "k", 500);
+        call("JSON.NUMINCRBY", "k", "[0].n", 1);
+        assertThat(partition.loggedBytes).isLessThan(20_000);
+        call("JSON.ARRAPPEND", "k", "$", "\"" + "x".repeat(9_000) + "\"");
+        assertThat(partition.loggedBytes).isLessThan(30_000);
+        String expected = array(100_000).replaceFirst("1", "2").replace("0]", "0,\"" + "x".repeat(9_000) + "\"]");
+        assertThat(call("JSON.GET", "k").equals(expected)).isTrue();
+        call("JSON.NUMINCRBY", "k", "[0].n", 10);
+        assertThat(call("JSON.GET", "k").equals(expected.replaceFirst("2", "12")))
+                .isTrue();
+        assertThat(call("PTTL", "k")).isEqualTo("500");
+        partition.assertConsistent();
+    }
+
+    @Test
     void memoryGrowsLikeTheDocument() {
         call("JSON.SET", "k", "$", array(200_000));
-        call("JSON.NUMINCRBY", "k", "$[7].n", 1);
+        call("JSON.NUMINCRBY", "k", "$[7].n", 10);
         long small = partition.reservedBytes;
         call("JSON.SET", "k", "$", array(2_000_000));
-        call("JSON.NUMINCRBY", "k", "$[7].n", 1);
+        call("JSON.NUMINCRBY", "k", "$[7].n", 10);
         assertThat(partition.reservedBytes).isBetween(small, 10 * small);
     }
 
@@ -88,7 +105,8 @@ class LargeDocumentsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"^[a-z]{1,64}@[a-z.]{1,255}$", "foo.{0,100}bar", "(?i)(error|warning|fatal|timeout|denied)"})
+    @ValueSource(
+            strings = {"^[a-z]{1,64}@[a-z.]{1,255}$", "foo.{0,100}bar", "(?i)(error|warning|fatal|timeout|denied)"})
     void anOrdinaryExpressionSearchesALargeDocument(String expression) {
         call("JSON.SET", "k", "$", "[" + ("\"" + "lorem ipsum ".repeat(90) + "\",").repeat(2_000) + "0]");
         assertThat(call("JSON.GET", "k", "$[?(@=~'" + expression + "')]")).isEqualTo("[]");
@@ -104,7 +122,9 @@ class LargeDocumentsTest {
     @Test
     void hundredsOfPathsAreReadAtOnce() {
         call("JSON.SET", "k", "$", array(90_000));
-        Object paths = IntStream.range(0, 400).mapToObj(number -> "[" + (89_000 + number) + "].n").toList();
+        Object paths = IntStream.range(0, 400)
+                .mapToObj(number -> "[" + (89_000 + number) + "].n")
+                .toList();
         assertThat(call("JSON.GET", "k", paths)).endsWith(":1}");
     }
 

@@ -195,8 +195,8 @@ final class CollectionExecutor {
             case "MISCONF" -> ProblemException.of(Problem.DISK_FULL, detail);
             case DocumentCommands.BAD_REQUEST -> ProblemException.badRequest(detail);
             case "WRONGTYPE" ->
-                ProblemException.badRequest(
-                        "Key '" + key + "' holds a string or a JSON document, not a collection. Read it with GET /kv/{key}.");
+                ProblemException.badRequest("Key '" + key
+                        + "' holds a string or a JSON document, not a collection. Read it with GET /kv/{key}.");
             default -> {
                 Problem ofWrite = error.contains(" at most ")
                                 || error.contains("the value is longer than ")

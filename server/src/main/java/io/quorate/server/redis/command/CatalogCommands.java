@@ -2,7 +2,6 @@ package io.quorate.server.redis.command;
 
 import static io.quorate.redis.command.CommandFamily.SERVER;
 
-import io.quorate.redis.json.JsonCommands;
 import io.quorate.api.Bytes;
 import io.quorate.core.access.RedisRules;
 import io.quorate.core.redis.Arguments;
@@ -13,6 +12,7 @@ import io.quorate.core.redis.Reply;
 import io.quorate.redis.command.AclCategories;
 import io.quorate.redis.command.CommandFamily;
 import io.quorate.redis.command.CommandSpec;
+import io.quorate.redis.json.JsonCommands;
 import io.quorate.server.redis.client.Preparation;
 import io.quorate.server.redis.client.Prepared;
 import java.util.ArrayList;
@@ -91,7 +91,8 @@ public final class CatalogCommands {
         return switch (arguments.keyword(3)) {
             case "PATTERN" -> spec -> pattern.matches(Bytes.utf8(lower(spec)));
             case "ACLCAT" -> spec -> categories(spec).contains(wanted);
-            case "MODULE" -> spec -> spec.family() == CommandFamily.JSON && wanted.equalsIgnoreCase(JsonCommands.MODULE);
+            case "MODULE" ->
+                spec -> spec.family() == CommandFamily.JSON && wanted.equalsIgnoreCase(JsonCommands.MODULE);
             default -> throw Errors.syntax();
         };
     }
