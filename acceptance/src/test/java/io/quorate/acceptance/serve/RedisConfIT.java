@@ -175,6 +175,10 @@ class RedisConfIT {
             List<String> all = valkey.commandList();
             List<String> differences = new ArrayList<>();
             for (String category : RedisRules.CATEGORIES) {
+                if (category.equals("json")) {
+                    // Valkey has it only with a module.
+                    continue;
+                }
                 List<String> members = valkey.aclCat(category);
                 assertThat(members).isNotEmpty();
                 all.stream()

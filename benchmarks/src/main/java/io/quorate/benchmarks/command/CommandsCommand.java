@@ -60,7 +60,7 @@ public final class CommandsCommand extends ClusterCommand {
     @Option(names = "--rounds", paramLabel = "N", defaultValue = "3", description = "Default: 3.")
     private int rounds;
 
-    @Option(names = "--warm-ups", paramLabel = "N", defaultValue = "3", description = "Unreported passes. Default: 3.")
+    @Option(names = "--warm-ups", paramLabel = "N", defaultValue = "6", description = "Unreported passes. Default: 6.")
     private int warmUps;
 
     @Override

@@ -38,11 +38,12 @@ class UnstorableKeysTest {
         ? {t}k 0 1,{t}k ? 0 1,OR ? {t}k,OR {t}k ?,? FIELDS 1 f,? 99999999999 FIELDS 1 f,? FIELDS 1 f v,? IFEQ v,\
         ? 1 1 1 km,? m 1 km,? FROMLONLAT 1 1 BYRADIUS 1 km,{t}k ? FROMLONLAT 1 1 BYRADIUS 1 km,{t}k STORE ?,\
         ENCODING ?,USAGE ?,STREAM ?,STREAMS ? 0,GROUP g c STREAMS ? >,CREATE ? g 0 MKSTREAM,? g c 0 0,? g IDS 1 1-1,\
-        ? IDS 1 1-1,? 0 "\\x00\\x01v\\x09\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00"\
+        ? $ 1,? $ 0 1,MEMORY ?,? IDS 1 1-1,? 0 "\\x00\\x01v\\x09\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00"\
         """.split(","));
 
     /** The errors that do not come from invalid arguments. */
-    private static final String ABOUT_THE_KEY = "-(NOGROUP|ERR no such key|ERR DUMP payload).*";
+    private static final String ABOUT_THE_KEY =
+            "-(NOGROUP|ERR no such key|ERR DUMP payload|ERR could not perform|ERR Path does not).*";
 
     private record Result(String reply, Set<Bytes> keys) {}
 
