@@ -94,7 +94,12 @@ final class CollectionExecutor {
 
     /** Converts to or from JSON, and continues on the event loop. A large value is converted on another thread. */
     <T> void convert(Exchange exchange, long bytes, Supplier<T> conversion, Consumer<T> next) {
-        if (bytes <= settings.maxJsonBodyBytes()) {
+        convert(exchange, bytes, settings.maxJsonBodyBytes(), conversion, next);
+    }
+
+    /** @param maxInlineBytes the size of the largest value that is converted on the event loop */
+    <T> void convert(Exchange exchange, long bytes, long maxInlineBytes, Supplier<T> conversion, Consumer<T> next) {
+        if (bytes <= maxInlineBytes) {
             next.accept(conversion.get());
             return;
         }

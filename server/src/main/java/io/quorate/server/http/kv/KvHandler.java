@@ -19,6 +19,7 @@ import io.quorate.server.http.message.RequestKeys;
 import io.vertx.core.http.HttpHeaders;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * {@code /kv/{key}}: reads, writes, increments, patches, expires or deletes one key.
@@ -30,6 +31,9 @@ public final class KvHandler {
     public static final String PREFIX = "/kv/";
     /** With this value of the header {@code Prefer}, a read of a chunked string returns only its summary. */
     public static final String MINIMAL = "return=minimal";
+
+    /** Parsing a larger document would delay the other clients of the event loop by milliseconds. */
+    private static final int MAX_INLINE_DOCUMENT_BYTES = 256 << 10;
 
     private static final List<String> PUT_PARAMETERS =
             List.of("raw", WriteParameters.TTL, WriteParameters.W, WriteParameters.EXPLAIN);
@@ -79,17 +83,16 @@ public final class KvHandler {
                 write(exchange, parameters.request(put), outcome -> WriteResponses.put(exchange, key, outcome));
             }
         };
-        executor.readBody(
-                exchange,
-                bodyFormat.form(),
-                body -> executor.convert(
-                        exchange,
-                        bodyFormat.form() == ValueForm.RAW
-                                        && !bodyFormat.contentType().equals(Value.DOCUMENT)
-                                ? 0
-                                : body.length(),
-                        () -> Representations.value(bodyFormat, body, maxBytes, executor.level()),
-                        store));
+        executor.readBody(exchange, bodyFormat.form(), body -> {
+            Supplier<Value> value = () -> Representations.value(bodyFormat, body, maxBytes, executor.level());
+            if (bodyFormat.form() != ValueForm.RAW) {
+                executor.convert(exchange, body.length(), value, store);
+            } else if (bodyFormat.contentType().equals(Value.DOCUMENT)) {
+                executor.convert(exchange, body.length(), MAX_INLINE_DOCUMENT_BYTES, value, store);
+            } else {
+                store.accept(value.get());
+            }
+        });
     }
 
     private void delete(Exchange exchange) {
