@@ -24,6 +24,7 @@
     <module>core</module>
     <module>redis</module>
     <module>lua</module>
+    <module>search</module>
     <module>server</module>
     <module>simulation</module>
     <module>spec</module>
@@ -121,6 +122,21 @@
         <groupId>io.quorate</groupId>
         <artifactId>quorate-lua</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-search</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.lucene</groupId>
+        <artifactId>lucene-core</artifactId>
+        <version>10.6.0</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.lucene</groupId>
+        <artifactId>lucene-analysis-common</artifactId>
+        <version>10.6.0</version>
       </dependency>
       <dependency>
         <groupId>com.google.re2j</groupId>

@@ -1,0 +1,13 @@
+package io.quorate.redis.search;
+
+import io.quorate.api.Bytes;
+import java.util.SequencedMap;
+
+/** The value of a key that an index can cover. */
+public sealed interface Content {
+    /** The fields that have not expired, in the order of {@code HGETALL}. */
+    record Hash(SequencedMap<Bytes, Bytes> fields) implements Content {}
+
+    /** The canonical text of a document. */
+    record Json(Bytes text) implements Content {}
+}
