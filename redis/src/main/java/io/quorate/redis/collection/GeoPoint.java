@@ -13,7 +13,7 @@ import java.util.Locale;
  * A position in degrees. As in Redis, its score is a geohash of 52 bits: the interleaved column and row of a grid over the
  * area of the Web Mercator projection.
  */
-record GeoPoint(double longitude, double latitude) {
+public record GeoPoint(double longitude, double latitude) {
     static final int GRID_BITS = 26;
     static final double MAX_LONGITUDE = 180;
     static final double MAX_LATITUDE = 85.05112878;
@@ -66,7 +66,7 @@ record GeoPoint(double longitude, double latitude) {
     }
 
     /** The haversine formula. */
-    double metersTo(GeoPoint other) {
+    public double metersTo(GeoPoint other) {
         double from = Math.toRadians(latitude);
         double to = Math.toRadians(other.latitude);
         double east = StrictMath.sin((Math.toRadians(other.longitude) - Math.toRadians(longitude)) / 2);

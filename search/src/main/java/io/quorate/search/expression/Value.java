@@ -1,0 +1,139 @@
+package io.quorate.search.expression;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Reply;
+import io.quorate.redis.collection.Scores;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.List;
+import java.util.OptionalDouble;
+
+/** The value of a property or an expression. Conversions and comparisons are those of Redis. */
+public sealed interface Value {
+    Value NULL = new Null();
+    Value TRUE = new Numeric(1);
+    Value FALSE = new Numeric(0);
+
+    record Null() implements Value {}
+
+    record Numeric(double number) implements Value {
+        private static final MathContext DIGITS = new MathContext(12, RoundingMode.HALF_EVEN);
+
+        public Numeric {
+            // The two zeros print alike, so they must be one group.
+            number = number == 0 ? 0 : number;
+        }
+
+        /** Prints a 64-bit integer in full, and any other number as {@code %.12g} does in C. */
+        String print() {
+            if (number == Math.rint(number) && Math.abs(number) < 0x1p63) {
+                return Long.toString((long) number);
+            }
+            if (!Double.isFinite(number)) {
+                return Double.isNaN(number) ? "nan" : Scores.format(number);
+            }
+            BigDecimal rounded = new BigDecimal(number).round(DIGITS).stripTrailingZeros();
+            int exponent = rounded.precision() - rounded.scale() - 1;
+            if (exponent >= -4 && exponent < DIGITS.getPrecision()) {
+                return rounded.toPlainString();
+            }
+            return rounded.scaleByPowerOfTen(-exponent).toPlainString()
+                    + (exponent < 0 ? "e-" : "e+")
+                    + (Math.abs(exponent) < 10 ? "0" : "")
+                    + Math.abs(exponent);
+        }
+    }
+
+    record Text(Bytes bytes) implements Value {}
+
+    record Array(List<Value> items) implements Value {
+        public Array {
+            items = List.copyOf(items);
+        }
+    }
+
+    static Value of(boolean condition) {
+        return condition ? TRUE : FALSE;
+    }
+
+    /** Whether this is neither null, zero nor empty. */
+    default boolean isTrue() {
+        return switch (this) {
+            case Null _ -> false;
+            case Numeric(double number) -> number != 0;
+            case Text(Bytes bytes) -> !bytes.isEmpty();
+            case Array(List<Value> items) -> !items.isEmpty();
+        };
+    }
+
+    /** Returns a number, or the number that a string spells. */
+    default OptionalDouble toNumber() {
+        try {
+            return switch (this) {
+                case Numeric(double number) -> OptionalDouble.of(number);
+                case Text(Bytes bytes) -> OptionalDouble.of(Scores.parse(bytes, ""));
+                case Null _, Array _ -> OptionalDouble.empty();
+            };
+        } catch (CommandException notANumber) {
+            return OptionalDouble.empty();
+        }
+    }
+
+    /** Returns a string or a printed number. Other values have no text. */
+    default Bytes toText() {
+        return switch (this) {
+            case Text(Bytes bytes) -> bytes;
+            case Numeric numeric -> Bytes.utf8(numeric.print());
+            case Null _, Array _ -> Bytes.EMPTY;
+        };
+    }
+
+    default Reply toReply() {
+        return switch (this) {
+            case Null _ -> Reply.NULL;
+            case Numeric _, Text _ -> new Reply.Bulk(toText());
+            case Array(List<Value> items) -> Reply.array(items, Value::toReply);
+        };
+    }
+
+    /** Estimates the heap memory of this value. */
+    default long memoryBytes() {
+        return Reply.ELEMENT_BYTES
+                + switch (this) {
+                    case Null _, Numeric _ -> 0L;
+                    case Text(Bytes bytes) -> bytes.length();
+                    case Array(List<Value> items) ->
+                        items.stream().mapToLong(Value::memoryBytes).sum();
+                };
+    }
+
+    /**
+     * Orders two values. Null is the least. A string is compared with a number as a number if it spells one, and otherwise as
+     * text. NaN is neither less nor greater than any number. The order is therefore not transitive.
+     */
+    static int compare(Value left, Value right) {
+        if (left instanceof Null || right instanceof Null) {
+            return Boolean.compare(right instanceof Null, left instanceof Null);
+        }
+        if (left instanceof Array(List<Value> first) && right instanceof Array(List<Value> second)) {
+            for (int index = 0; index < Math.min(first.size(), second.size()); index++) {
+                int order = compare(first.get(index), second.get(index));
+                if (order != 0) {
+                    return order;
+                }
+            }
+            return Integer.compare(first.size(), second.size());
+        }
+        if (left instanceof Numeric || right instanceof Numeric) {
+            OptionalDouble first = left.toNumber();
+            OptionalDouble second = right.toNumber();
+            if (first.isPresent() && second.isPresent()) {
+                return Boolean.compare(
+                        first.getAsDouble() > second.getAsDouble(), first.getAsDouble() < second.getAsDouble());
+            }
+        }
+        return left.toText().compareTo(right.toText());
+    }
+}
