@@ -1,0 +1,158 @@
+package io.quorate.search.index;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.redis.CommandException;
+import io.quorate.redis.search.Content;
+import io.quorate.redis.search.FieldType;
+import io.quorate.redis.search.IndexDefinition;
+import io.quorate.redis.search.Language;
+import io.quorate.redis.search.OptionReader;
+import io.quorate.redis.search.SchemaField;
+import io.quorate.search.text.Words;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import org.apache.lucene.codecs.KnnVectorsFormat;
+import org.apache.lucene.codecs.lucene104.Lucene104Codec;
+import org.apache.lucene.index.FieldInvertState;
+import org.apache.lucene.index.IndexWriterConfig;
+import org.apache.lucene.index.LogByteSizeMergePolicy;
+import org.apache.lucene.search.CollectionStatistics;
+import org.apache.lucene.search.TermStatistics;
+import org.apache.lucene.search.similarities.BM25Similarity;
+import org.apache.lucene.search.similarities.Similarity;
+
+/**
+ * How an index maps keys to Lucene documents. Thread-safe.
+ *
+ * <p>A document stores nothing but its key, because replies take their content from the store. Each field of the schema is a
+ * {@link Column}. As in Redis, all {@code TEXT} fields share one list of postings for each word, so that a query without a
+ * field reads one list, and a word has one document frequency. The upper bits of a position say which field it is in.
+ */
+public final class Layout {
+
+    /** The key, as a term and as binary doc values. */
+    public static final String KEY = "key";
+
+    /** The words of all {@code TEXT} fields. */
+    public static final String WORDS = "words";
+
+    /** The stems that differ from their words, at the positions of these. */
+    public static final String STEMS = "stems";
+
+    /** The names of the {@code INDEXMISSING} columns that the key lacks. */
+    public static final String MISSING = "missing";
+
+    /** The names of the {@code TEXT} columns with {@code INDEXEMPTY} that are empty. */
+    public static final String EMPTY = "empty";
+
+    /** The value of the {@code SCORE_FIELD}, as doc values with the bits of a float. */
+    public static final String SCORE = "score";
+
+    /** The bits of a position that count the words within a field. */
+    public static final int POSITION_BITS = 24;
+
+    /** Norms are exact: the number of words in the upper bits, and the frequency of the most frequent one in these. */
+    public static final int FREQUENCY_BITS = 12;
+
+    private static final Similarity SIMILARITY = new Similarity() {
+        @Override
+        public long computeNorm(FieldInvertState state) {
+            return (long) state.getLength() << FREQUENCY_BITS | Math.min(state.getMaxTermFrequency(), (1 << FREQUENCY_BITS) - 1);
+        }
+
+        /** Queries compute their own scores. */
+        @Override
+        public SimScorer scorer(float boost, CollectionStatistics collection, TermStatistics... terms) {
+            return new BM25Similarity().scorer(boost, collection, terms);
+        }
+    };
+
+    private final IndexDefinition definition;
+    private final SequencedMap<Bytes, Column> columns = new LinkedHashMap<>();
+    private final List<Column> textColumns = new ArrayList<>();
+    private final Words words;
+    private final Optional<Source> languageSource;
+    private final Optional<Source> scoreSource;
+
+    public Layout(IndexDefinition definition) {
+        this.definition = definition;
+        for (SchemaField field : definition.fields()) {
+            Source source = Source.of(field.identifier(), definition.isJson());
+            Column column = new Column(field, source, "f" + columns.size(), "s" + columns.size(), textColumns.size());
+            columns.put(field.name(), column);
+            if (field.type() instanceof FieldType.Text) {
+                textColumns.add(column);
+            }
+        }
+        words = new Words(definition.stopWords());
+        languageSource = definition.languageField().map(field -> Source.of(field, definition.isJson()));
+        scoreSource = definition.scoreField().map(field -> Source.of(field, definition.isJson()));
+    }
+
+    public IndexDefinition definition() {
+        return definition;
+    }
+
+    public Optional<Column> column(Bytes name) {
+        return Optional.ofNullable(columns.get(name));
+    }
+
+    /** Returns the {@code TEXT} columns in the order of their numbers. */
+    public List<Column> textColumns() {
+        return Collections.unmodifiableList(textColumns);
+    }
+
+    public Words words() {
+        return words;
+    }
+
+    public Similarity similarity() {
+        return SIMILARITY;
+    }
+
+    /**
+     * Sets the similarity, the codec and the merge policy. Text arrives as tokens, so the analyzer is not used. The policy
+     * merges only adjacent segments, which keeps documents, and so results that tie, in the order in which they were added.
+     */
+    public IndexWriterConfig configure(IndexWriterConfig config) {
+        Map<String, KnnVectorsFormat> formats = new HashMap<>();
+        for (Column column : columns.values()) {
+            if (column.type() instanceof FieldType.Vector vector) {
+                formats.put(column.name(), new VectorFormat(vector));
+            }
+        }
+        return config.setSimilarity(SIMILARITY).setMergePolicy(new LogByteSizeMergePolicy()).setCodec(new Lucene104Codec() {
+            @Override
+            public KnnVectorsFormat getKnnVectorsFormatForField(String field) {
+                return formats.getOrDefault(field, super.getKnnVectorsFormatForField(field));
+            }
+        });
+    }
+
+    /** Maps a key that has one of the prefixes. Text is not analyzed until the fields are added to an index. */
+    public Indexed extract(Bytes key, Content content) {
+        if (content instanceof Content.Json != definition.isJson()) {
+            return new Indexed.Skipped();
+        }
+        try {
+            DocumentBuilder document = new DocumentBuilder(key);
+            for (Column column : columns.values()) {
+                document.add(column, column.values(content));
+            }
+            Bytes score = scoreSource.isEmpty() ? null : scoreSource.get().first(content);
+            Bytes language = languageSource.isEmpty() ? null : languageSource.get().first(content);
+            if (score != null) {
+                document.addScore(OptionReader.number(score));
+            }
+            return document.build(words, Optional.ofNullable(language).flatMap(Language::named).orElse(definition.language()));
+        } catch (CommandException invalid) {
+            return new Indexed.Failed(invalid.reply().text());
+        }
+    }
+}
