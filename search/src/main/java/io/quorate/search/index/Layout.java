@@ -77,9 +77,11 @@ public final class Layout {
     private final SequencedMap<Bytes, Column> columns = new LinkedHashMap<>();
     private final List<Column> textColumns = new ArrayList<>();
     private final Words words;
+    private final Optional<KeyFilter> filter;
     private final Optional<Source> languageSource;
     private final Optional<Source> scoreSource;
 
+    /** @throws IllegalArgumentException unless the definition has passed {@link #check} */
     public Layout(IndexDefinition definition) {
         this.definition = definition;
         for (SchemaField field : definition.fields()) {
@@ -90,9 +92,19 @@ public final class Layout {
                 textColumns.add(column);
             }
         }
+        try {
+            filter = KeyFilter.of(definition);
+        } catch (CommandException malformed) {
+            throw new IllegalArgumentException(malformed);
+        }
         words = new Words(definition.stopWords());
         languageSource = definition.languageField().map(field -> Source.of(field, definition.isJson()));
         scoreSource = definition.scoreField().map(field -> Source.of(field, definition.isJson()));
+    }
+
+    /** Rejects a definition whose {@code FILTER} is malformed, which its own parser cannot tell. */
+    public static void check(IndexDefinition definition) throws CommandException {
+        KeyFilter.of(definition);
     }
 
     public IndexDefinition definition() {
@@ -137,7 +149,7 @@ public final class Layout {
 
     /** Maps a key that has one of the prefixes. Text is not analyzed until the fields are added to an index. */
     public Indexed extract(Bytes key, Content content) {
-        if (content instanceof Content.Json != definition.isJson()) {
+        if (content instanceof Content.Json != definition.isJson() || (filter.isPresent() && !filter.get().passes(key, content))) {
             return new Indexed.Skipped();
         }
         try {

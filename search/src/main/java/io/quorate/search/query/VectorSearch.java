@@ -1,0 +1,153 @@
+package io.quorate.search.query;
+
+import io.quorate.redis.search.FieldType;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.stream.Stream;
+import org.apache.lucene.index.FloatVectorValues;
+import org.apache.lucene.index.IndexReader;
+import org.apache.lucene.index.KnnVectorValues;
+import org.apache.lucene.index.LeafReader;
+import org.apache.lucene.index.LeafReaderContext;
+import org.apache.lucene.index.ReaderUtil;
+import org.apache.lucene.search.AcceptDocs;
+import org.apache.lucene.search.DocIdSetIterator;
+import org.apache.lucene.search.IndexSearcher;
+import org.apache.lucene.search.MatchAllDocsQuery;
+import org.apache.lucene.search.Query;
+import org.apache.lucene.search.TopKnnCollector;
+import org.apache.lucene.search.knn.KnnSearchStrategy;
+import org.apache.lucene.util.Bits;
+import org.apache.lucene.util.FixedBitSet;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the nearest vectors, and those within a distance. */
+final class VectorSearch {
+
+    record Neighbor(int doc, float distance) {}
+
+    private static final Comparator<Neighbor> NEAREST_FIRST = Comparator.comparingDouble(Neighbor::distance).thenComparingInt(Neighbor::doc);
+
+    /** A search of a graph compares at least this many vectors for each candidate, so fewer are compared directly. */
+    private static final int VISITS_PER_CANDIDATE = 8;
+
+    private final FieldParser.Nearest nearest;
+    private final Clause.Target target;
+    private final Limits limits;
+    private final PriorityQueue<Neighbor> best = new PriorityQueue<>(NEAREST_FIRST.reversed());
+
+    private VectorSearch(FieldParser.Nearest nearest, Limits limits) {
+        this.nearest = nearest;
+        this.target = nearest.target();
+        this.limits = limits;
+    }
+
+    /** Matches exactly the vectors within the radius. It compares each one that the rest of the query matches. */
+    static Query within(Clause.VectorRange range, Limits limits) {
+        return new SegmentQuery(limits, (segment, _) -> {
+            FloatVectorValues vectors = segment.reader().getFloatVectorValues(range.target().column.name());
+            if (vectors == null) {
+                return null;
+            }
+            KnnVectorValues.DocIndexIterator docs = vectors.iterator();
+            return new SegmentQuery.Hits(
+                    docs, _ -> range.target().distanceTo(vectors.vectorValue(docs.index())) <= (float) range.radius(), _ -> 0);
+        });
+    }
+
+    /** Reads the distance of each document that has a vector within the radius. */
+    static PerDocument.Reader<Double> distances(LeafReader segment, Clause.Target target, double radius) throws IOException {
+        FloatVectorValues vectors = segment.getFloatVectorValues(target.column.name());
+        if (vectors == null) {
+            return _ -> null;
+        }
+        KnnVectorValues.DocIndexIterator docs = vectors.iterator();
+        return doc -> {
+            if ((docs.docID() < doc ? docs.advance(doc) : docs.docID()) != doc) {
+                return null;
+            }
+            float distance = target.distanceTo(vectors.vectorValue(docs.index()));
+            return distance <= (float) radius ? Double.valueOf(distance) : null;
+        };
+    }
+
+    /** Returns the nearest of the documents that match the filter, nearest first. */
+    static List<Neighbor> nearest(IndexSearcher searcher, FieldParser.Nearest nearest, Query filter, Limits limits) throws IOException {
+        IndexReader index = searcher.getIndexReader();
+        if (nearest.count() == 0) {
+            return List.of();
+        }
+        limits.hold((long) Limits.ITEM_BYTES * Math.min(index.maxDoc(), Math.max(nearest.count(), nearest.candidates())));
+        List<FixedBitSet> matches = filter instanceof MatchAllDocsQuery ? null : matches(searcher, filter, limits);
+        VectorSearch search = new VectorSearch(nearest, limits);
+        for (LeafReaderContext segment : index.leaves()) {
+            limits.checkDeadline();
+            if (matches == null) {
+                search.search(segment, segment.reader().getLiveDocs(), segment.reader().numDocs());
+            } else {
+                search.search(segment, matches.get(segment.ord), matches.get(segment.ord).cardinality());
+            }
+        }
+        return search.best.stream().sorted(NEAREST_FIRST).toList();
+    }
+
+    private static List<FixedBitSet> matches(IndexSearcher searcher, Query filter, Limits limits) throws IOException {
+        List<LeafReaderContext> segments = searcher.getIndexReader().leaves();
+        limits.hold(searcher.getIndexReader().maxDoc() / Byte.SIZE);
+        List<FixedBitSet> matches = segments.stream().map(segment -> new FixedBitSet(segment.reader().maxDoc())).toList();
+        new Scan(limits, false, false, (doc, _) -> {
+            int segment = ReaderUtil.subIndex(doc, segments);
+            matches.get(segment).set(doc - segments.get(segment).docBase);
+            return true;
+        }).run(searcher, filter);
+        return matches;
+    }
+
+    /** @param accepted null for all documents */
+    private void search(LeafReaderContext segment, @Nullable Bits accepted, int acceptedCount) throws IOException {
+        FloatVectorValues vectors = segment.reader().getFloatVectorValues(target.column.name());
+        if (vectors == null || acceptedCount == 0) {
+            return;
+        }
+        int candidates = Math.max(nearest.count(), nearest.candidates());
+        int[] found = target.type.algorithm() == FieldType.Vector.Algorithm.HNSW && acceptedCount > (long) VISITS_PER_CANDIDATE * candidates
+                ? searchGraph(segment.reader(), accepted, acceptedCount, candidates)
+                : null;
+        KnnVectorValues.DocIndexIterator docs = vectors.iterator();
+        if (found != null) {
+            for (int doc : found) {
+                docs.advance(doc);
+                offer(segment.docBase + doc, vectors.vectorValue(docs.index()));
+            }
+            return;
+        }
+        for (int doc = docs.nextDoc(); doc != DocIdSetIterator.NO_MORE_DOCS; doc = docs.nextDoc()) {
+            if (accepted == null || accepted.get(doc)) {
+                offer(segment.docBase + doc, vectors.vectorValue(docs.index()));
+            }
+        }
+    }
+
+    /** Returns the documents in ascending order; null if the graph has too few, or costs more than comparing all. */
+    private int @Nullable [] searchGraph(LeafReader segment, @Nullable Bits accepted, int acceptedCount, int candidates) throws IOException {
+        TopKnnCollector collector = new TopKnnCollector(candidates, acceptedCount + 1, KnnSearchStrategy.Hnsw.DEFAULT);
+        segment.searchNearestVectors(target.column.name(), target.vector, collector, AcceptDocs.fromLiveDocs(accepted, segment.maxDoc()));
+        if (collector.earlyTerminated() || collector.numCollected() < nearest.count()) {
+            return null;
+        }
+        return Stream.of(collector.topDocs().scoreDocs).limit(nearest.count()).mapToInt(hit -> hit.doc).sorted().toArray();
+    }
+
+    private void offer(int doc, float[] vector) throws IOException {
+        limits.step();
+        float distance = target.distanceTo(vector);
+        if (best.size() == nearest.count() && distance < best.element().distance) {
+            best.remove();
+        }
+        if (best.size() < nearest.count()) {
+            best.add(new Neighbor(doc, distance));
+        }
+    }
+}
