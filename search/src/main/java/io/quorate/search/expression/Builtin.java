@@ -87,7 +87,8 @@ enum Builtin {
             case MINUTE -> time(first, time -> Times.seconds(time.truncatedTo(ChronoUnit.MINUTES)));
             case HOUR -> time(first, time -> Times.seconds(time.truncatedTo(ChronoUnit.HOURS)));
             case DAY -> time(first, time -> Times.seconds(time.truncatedTo(ChronoUnit.DAYS)));
-            case MONTH -> time(first, time -> Times.seconds(time.withDayOfMonth(1).truncatedTo(ChronoUnit.DAYS)));
+            case MONTH ->
+                time(first, time -> Times.seconds(time.withDayOfMonth(1).truncatedTo(ChronoUnit.DAYS)));
             case YEAR -> time(first, LocalDateTime::getYear);
             case DAYOFWEEK -> time(first, time -> time.getDayOfWeek().getValue() % 7);
             case DAYOFMONTH -> time(first, LocalDateTime::getDayOfMonth);
@@ -120,14 +121,16 @@ enum Builtin {
         for (Value argument : arguments) {
             coordinates.addAll(
                     argument instanceof Value.Text(Bytes point)
-                            ? Strings.split(point, Bytes.utf8(", "), Bytes.EMPTY).items()
+                            ? Strings.split(point, Bytes.utf8(", "), Bytes.EMPTY)
+                                    .items()
                             : List.of(argument));
         }
         double[] degrees = coordinates.stream()
                 .mapToDouble(each -> each.toNumber().orElse(Double.NaN))
                 .toArray();
         return degrees.length == 4
-                ? Math.rint(100 * new GeoPoint(degrees[0], degrees[1]).metersTo(new GeoPoint(degrees[2], degrees[3]))) / 100
+                ? Math.rint(100 * new GeoPoint(degrees[0], degrees[1]).metersTo(new GeoPoint(degrees[2], degrees[3])))
+                        / 100
                 : Double.NaN;
     }
 

@@ -63,7 +63,8 @@ public final class Expression {
                             : binary.operator().apply(left, valueOf(binary.right()));
                 }
                 case Node.Exists exists -> Value.of(exists(exists.operand()));
-                case Node.Case choice -> valueOf(valueOf(choice.condition()).isTrue() ? choice.then() : choice.otherwise());
+                case Node.Case choice ->
+                    valueOf(valueOf(choice.condition()).isTrue() ? choice.then() : choice.otherwise());
                 case Node.Call call -> call(call);
             };
         }
@@ -72,7 +73,8 @@ public final class Expression {
             Value value = row.apply(name);
             if (value == null) {
                 throw new CommandException(
-                        "Could not find the value for a parameter name, consider using EXISTS if applicable for " + name);
+                        "Could not find the value for a parameter name, consider using EXISTS if applicable for "
+                                + name);
             }
             return value;
         }

@@ -126,7 +126,8 @@ final class ExpressionParser {
             case "matched_terms" -> throw CommandException.limit("Function 'matched_terms' is not supported");
             default -> {
                 Builtin function = Builtin.named(name)
-                        .orElseThrow(() -> new CommandException("Unknown function name '" + Strings.encode(symbol) + "'"));
+                        .orElseThrow(
+                                () -> new CommandException("Unknown function name '" + Strings.encode(symbol) + "'"));
                 checkCount(name, function.minArguments, function.maxArguments, arguments.size());
                 yield new Node.Call(function, arguments);
             }

@@ -66,13 +66,15 @@ final class Times {
             return fields.getLong(ChronoField.INSTANT_SECONDS);
         }
         int day = field(fields, ChronoField.DAY_OF_MONTH, field(fields, ChronoField.DAY_OF_YEAR, 1));
-        int hour = field(fields, ChronoField.CLOCK_HOUR_OF_AMPM, 0) % 12 + 12 * field(fields, ChronoField.AMPM_OF_DAY, 0);
-        return seconds(LocalDate.of(field(fields, ChronoField.YEAR, 1900), field(fields, ChronoField.MONTH_OF_YEAR, 1), 1)
-                .plusDays(day - 1L)
-                .atTime(
-                        field(fields, ChronoField.HOUR_OF_DAY, hour),
-                        field(fields, ChronoField.MINUTE_OF_HOUR, 0),
-                        field(fields, ChronoField.SECOND_OF_MINUTE, 0)));
+        int hour =
+                field(fields, ChronoField.CLOCK_HOUR_OF_AMPM, 0) % 12 + 12 * field(fields, ChronoField.AMPM_OF_DAY, 0);
+        return seconds(
+                LocalDate.of(field(fields, ChronoField.YEAR, 1900), field(fields, ChronoField.MONTH_OF_YEAR, 1), 1)
+                        .plusDays(day - 1L)
+                        .atTime(
+                                field(fields, ChronoField.HOUR_OF_DAY, hour),
+                                field(fields, ChronoField.MINUTE_OF_HOUR, 0),
+                                field(fields, ChronoField.SECOND_OF_MINUTE, 0)));
     }
 
     private static int field(TemporalAccessor fields, ChronoField field, int fallback) {

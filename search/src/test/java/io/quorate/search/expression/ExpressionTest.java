@@ -23,10 +23,7 @@ class ExpressionTest {
             Bytes.utf8("large"), new Value.Text(Bytes.utf8("a".repeat(1 << 20))));
 
     @ParameterizedTest
-    @CsvSource(
-            delimiterString = " => ",
-            quoteCharacter = '`',
-            textBlock = """
+    @CsvSource(delimiterString = " => ", quoteCharacter = '`', textBlock = """
             1 + 2 * 3 => 7
             10 - 4 - 3 => 3
             2 ^ 3 ^ 2 => 512
@@ -96,10 +93,7 @@ class ExpressionTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiterString = " => ",
-            quoteCharacter = '`',
-            textBlock = """
+    @CsvSource(delimiterString = " => ", quoteCharacter = '`', textBlock = """
             1 + => Syntax error at offset 3
             1 2 => Syntax error at offset 2 near '2'
             'open => Syntax error
@@ -157,9 +151,10 @@ class ExpressionTest {
 
     private static String randomExpression(Random random, int depth) {
         if (depth == 0) {
-            String[] leaves = ("0 1 -1 -3 0.5 1e16 -1e16 1e308 -inf 2147483648 -2147483649 5e-324 NULL @n @s @nothing @missing"
-                            + " '' '1,2' '%s%' '99999999999999999999' '2024-02-31' '%F' '%s%Y%e%z'")
-                    .split(" ", -1);
+            String[] leaves =
+                    ("0 1 -1 -3 0.5 1e16 -1e16 1e308 -inf 2147483648 -2147483649 5e-324 NULL @n @s @nothing @missing"
+                                    + " '' '1,2' '%s%' '99999999999999999999' '2024-02-31' '%F' '%s%Y%e%z'")
+                            .split(" ", -1);
             return random.nextInt(6) == 0
                     ? "'%" + (char) random.nextInt('A', 'z') + "%" + (char) random.nextInt('A', 'z') + "'"
                     : leaves[random.nextInt(leaves.length)];
