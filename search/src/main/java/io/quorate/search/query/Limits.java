@@ -10,7 +10,7 @@ final class Limits {
 
     /** Carries an error through Lucene, whose callbacks may throw only an {@link IOException}. */
     static final class Aborted extends IOException {
-        private final CommandException reason;
+        final CommandException reason;
 
         Aborted(CommandException reason) {
             this.reason = reason;

@@ -106,6 +106,15 @@ public final class Matches {
         Limits.run(() -> scan(needsScores, false, (doc, score) -> visitor.visit(match(doc, score))));
     }
 
+    /** Fails if the deadline of the corpus or the {@code TIMEOUT} has passed. */
+    public void checkDeadline() throws CommandException {
+        try {
+            limits.checkDeadline();
+        } catch (Limits.Aborted aborted) {
+            throw aborted.reason;
+        }
+    }
+
     /** Whether matches can differ in their scores. */
     boolean isRanked() {
         return (compiler.isRanked() && scoring != Scoring.DOCSCORE) || layout.definition().scoreField().isPresent();
