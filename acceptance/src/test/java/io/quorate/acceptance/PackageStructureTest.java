@@ -33,7 +33,7 @@ class PackageStructureTest {
                     "pacing access cluster log collection redis backup transaction message scan activity wire port"
                             + " watch controller.state controller.backup controller.liveness controller.leadership"
                             + " controller.placement controller.output controller replica.rules replica.table"
-                            + " replica.context replica.response replica.state replica.resource replica.lock replica.limit"
+                            + " replica.context replica.response replica.state replica.resource replica.index replica.lock replica.limit"
                             + " replica.evaluation replica.follow replica.catchup replica.lease replica.quorum"
                             + " replica.poll replica.copy replica.entry replica.lead.pipeline replica.lead.read"
                             + " replica.lead.redis replica.lead replica worker.gateway worker worker.health"),

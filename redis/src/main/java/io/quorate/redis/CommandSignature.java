@@ -52,7 +52,7 @@ record CommandSignature(CommandSpec<?> spec) implements CommandEngine.Signature 
                                                 .isPresent())
                         ? Reads.VALUES
                         : Reads.VERSIONS;
-            case "SORT", "SORT_RO", "EVALSHA", "EVALSHA_RO" -> Reads.UNDECLARED_KEYS;
+            case "SORT", "SORT_RO", "EVALSHA", "EVALSHA_RO", "FT.DROP", "FT.DROPINDEX" -> Reads.UNDECLARED_KEYS;
             default -> Reads.VALUES;
         };
     }

@@ -25,6 +25,7 @@ import io.quorate.redis.key.ListingCalls;
 import io.quorate.redis.key.ObjectCommands;
 import io.quorate.redis.rdb.DumpCommands;
 import io.quorate.redis.rdb.Payload;
+import io.quorate.redis.search.IndexCommands;
 import io.quorate.redis.stream.StreamCommands;
 import io.quorate.redis.string.AssignmentCommands;
 import io.quorate.redis.string.BitmapCommands;
@@ -56,6 +57,7 @@ public final class LeaderCommands implements CommandEngine {
                     GeoCommands.all(),
                     HyperLogLogCommands.all(),
                     JsonCommands.all(),
+ IndexCommands.all(),
                     SortCommand.all(),
                     KeyCommands.all(),
                     CopyCommands.all(),

@@ -60,8 +60,8 @@ final class ScriptOnlyCommands {
         for (Reply.Bulk key : ListingCalls.allKeys(keyspace)) {
             keyspace.delete(key.bytes());
         }
-        for (Bytes pending : List.of(ReservedKeys.LEASES, ReservedKeys.ELEMENTS)) {
-            keyspace.delete(pending);
+        for (Bytes reserved : List.of(ReservedKeys.LEASES, ReservedKeys.ELEMENTS, ReservedKeys.INDEXES)) {
+            keyspace.delete(reserved);
         }
         return Reply.OK;
     }

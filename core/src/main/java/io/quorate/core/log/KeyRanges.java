@@ -2,6 +2,7 @@ package io.quorate.core.log;
 
 import io.quorate.api.Bytes;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,32 @@ public record KeyRanges(List<Bytes> bounds) {
                 throw new IllegalArgumentException("the bounds of key ranges must ascend");
             }
         }
+    }
+
+    /** Returns the keys that have one of these prefixes. */
+    public static KeyRanges withPrefixes(Collection<Bytes> prefixes) {
+        List<Bytes> bounds = new ArrayList<>();
+        for (Bytes prefix : new TreeSet<>(prefixes)) {
+            int order = bounds.isEmpty() ? 1 : prefix.compareTo(bounds.getLast());
+            if (order < 0) {
+                continue;
+            } else if (order == 0) {
+                bounds.removeLast();
+            } else {
+                bounds.add(prefix);
+            }
+            int length = prefix.length();
+            while (length > 0 && prefix.at(length - 1) == -1) {
+                length--;
+            }
+            if (length == 0) {
+                break;
+            }
+            byte[] end = prefix.view(0, length).toArray();
+            end[length - 1]++;
+            bounds.add(Bytes.wrap(end));
+        }
+        return new KeyRanges(bounds);
     }
 
     public boolean isEmpty() {

@@ -109,6 +109,9 @@ public final class Databases {
         if (ReservedKeys.holdsDeliveries(database, key)) {
             throw CommandException.limit("ERR the key is reserved for redelivery");
         }
+        if (ReservedKeys.holdsIndexes(database, key)) {
+            throw CommandException.limit("ERR the key is reserved for search indexes");
+        }
         if (database == 0 && key.equals(ReservedKeys.FUNCTIONS)) {
             throw CommandException.limit("ERR the key is reserved for functions");
         }

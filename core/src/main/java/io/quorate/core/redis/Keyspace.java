@@ -118,7 +118,16 @@ public final class Keyspace {
 
     /** Runs a client's command, for which the {@link ReservedKeys} cannot exist either. */
     public Reply forClient(Arguments arguments, LeaderCommand command) throws CommandException {
-        hidesReservedKeys = true;
+        return run(arguments, command, true);
+    }
+
+    /** Runs a command that maintains one of those keys. */
+    public Reply withReservedKeys(Arguments arguments, LeaderCommand command) throws CommandException {
+        return run(arguments, command, false);
+    }
+
+    private Reply run(Arguments arguments, LeaderCommand command, boolean hides) throws CommandException {
+        hidesReservedKeys = hides;
         try {
             return command.run(arguments, this);
         } finally {

@@ -20,6 +20,9 @@ public final class ReservedKeys {
 
     public static final Bytes ELEMENTS = Bytes.utf8(".quorate-delivery-values");
 
+    /** The definitions of the search indexes of a database other than 0 (ADR 125). A flush deletes it. */
+    public static final Bytes INDEXES = Bytes.utf8(".quorate-search-indexes");
+
     /** Begins the keys with the progress of a migration (ADR 67). That is a Redis client, so these can be named. */
     private static final Bytes MIGRATION = Bytes.utf8(".quorate-migration");
 
@@ -40,7 +43,7 @@ public final class ReservedKeys {
         if (endsWith(storedKey, POSITIONS) || endsWith(storedKey, STALE)) {
             return Databases.clientKey(Databases.of(storedKey), storedKey).startsWith(MIGRATION);
         }
-        return storedKey.equals(FUNCTIONS) || holdsDeliveries(0, storedKey);
+        return storedKey.equals(FUNCTIONS) || holdsDeliveries(0, storedKey) || holdsIndexes(0, storedKey);
     }
 
     /** Whether a client's key is one with pending deliveries. Database 0 reaches those of the others by their prefix. */
@@ -50,6 +53,14 @@ public final class ReservedKeys {
         }
         return (endsWith(key, LEASES) || endsWith(key, ELEMENTS))
                 && Databases.prefix(Databases.of(key)).length() == key.length() - LEASES.length();
+    }
+
+    /** Like {@link #holdsDeliveries}, for the definitions of indexes. */
+    public static boolean holdsIndexes(int database, Bytes key) {
+        if (database > 0) {
+            return key.equals(INDEXES);
+        }
+        return endsWith(key, INDEXES) && Databases.prefix(Databases.of(key)).length() == key.length() - INDEXES.length();
     }
 
     private static boolean endsWith(Bytes key, Bytes suffix) {

@@ -7,12 +7,14 @@ import io.quorate.core.message.DirectiveReply;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.message.Replication;
 import io.quorate.core.replica.context.Effect;
+import io.quorate.core.replica.context.LongTask;
 import io.quorate.core.replica.context.WorkerContext;
 import io.quorate.core.replica.follow.ConsistencyCheck;
 import io.quorate.core.replica.follow.CorruptionRepair;
 import io.quorate.core.replica.follow.Fencing;
 import io.quorate.core.replica.follow.Follower;
 import io.quorate.core.replica.follow.SnapshotReceiver;
+import io.quorate.core.replica.index.ReplicaIndexes;
 import io.quorate.core.replica.lead.Leader;
 import io.quorate.core.replica.resource.WorkerResources;
 import io.quorate.core.replica.response.Responder;
@@ -38,6 +40,7 @@ public final class ReplicaRoles implements Replica.Role {
     private final ConsistencyCheck consistencyCheck;
     private final SnapshotReceiver receiver;
     private final CorruptionRepair corruptionRepair;
+    private final ReplicaIndexes indexes;
     private @Nullable Leader leader;
     private long storedBytes;
 
@@ -51,6 +54,7 @@ public final class ReplicaRoles implements Replica.Role {
         this.consistencyCheck = new ConsistencyCheck(replica, context, follower);
         this.receiver = new SnapshotReceiver(replica, context, follower, consistencyCheck, fencing);
         this.corruptionRepair = new CorruptionRepair(replica, context, follower, receiver);
+        this.indexes = new ReplicaIndexes(replica, context, worker.backpressure());
         replica.committed(context.rules.committedAtStart(
                 recovered.commitIndex(), replica.log().last().index()));
     }
@@ -77,6 +81,10 @@ public final class ReplicaRoles implements Replica.Role {
 
     public CorruptionRepair corruptionRepair() {
         return corruptionRepair;
+    }
+
+    public ReplicaIndexes indexes() {
+        return indexes;
     }
 
     public Optional<Leader> leader() {
@@ -123,7 +131,7 @@ public final class ReplicaRoles implements Replica.Role {
                 && follower.leader().isEmpty()
                 && !replica.isInstalling();
         if (accepted) {
-            leader = new Leader(replica, worker, directive);
+            leader = new Leader(replica, worker, indexes, directive);
             leader.start();
             context.reports.changed(partition);
         }
@@ -153,6 +161,7 @@ public final class ReplicaRoles implements Replica.Role {
         follower.termRaised();
         fencing.termRaised();
         receiver.cancel();
+        indexes.close();
         replica.close();
     }
 
@@ -181,7 +190,24 @@ public final class ReplicaRoles implements Replica.Role {
     }
 
     @Override
+    public void replaced() {
+        indexes.compareAll();
+    }
+
+    public void taskEnded(LongTask task) {
+        boolean wasUpdate = indexes.taskEnded(task);
+        if (leader != null && wasUpdate) {
+            leader.searches().updated();
+        } else if (leader != null) {
+            leader.taskEnded(task);
+        } else {
+            indexes.tick();
+        }
+    }
+
+    @Override
     public void applied(Entry entry) {
+        indexes.applied(entry);
         if (leader != null) {
             leader.applied(entry);
         } else if (context.isRegistered() && !replica.isCorrupted()) {

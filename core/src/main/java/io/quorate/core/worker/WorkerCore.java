@@ -21,11 +21,13 @@ import io.quorate.core.redis.BlockingCommand;
 import io.quorate.core.redis.CommandEngine;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisEnvironment;
+import io.quorate.core.redis.SearchEngine;
 import io.quorate.core.replica.ReplicaRoles;
 import io.quorate.core.replica.Replicas;
 import io.quorate.core.replica.context.Effect;
 import io.quorate.core.replica.context.LongTask;
 import io.quorate.core.replica.context.MutableContext;
+import io.quorate.core.replica.index.ReplicaIndexes;
 import io.quorate.core.replica.lead.Leader;
 import io.quorate.core.replica.resource.DiskSpace;
 import io.quorate.core.replica.resource.WorkerResources;
@@ -116,6 +118,16 @@ public final class WorkerCore {
     /** Supplies what the leaders need for Redis commands. */
     public void attach(RedisEnvironment environment) {
         context.attach(environment);
+    }
+
+    /** Lets the replicas keep search indexes. Call it before any input. */
+    public void attach(SearchEngine engine) {
+        context.attach(engine);
+        for (ReplicaRoles roles : replicas.all()) {
+            if (engine.hadIndexes(roles.partition) || roles.indexes().isActive()) {
+                roles.indexes().compareAll();
+            }
+        }
     }
 
     public void attachClients(Withdrawals withdrawals) {
@@ -363,7 +375,7 @@ public final class WorkerCore {
     /** The task of an {@link Effect.RunTask} ended. */
     public void taskEnded(int partition, LongTask task, Now now) {
         context.at(now);
-        replicas.leader(partition).ifPresent(leader -> leader.taskEnded(task));
+        replicas.find(partition).ifPresent(replica -> replica.taskEnded(task));
     }
 
     /** Starts a checkpoint unless one is running. */
@@ -417,6 +429,7 @@ public final class WorkerCore {
         }
         for (ReplicaRoles replica : replicas.all()) {
             replica.leader().ifPresent(Leader::tick);
+            replica.indexes().tick();
             replica.fencing().poll();
             replica.corruptionRepair().poll();
         }
@@ -477,6 +490,11 @@ public final class WorkerCore {
                 .flatMap(replica -> replica.leader().stream())
                 .map(Leader::transactions)
                 .reduce(resources.transactions().totals(), TransactionCounts.Totals::plus);
+    }
+
+    public ReplicaIndexes.Lag indexLag(Now now) {
+        context.at(now);
+        return replicas.all().stream().map(replica -> replica.indexes().lag()).reduce(ReplicaIndexes.Lag.NONE, ReplicaIndexes.Lag::plus);
     }
 
     public List<PartitionReport.Role> roles() {

@@ -315,6 +315,7 @@ final class ScenarioWorker {
             case Effect.Load load -> load(load);
             case Effect.Scan scan -> scan(scan);
             case Effect.Count count -> count(count);
+            case Effect.RunQuery _ -> throw new IllegalStateException("the worker has no search engine");
             case Effect.ReportNow _ -> {}
             case Effect.StoreWork work -> {
                 try {

@@ -52,7 +52,7 @@ public record StoredHash(StoredCollection stored, long nowMillis) {
     }
 
     /** Reads the fields at positions of the dictionary that have not expired; see {@link Tree#read}. */
-    void read(long from, long to, BiConsumer<Bytes, Bytes> reader) {
+    public void read(long from, long to, BiConsumer<Bytes, Bytes> reader) {
         if (!hasExpired()) {
             stored.dictionary().read(from, to, reader);
             return;

@@ -26,6 +26,7 @@ public enum CommandFamily {
     GEO,
     HYPERLOGLOG,
     JSON,
+    SEARCH,
     /** Commands that are unknown or not supported. */
     OTHER;
 

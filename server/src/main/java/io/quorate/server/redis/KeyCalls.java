@@ -148,8 +148,11 @@ final class KeyCalls {
         if (spec.family() == CommandFamily.PUBSUB) {
             return Call.Kind.PUBLISH;
         }
-        if (before == Call.Kind.READ && spec.mayWrite()) {
+        if (!before.writes() && before != Call.Kind.WATCH && spec.mayWrite()) {
             return Call.Kind.WRITE;
+        }
+        if (before == Call.Kind.READ && spec.family() == CommandFamily.SEARCH) {
+            return Call.Kind.SEARCH;
         }
         return spec.name().equals("WATCH") ? Call.Kind.WATCH : before;
     }

@@ -523,6 +523,7 @@ public final class SimulatedWorker implements SimulatedLogWriter.Host {
             case Effect.Load load -> store.load(load);
             case Effect.Scan scan -> store.scan(scan);
             case Effect.Count count -> store.count(count);
+            case Effect.RunQuery _ -> throw new IllegalStateException("the worker has no search engine");
             case Effect.ReportNow _ -> heartbeats.sendSoon();
             case Effect.StoreWork work -> store.submit(work);
             case Effect.SyncStore sync -> store.sync(sync);

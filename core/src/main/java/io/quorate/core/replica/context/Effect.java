@@ -105,6 +105,9 @@ public sealed interface Effect {
     /** Cancel the task if it still runs, and release the memory that it has reserved. */
     record ReleaseTask(int partition, LongTask task) implements StoreWork {}
 
+    /** Run the task on the snapshot that an ended one keeps, then call {@code WorkerCore.taskEnded}. It needs no release. */
+    record RunQuery(int partition, LongTask snapshot, LongTask task) implements Effect {}
+
     /** Sync everything that was written to the store, then call {@code WorkerCore.storeSynced}. */
     record SyncStore(long checkpoint) implements Effect {}
 

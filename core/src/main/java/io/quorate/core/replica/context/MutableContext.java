@@ -7,6 +7,7 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.pacing.Pressure;
 import io.quorate.core.redis.CommandEngine;
 import io.quorate.core.redis.RedisEnvironment;
+import io.quorate.core.redis.SearchEngine;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.rules.WorkerSettings;
 import java.util.ArrayList;
@@ -46,6 +47,10 @@ public final class MutableContext extends WorkerContext {
 
     public void attach(RedisEnvironment environment) {
         redis = environment;
+    }
+
+    public void attach(SearchEngine engine) {
+        search = Optional.of(engine);
     }
 
     public void pressure(Pressure current) {

@@ -10,6 +10,7 @@ import io.quorate.core.cluster.SteadyClock;
 import io.quorate.core.pacing.Pressure;
 import io.quorate.core.redis.CommandEngine;
 import io.quorate.core.redis.RedisEnvironment;
+import io.quorate.core.redis.SearchEngine;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.rules.WorkerSettings;
 import java.util.ArrayList;
@@ -43,6 +44,7 @@ public abstract sealed class WorkerContext permits MutableContext {
     int level = FeatureLevel.FIRST;
     Optional<Partitioning> partitioning = Optional.empty();
     RedisEnvironment redis = RedisEnvironment.NONE;
+    Optional<SearchEngine> search = Optional.empty();
     boolean isRegistered;
     Pressure pressure = Pressure.LIGHT;
 
@@ -89,6 +91,10 @@ public abstract sealed class WorkerContext permits MutableContext {
 
     public RedisEnvironment redis() {
         return redis;
+    }
+
+    public Optional<SearchEngine> search() {
+        return search;
     }
 
     /**

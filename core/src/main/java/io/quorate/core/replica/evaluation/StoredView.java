@@ -17,7 +17,6 @@ import io.quorate.core.redis.PartitionView;
 import io.quorate.core.replica.context.LongTask;
 import io.quorate.core.replica.lock.Footprint;
 import io.quorate.core.replica.state.Removals;
-import io.quorate.core.replica.table.Lookup;
 import io.quorate.core.replica.table.MemoryRange;
 import io.quorate.core.replica.table.ScannedPage;
 import java.util.ArrayList;
@@ -67,11 +66,7 @@ final class StoredView implements PartitionView {
     }
 
     private Optional<Record> read(Space space, Bytes key) {
-        return switch (unflushed.lookup(space, key)) {
-            case Lookup.Found(Record record) -> Optional.of(record);
-            case Lookup.Absent _ -> Optional.empty();
-            case Lookup.NotInMemory _ -> store.read(space, key);
-        };
+        return unflushed.read(space, key, store::read);
     }
 
     @Override

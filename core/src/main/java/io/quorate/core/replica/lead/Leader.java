@@ -18,12 +18,14 @@ import io.quorate.core.replica.context.LeaderComponent;
 import io.quorate.core.replica.context.LongTask;
 import io.quorate.core.replica.context.WorkerContext;
 import io.quorate.core.replica.evaluation.AtomicLimit;
+import io.quorate.core.replica.index.ReplicaIndexes;
 import io.quorate.core.replica.lead.pipeline.LeaderContext;
 import io.quorate.core.replica.lead.pipeline.ReadOnlyDatabases;
 import io.quorate.core.replica.lead.pipeline.RequestView;
 import io.quorate.core.replica.lead.pipeline.WriteLimits;
 import io.quorate.core.replica.lead.read.Readers;
 import io.quorate.core.replica.lead.redis.CopyRequests;
+import io.quorate.core.replica.lead.redis.Searches;
 import io.quorate.core.replica.limit.SizeLimits;
 import io.quorate.core.replica.lock.LongLocks;
 import io.quorate.core.replica.quorum.BarrierQueue;
@@ -65,13 +67,14 @@ public final class Leader {
     private final SizeLimits sizes;
     private final ReadOnlyDatabases readOnly;
     private final CopyRequests copies;
+    private final Searches searches;
     private final long barrier;
     private boolean established;
 
     /** Whether the leader is established, and knows which keys are locked. */
     private boolean isServing;
 
-    public Leader(Replica replica, WorkerResources worker, Directive.Lead directive) {
+    public Leader(Replica replica, WorkerResources worker, ReplicaIndexes indexes, Directive.Lead directive) {
         this.replica = replica;
         this.context = worker.context();
         this.load = worker.load();
@@ -83,6 +86,7 @@ public final class Leader {
         WriteLimits limits = new WriteLimits(pipeline, quorum, worker.backpressure(), sizes);
         this.readOnly = limits.readOnly;
         this.copies = new CopyRequests(pipeline, worker.memory(), readOnly);
+        this.searches = new Searches(pipeline, indexes);
         this.transactions = new Transactions(pipeline, limits, worker.transactions(), worker.horizons());
         this.readers = Readers.of(pipeline, worker.memory(), barrier);
         this.writers = Writers.of(
@@ -92,7 +96,8 @@ public final class Leader {
                 worker.redis(),
                 transactions.coordinator,
                 readers.watches(),
-                copies);
+                copies,
+                searches);
         this.backupStream = new BackupStream(replica, context, quorum.lease, writers.staged());
         this.barrierQueue = new BarrierQueue(replica, context);
         this.components = Stream.of(
@@ -101,7 +106,7 @@ public final class Leader {
                         transactions.components(),
                         writers.components(),
                         readers.components(),
-                        List.<LeaderComponent>of(barrierQueue, sizes, readOnly, copies.snapshots, copies.changes))
+                        List.<LeaderComponent>of(barrierQueue, sizes, readOnly, copies.snapshots, copies.changes, searches))
                 .flatMap(List::stream)
                 .toList();
         quorum.updateLearners(directive.learners());
@@ -132,6 +137,10 @@ public final class Leader {
 
     public LongLocks longLocks() {
         return pipeline.longLocks();
+    }
+
+    public Searches searches() {
+        return searches;
     }
 
     public BackupStream backupStream() {
@@ -211,6 +220,7 @@ public final class Leader {
     public void taskEnded(LongTask task) {
         writers.longRequests().taskEnded(task);
         copies.snapshots.taskEnded(task);
+        searches.taskEnded(task);
     }
 
     /** Appends an entry at which the replicas compare their states. */
@@ -222,6 +232,7 @@ public final class Leader {
     public void flush() {
         pipeline.locks().serve();
         writers.waiters().serve();
+        searches.advance();
         transactions.coordinator.flush();
         pipeline.openEntry().close();
         quorum.replicate();
@@ -268,6 +279,7 @@ public final class Leader {
         sizes.applied(entry);
         copies.snapshots.applied(entry);
         copies.changes.applied(entry);
+        searches.applied(entry);
         backupStream.emitApplied();
     }
 

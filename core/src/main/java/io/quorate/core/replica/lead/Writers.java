@@ -10,6 +10,7 @@ import io.quorate.core.replica.lead.redis.CopyRequests;
 import io.quorate.core.replica.lead.redis.LongRequests;
 import io.quorate.core.replica.lead.redis.NotificationSetting;
 import io.quorate.core.replica.lead.redis.RedisAdmission;
+import io.quorate.core.replica.lead.redis.Searches;
 import io.quorate.core.replica.lead.redis.StagedWrites;
 import io.quorate.core.replica.lead.redis.Waiters;
 import io.quorate.core.replica.poll.Watches;
@@ -43,11 +44,12 @@ record Writers(
             RedisRuntime runtime,
             Coordinator coordinator,
             Watches watches,
-            CopyRequests copies) {
+            CopyRequests copies,
+ Searches searches) {
         NotificationSetting notifications = new NotificationSetting(leader);
         StagedWrites staged = new StagedWrites(leader, limits, watches);
         LongRequests longRequests = new LongRequests(leader, staged, limits);
-        var redis = new RedisAdmission(leader, runtime, limits, notifications, longRequests, copies, coordinator);
+        var redis = new RedisAdmission(leader, runtime, limits, notifications, longRequests, copies, searches, coordinator);
         return new Writers(
                 new WriteEvaluator(leader, limits, responder),
                 redis,

@@ -31,6 +31,9 @@ public final class Replica {
         void trimLog();
 
         boolean leads();
+
+        /** A snapshot has replaced the applied state. */
+        void replaced();
     }
 
     /** Watches read a leader's latest entries. Those of a follower would keep whole messages in memory. */
@@ -130,6 +133,10 @@ public final class Replica {
 
     public Responder responder() {
         return responder;
+    }
+
+    public boolean leads() {
+        return role.leads();
     }
 
     public long term() {
@@ -295,6 +302,7 @@ public final class Replica {
             log.reset(meta.applied());
         }
         orphans.skippedThrough(meta.applied().index());
+        role.replaced();
         committed(meta.applied().index());
         context.reports.changed(partition);
     }

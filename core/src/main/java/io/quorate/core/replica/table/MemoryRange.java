@@ -2,6 +2,7 @@ package io.quorate.core.replica.table;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
+import io.quorate.api.Record;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +81,15 @@ public final class MemoryRange {
     /** Whether the store alone has the state. */
     public boolean isEmpty() {
         return !hidesStore && memTables.stream().allMatch(MemTable::isEmpty);
+    }
+
+    /** Reads a key or a page from the memtables, or else from the store. The range must cover it. */
+    public Optional<Record> read(Space space, Bytes key, BiFunction<Space, Bytes, Optional<Record>> store) {
+        return switch (lookup(space, key)) {
+            case Lookup.Found(Record record) -> Optional.of(record);
+            case Lookup.Absent _ -> Optional.empty();
+            case Lookup.NotInMemory _ -> store.apply(space, key);
+        };
     }
 
     /** Looks up a key or a page. The range must cover it. */

@@ -13,6 +13,7 @@ import io.quorate.redis.command.AclCategories;
 import io.quorate.redis.command.CommandFamily;
 import io.quorate.redis.command.CommandSpec;
 import io.quorate.redis.json.JsonCommands;
+import io.quorate.redis.search.IndexCommands;
 import io.quorate.server.redis.client.Preparation;
 import io.quorate.server.redis.client.Prepared;
 import java.util.ArrayList;
@@ -92,7 +93,7 @@ public final class CatalogCommands {
             case "PATTERN" -> spec -> pattern.matches(Bytes.utf8(lower(spec)));
             case "ACLCAT" -> spec -> categories(spec).contains(wanted);
             case "MODULE" ->
-                spec -> spec.family() == CommandFamily.JSON && wanted.equalsIgnoreCase(JsonCommands.MODULE);
+                spec -> (spec.family() == CommandFamily.JSON && wanted.equalsIgnoreCase(JsonCommands.MODULE)) || (spec.family() == CommandFamily.SEARCH && wanted.equalsIgnoreCase(IndexCommands.MODULE));
             default -> throw Errors.syntax();
         };
     }

@@ -6,6 +6,7 @@ import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.redis.LeaderCommands;
+import io.quorate.redis.command.CommandFamily;
 import io.quorate.redis.command.CommandIndex;
 import io.quorate.redis.command.CommandSpec;
 import io.quorate.redis.key.CopyCommands;
@@ -66,7 +67,7 @@ public final class CommandTable {
             return (arguments, client) -> ServerCommands.memoryReport(arguments, client)
                     .orElseGet(() -> new Prepared.Keyed(spec, arguments, Optional.empty()));
         }
-        if (spec.hasKeys() || spec.mayWrite()) {
+        if (spec.hasKeys() || spec.mayWrite() || spec.family() == CommandFamily.SEARCH) {
             return new Preparation.None(spec);
         }
         return (arguments, client) -> {

@@ -11,7 +11,6 @@ import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.redis.KeylessCommands;
-import io.quorate.redis.json.JsonCommands;
 import io.quorate.server.redis.client.ClientRegistry;
 import io.quorate.server.redis.client.ClientState;
 import io.quorate.server.redis.client.Prepared;
@@ -358,8 +357,8 @@ final class InfoCommand {
     private void cluster(RedisSettings settings, ClusterMap map, WorkerStatus status) {
         section(
                 "Modules",
-                () -> "module:name=%s,ver=%s,api=1,filters=0,usedby=[],using=[],options=[]\n"
-                        .formatted(JsonCommands.MODULE, JsonCommands.MODULE_VERSION));
+                () -> ServerCommands.BUILT_IN.stream().map(module -> "module:name=%s,ver=%s,api=1,filters=0,usedby=[],using=[],options=[]\n"
+                        .formatted(module.getKey(), module.getValue())).collect(Collectors.joining()));
         section("Cluster", () -> "cluster_enabled:" + (settings.mode() == ServerMode.CLUSTER ? 1 : 0) + "\n");
         section("Quorate", () -> """
             partitions:%d

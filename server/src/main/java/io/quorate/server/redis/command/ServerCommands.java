@@ -8,6 +8,7 @@ import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
 import io.quorate.redis.command.CommandSpec;
 import io.quorate.redis.json.JsonCommands;
+import io.quorate.redis.search.IndexCommands;
 import io.quorate.server.heap.ClientMemory;
 import io.quorate.server.redis.client.ClientState;
 import io.quorate.server.redis.client.Preparation;
@@ -18,6 +19,7 @@ import io.quorate.server.redis.pubsub.Monitors;
 import io.quorate.server.redis.pubsub.Subscriptions;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -36,12 +38,13 @@ final class ServerCommands {
     /** They make no difference: a shutdown is always graceful, and has nothing to save. */
     private static final Set<String> SHUTDOWN_OPTIONS = Set.of("NOSAVE", "SAVE", "NOW", "FORCE", "SAFE");
 
-    static final Reply MODULES = Reply.array(Reply.map(
-            "name ver path args",
-            Reply.bulk(JsonCommands.MODULE),
-            new Reply.Int(JsonCommands.MODULE_VERSION),
-            Reply.bulk(""),
-            Reply.array()));
+    /** The modules of Redis whose commands are built in, with their versions. */
+    static final List<Map.Entry<String, Integer>> BUILT_IN = List.of(
+            Map.entry(JsonCommands.MODULE, JsonCommands.MODULE_VERSION),
+            Map.entry(IndexCommands.MODULE, IndexCommands.MODULE_VERSION));
+
+    static final Reply MODULES = Reply.array(BUILT_IN, module -> Reply.map(
+            "name ver path args", Reply.bulk(module.getKey()), new Reply.Int(module.getValue()), Reply.bulk(""), Reply.array()));
 
     private ServerCommands() {}
 

@@ -62,6 +62,7 @@ abstract class BatchPart extends RedisBatchMerger.Part implements WorkerService.
         long bytes = 0;
         long commandBytes = 0;
         boolean watches = false;
+        boolean searches = false;
         for (Call call = first();
                 call != null && (started == 0 || (mayJoin(call) && !order.mustWait(call)));
                 call = call.next) {
@@ -72,6 +73,7 @@ abstract class BatchPart extends RedisBatchMerger.Part implements WorkerService.
             writes |= call.mode.kind().writes();
             // A leader that has a script neither receives nor compiles its source again.
             units = SendWindow.units(started, commandBytes);
+            searches |= call.mode.kind() == Call.Kind.SEARCH;
             watches |= call.mode.kind() == Call.Kind.WATCH;
             if ((watches && (call.next == null || !call.next.mayFollowWatch()))
                     || units >= window.limit()
@@ -82,7 +84,7 @@ abstract class BatchPart extends RedisBatchMerger.Part implements WorkerService.
         }
         window.sent(units);
         Call.Mode mode = first().mode;
-        boolean isAlone = mode.spansPartitions()
+        boolean isAlone = mode.spansPartitions() || searches
                 || !scripts.isEmpty()
                 || after.isPresent()
                 || bytes > RedisBatchMerger.MAX_PART_BYTES;

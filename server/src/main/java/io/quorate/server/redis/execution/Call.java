@@ -19,6 +19,8 @@ public final class Call {
         READ,
         /** A read whose reply a later call may need, so only other reads follow it in its request. */
         WATCH,
+        /** A read that may take long, and so shares no request with other connections. */
+        SEARCH,
         /** May change a key, or publish from a script. */
         WRITE,
         /** Publishes a message, and is therefore ordered with the connection's calls to all partitions. */

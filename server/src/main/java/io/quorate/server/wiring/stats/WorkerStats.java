@@ -2,6 +2,8 @@ package io.quorate.server.wiring.stats;
 
 import io.quorate.core.activity.MigrationState;
 import io.quorate.core.activity.TransactionCounts;
+import io.quorate.core.replica.index.ReplicaIndexes;
+import io.quorate.search.LuceneSearch;
 import io.quorate.server.heap.ClientMemory;
 import io.quorate.server.http.watch.WatchMetrics;
 import io.quorate.server.log.LogStats;
@@ -50,7 +52,9 @@ public record WorkerStats(
         Redis redis,
         PubSubMetrics pubSub,
         StoreStats store,
-        TransactionCounts.Totals transactions) {
+        TransactionCounts.Totals transactions,
+ LuceneSearch.Usage indexes,
+ ReplicaIndexes.Lag indexLag) {
     /**
      * The statistics of the Redis server and of the commands that this worker's leaders run.
      *
@@ -98,7 +102,7 @@ public record WorkerStats(
             new Redis(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false, MigrationState.NONE),
             new PubSubMetrics(),
             StoreStats.NONE,
-            TransactionCounts.Totals.NONE);
+            TransactionCounts.Totals.NONE, LuceneSearch.Usage.NONE, ReplicaIndexes.Lag.NONE);
 
     /** Adds the statistics of the client servers and the store. */
     public WorkerStats with(
@@ -129,6 +133,6 @@ public record WorkerStats(
                 ofRedis,
                 ofPubSub,
                 ofStore,
-                transactions);
+                transactions, indexes, indexLag);
     }
 }

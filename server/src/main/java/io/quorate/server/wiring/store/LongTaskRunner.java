@@ -13,6 +13,7 @@ import io.quorate.core.port.StoreView;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.RedisEnvironment;
+import io.quorate.core.replica.context.Effect;
 import io.quorate.core.replica.context.LongTask;
 import io.quorate.core.worker.WorkerCore;
 import io.quorate.server.heap.HeapLimits;
@@ -24,6 +25,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -45,6 +47,9 @@ import org.jspecify.annotations.Nullable;
 public final class LongTaskRunner {
 
     private static final int THREADS = 8;
+    /** More than there are cores, so that slow queries leave threads for quick ones. */
+    private static final int QUERY_THREADS = 16;
+
     private static final long WAIT_SECONDS = 10;
 
     /** The channels whose subscriber counts one task remembers. */
@@ -57,6 +62,7 @@ public final class LongTaskRunner {
     private final StoreExecutor.Core core;
     private final long maxWork;
     private final ExecutorService threads;
+    private final ExecutorService queryThreads;
     private final Map<LongTask, Run> runs = new ConcurrentHashMap<>();
     private final LongAdder started = new LongAdder();
     private volatile RedisEnvironment onLoop = RedisEnvironment.NONE;
@@ -66,6 +72,7 @@ public final class LongTaskRunner {
         this.core = core;
         this.maxWork = maxWork;
         this.threads = Executors.newFixedThreadPool(THREADS, BackgroundThreads.named(name + "-long"));
+        this.queryThreads = Executors.newFixedThreadPool(QUERY_THREADS, BackgroundThreads.named(name + "-search"));
     }
 
     public void attach(WorkerRedisEnvironment environment) {
@@ -113,6 +120,30 @@ public final class LongTaskRunner {
         });
     }
 
+    /** Runs a task on the snapshot that another one keeps. Called on the event loop. */
+    public void query(Effect.RunQuery query, Consumer<CorruptionException> onCorruption) {
+        Run owner = Objects.requireNonNull(runs.get(query.snapshot()));
+        queryThreads.execute(() -> {
+            Run run = new Run(owner.view) {
+                @Override
+                public boolean isCancelled() {
+                    return owner.isCancelled;
+                }
+            };
+            try {
+                query.task().run(run);
+            } catch (CorruptionException corruption) {
+                onCorruption.accept(corruption);
+            } catch (RuntimeException | Error e) {
+                if (!owner.isCancelled) {
+                    core.failed(e);
+                }
+            }
+            run.releaseMemory();
+            core.post(running -> running.taskEnded(query.partition(), query.task(), Clock.SYSTEM.now()));
+        });
+    }
+
     /** Whether no task has a view of the store. */
     boolean isIdle() {
         return runs.values().stream().allMatch(run -> run.hasEnded);
@@ -125,6 +156,7 @@ public final class LongTaskRunner {
     void close() throws InterruptedException {
         runs.keySet().forEach(this::release);
         threads.shutdownNow();
+        queryThreads.shutdown();
         threads.awaitTermination(WAIT_SECONDS, TimeUnit.SECONDS);
     }
 
@@ -132,7 +164,7 @@ public final class LongTaskRunner {
 
     private record Script(String user, boolean isFunction) {}
 
-    private final class Run implements LongTask.Host, RedisEnvironment {
+    private class Run implements LongTask.Host, RedisEnvironment {
         private final StoreView view;
         private final Map<Channel, Long> subscribers = new HashMap<>();
         private final Set<String> deniedCommands = new HashSet<>();

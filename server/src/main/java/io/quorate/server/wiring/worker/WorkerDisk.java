@@ -7,7 +7,10 @@ import io.quorate.core.cluster.ProcessId;
 import io.quorate.core.port.KeyValueStore;
 import io.quorate.core.replica.state.Recovery;
 import io.quorate.core.wire.LogRecordCodecV1;
+import io.quorate.search.LuceneSearch;
+import io.quorate.server.config.Setting;
 import io.quorate.server.files.Directories;
+import io.quorate.server.heap.HeapLimits;
 import io.quorate.server.log.LogListener;
 import io.quorate.server.log.LogOpener;
 import io.quorate.server.log.LogSettings;
@@ -20,6 +23,7 @@ import io.quorate.server.store.json.JsonStore;
 import io.quorate.server.store.rocksdb.RocksStore;
 import io.quorate.server.store.rocksdb.shared.RocksMemory;
 import io.quorate.server.store.rocksdb.shared.RocksSettings;
+import io.quorate.server.threads.BackgroundThreads;
 import io.quorate.server.wiring.DataDirectory;
 import io.quorate.server.wiring.StartupException;
 import java.io.IOException;
@@ -54,6 +58,7 @@ public final class WorkerDisk {
     private final DataDirectory directory;
     private final IdentityFile identityFile;
     private final KeyValueStore store;
+    private final LuceneSearch search;
     private final SharedLog log;
     private final Recovery recovery;
     private final long lastSequence;
@@ -65,7 +70,12 @@ public final class WorkerDisk {
             Identity identity,
             KeyValueStore store,
             RecoveredLog.Clean log,
-            Recovery recovery) {
+            Recovery recovery,
+            WorkerOptions options) {
+        this.search = new LuceneSearch(
+                directory.internal("search"),
+                new LuceneSearch.Settings(HeapLimits.MAX_ARGUMENT_BYTES, options.settings().bytes(Setting.DISK_RESERVE)),
+                BackgroundThreads.named(identity.worker() + "-index"));
         this.directory = directory;
         this.identityFile = identityFile;
         this.identity = identity;
@@ -156,7 +166,7 @@ public final class WorkerDisk {
                 listener);
         return switch (opened) {
             case RecoveredLog.Clean clean ->
-                Optional.of(new WorkerDisk(directory, file, identity, store, clean, recovery));
+                Optional.of(new WorkerDisk(directory, file, identity, store, clean, recovery, options));
             case RecoveredLog.UnsupportedVersion unsupported -> {
                 store.close();
                 throw new StartupException(unsupported.reason());
@@ -266,6 +276,10 @@ public final class WorkerDisk {
 
     KeyValueStore store() {
         return store;
+    }
+
+    LuceneSearch search() {
+        return search;
     }
 
     SharedLog log() {

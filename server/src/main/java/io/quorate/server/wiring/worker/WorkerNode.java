@@ -124,6 +124,7 @@ public final class WorkerNode {
                 disk.lastSequence(),
                 disk.recovery(),
                 Clock.SYSTEM.now());
+        core.attach(disk.search());
         this.health = new WorkerHealth(
                 new HealthMonitor(loopId.toString(), core, Clock.SYSTEM.now()),
                 new WorkerRedisConfig(options.settings()));
@@ -219,6 +220,7 @@ public final class WorkerNode {
         if (workerBackups != null) {
             workerBackups.close();
         }
+        disk.search().close();
         store.close();
     }
 

@@ -45,6 +45,7 @@ public final class RedisAdmission {
             NotificationSetting notifications,
             LongRequests longRequests,
             CopyRequests copies,
+ Searches searches,
             Coordinator coordinator) {
         this.leader = leader;
         this.replica = leader.replica();
@@ -57,6 +58,7 @@ public final class RedisAdmission {
                 notifications,
                 longRequests,
                 copies,
+ searches,
                 waiters,
                 new ExclusiveTurn(),
                 new CommandEvaluator(context.commands, runtime.keyspace()),
@@ -99,7 +101,7 @@ public final class RedisAdmission {
         int waiting = leader.lease().waiting()
                 + leader.commits().size()
                 + scheduler.waiting()
-                + shared.turn().waiting()
+                + shared.turn().waiting() + shared.searches().waitingWriters()
                 + shared.limits().sizes.waiting();
         int reading =
                 replica.storeReads().loadsInFlight() + replica.storeReads().scansInFlight();

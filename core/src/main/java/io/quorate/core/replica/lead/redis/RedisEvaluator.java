@@ -79,6 +79,7 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
             NotificationSetting notifications,
             LongRequests longRequests,
             CopyRequests copies,
+ Searches searches,
             Waiters waiters,
             ExclusiveTurn turn,
             CommandEvaluator evaluator,
@@ -163,8 +164,12 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
         if (isReplayed && log.hasNext() && log.replies().isEmpty() && CopyRequests.includes(log.next())) {
             return shared.copies().evaluate(detached(log, KeyspaceEvents.NONE), shared.waiters());
         }
+        if (isReplayed && log.hasNext() && log.replies().isEmpty() && Searches.includes(log.next()) && shared.searches().mayHaveIndex(request.database(), view)) {
+            return shared.searches().next(detached(log, KeyspaceEvents.NONE));
+        }
         Optional<Next> wait = Optional.empty();
         while (log.hasNext()
+                && (log.replies().isEmpty() || !Searches.includes(log.next()))
                 && !CopyRequests.includes(log.next())
                 && wait.isEmpty()
                 && !view.hasMisses()
@@ -268,6 +273,9 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
                         ? (log.hasChanges() || limited.mayHaveRoom()) && mayAwaitCount()
                         : transaction == null && limited.delays(done.spaceUse()))) {
             return Optional.of(new Next.AwaitTurn(limited::await));
+        }
+        if (transaction == null && shared.searches().delays(done.changes())) {
+            return Optional.of(new Next.AwaitTurn(shared.searches()::await));
         }
         if (isFull) {
             log.add(Errors.failure(Errors.OVER_LIMIT));

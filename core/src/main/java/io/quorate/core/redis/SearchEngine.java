@@ -1,0 +1,88 @@
+package io.quorate.core.redis;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Record;
+import io.quorate.core.log.KeyRanges;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Keeps the search indexes of a worker's replicas, and answers queries from them (ADR 125). An index is derived from the
+ * keys, and its definition is in the key {@link ReservedKeys#INDEXES} of its database.
+ *
+ * <p>Only {@link #update} and {@link View#query} may block. They throw nothing but the exceptions of their {@link Snapshot}.
+ */
+public interface SearchEngine {
+    /** The commands that need an index, and not only its definition. */
+    List<String> QUERIES = List.of("FT.SEARCH", "FT.AGGREGATE", "FT.INFO", "FT.CURSOR", "FT.TAGVALS");
+
+    /** A partition at one entry of its log, in log time. Thread-safe. */
+    interface Snapshot {
+        long timeMillis();
+
+        /** Returns a record even if it has expired. */
+        Optional<Record> key(Bytes storedKey);
+
+        Optional<Record> page(Bytes pageKey);
+
+        /** Lists some of the unexpired keys with a prefix. */
+        PartitionView.Page list(Bytes prefix, Bytes from);
+
+        /** Estimates the number of keys in a database; 0 if it is unknown. */
+        long countKeys(int database);
+    }
+
+    /**
+     * @param keys the stored keys that have changed since the previous update, oldest first
+     * @param isIncomplete whether any other key may have changed too
+     * @param hasSpace whether the disk has room for building an index
+     */
+    record Changes(Set<Bytes> keys, boolean isIncomplete, boolean hasSpace) {}
+
+    /**
+     * @param scope its permissions decide which keys are found
+     * @param mayWait whether the query may be put off until its index is built
+     * @param isRetry whether it may have run before
+     */
+    record Query(int database, Arguments command, CommandEngine.Scope scope, boolean mayWait, boolean isRetry) {}
+
+    /** When the next update is needed, if no key changes. */
+    enum Work {
+        NONE,
+        /** An index has failed, or waits for disk space. */
+        LATER,
+        /** An index is being built. */
+        NOW
+    }
+
+    /** The indexes of a partition, equal to one snapshot. Thread-safe. */
+    interface View {
+        /** The stored keys that the indexes cover. */
+        KeyRanges covered();
+
+        /** The log time at which a key or field may expire, so that the view is outdated. */
+        long expiresMillis();
+
+        Work work();
+
+        /** Returns empty if the query has to wait for further updates. */
+        Optional<Reply> query(Query query, Snapshot snapshot, Budget.Allowance allowance);
+
+        void close();
+    }
+
+    static boolean isQuery(Arguments command) {
+        Bytes name = command.at(0);
+        return name.length() > 2 && name.at(2) == '.' && QUERIES.contains(command.keyword(0));
+    }
+
+    /** Whether the partition had indexes when the worker started. */
+    boolean hadIndexes(int partition);
+
+    /** Applies the changes, and does a part of any build. The updates of a partition do not overlap. */
+    View update(int partition, Snapshot snapshot, Changes changes);
+
+    /** Deletes the indexes of a replica that is dropped. */
+    void drop(int partition);
+}

@@ -1,0 +1,296 @@
+package io.quorate.core.replica.lead.redis;
+
+import io.quorate.api.Problem;
+import io.quorate.core.cluster.Now;
+import io.quorate.core.log.Entry;
+import io.quorate.core.log.Space;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
+import io.quorate.core.redis.ChangeSet;
+import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.ReservedKeys;
+import io.quorate.core.redis.SearchEngine;
+import io.quorate.core.replica.context.LeaderComponent;
+import io.quorate.core.replica.context.LongTask;
+import io.quorate.core.replica.context.WorkerContext;
+import io.quorate.core.replica.index.IndexUpdate;
+import io.quorate.core.replica.index.ReplicaIndexes;
+import io.quorate.core.replica.lead.pipeline.LeaderContext;
+import io.quorate.core.replica.lead.pipeline.Next;
+import io.quorate.core.replica.lead.pipeline.PipelineRequest;
+import io.quorate.core.replica.lead.pipeline.RequestView;
+import io.quorate.core.replica.lock.Claim;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the queries of search indexes linearizable (ADR 125). Queries that arrive together form a <em>group</em>. Once
+ * the end of the log is applied, the group needs indexes that equal the applied state: those of the last update if no
+ * indexed key has changed or expired since, or else those of a new one. Each query then runs off the event loop, on the
+ * snapshot of that update, and is answered like any read.
+ */
+public final class Searches implements LeaderComponent {
+    private static final int MAX_QUERIES = 4_096;
+    private static final long PROGRESS_NANOS = 250 * Now.NANOS_PER_MILLI;
+
+    /** How long a query waits for its index to be built. */
+    private static final long MAX_BUILD_NANOS = 60_000 * Now.NANOS_PER_MILLI;
+
+    /** The queries at the start of a request. */
+    private static final class Search implements LongTask {
+        /** A request ends once its replies are this large. */
+        private static final long MAX_REPLY_BYTES = 256 << 10;
+
+        final LongRequests.Request request;
+        final long arrivedNanos;
+        final List<Reply> replies = new ArrayList<>();
+        long timeMillis;
+        boolean mayWait;
+
+        /** Whether the gateway has been told to wait, so that it expects only one reply. */
+        boolean isShortened;
+
+        @Nullable IndexUpdate update;
+
+        Search(LongRequests.Request request, long arrivedNanos) {
+            this.request = request;
+            this.arrivedNanos = arrivedNanos;
+        }
+
+        @Override
+        public void run(Host host) {
+            long bytes = 0;
+            for (AtomicCommand each : request.input().request().atomicCommands()) {
+                Optional<Reply> reply = bytes < MAX_REPLY_BYTES && includes(each) ? run(each, host) : Optional.empty();
+                if (reply.isEmpty()) {
+                    return;
+                }
+                replies.add(reply.get());
+                bytes += Reply.size(reply.get());
+            }
+        }
+
+        private Optional<Reply> run(AtomicCommand atomicCommand, Host host) {
+            IndexUpdate on = Objects.requireNonNull(update);
+            RedisBatch batch = request.input().request();
+            List<Reply> results = new ArrayList<>(1);
+            for (Arguments command : atomicCommand.commands()) {
+                var query = new SearchEngine.Query(batch.database(), command, request.input().scope(), mayWait, batch.isRetry());
+                Optional<Reply> result = on.view().orElseThrow().query(query, on.snapshot(host), host);
+                if (result.isEmpty()) {
+                    return result;
+                }
+                results.add(result.get());
+            }
+            return Optional.of(atomicCommand.isTransaction() ? new Reply.Array(results) : results.getFirst());
+        }
+    }
+
+    private final LeaderContext leader;
+    private final WorkerContext context;
+    private final ReplicaIndexes indexes;
+
+    /** All searches without a reply. Each is also in one of the collections below. */
+    private final Set<Search> all = new LinkedHashSet<>();
+
+    private final List<Search> group = new ArrayList<>();
+    private final List<Search> queued = new ArrayList<>();
+    private final Set<Search> running = new LinkedHashSet<>();
+
+    /** The writes that wait for the running update. */
+    private final List<Runnable> writers = new ArrayList<>();
+
+    /** The entry that the group waits for; 0 if it waits for an update. */
+    private long groupIndex;
+
+    private long progressNanos;
+
+    public Searches(LeaderContext leader, ReplicaIndexes indexes) {
+        this.leader = leader;
+        this.context = leader.worker();
+        this.indexes = indexes;
+    }
+
+    /** Whether this is a query, or a transaction of nothing else. */
+    static boolean includes(AtomicCommand command) {
+        return command instanceof Arguments arguments
+                ? SearchEngine.isQuery(arguments)
+                : command.watched().isEmpty()
+                        && !command.commands().isEmpty()
+                        && command.commands().stream().allMatch(SearchEngine::isQuery);
+    }
+
+    /** Whether a database may have an index. If not, a query is an ordinary command, which fails. */
+    boolean mayHaveIndex(int database, RequestView view) {
+        if (database > 0 && !indexes.isActive() && view.read(Space.KEYS, Databases.stored(database, ReservedKeys.INDEXES)).isPresent()) {
+            indexes.compareAll();
+        }
+        return database > 0 && indexes.isActive();
+    }
+
+    /** Whether a write has to {@link #await} the running update, so that the indexes do not fall behind. */
+    boolean delays(ChangeSet changes) {
+        return indexes.isBehind() && changes.usedKeys().stream().anyMatch(key -> key.isChanged() && indexes.covers(key.storedKey()));
+    }
+
+    void await(Runnable writer) {
+        writers.add(writer);
+    }
+
+    int waitingWriters() {
+        return writers.size();
+    }
+
+    Next next(LongRequests.Request request) {
+        if (all.size() == MAX_QUERIES) {
+            return new Next.Reject(Problem.OVERLOADED, "too many searches are queued");
+        }
+        return new Next.AwaitTurn(_ -> {
+            Search search = new Search(request, context.nanos());
+            request.pending().yielded();
+            if (all.isEmpty()) {
+                progressNanos = context.nanos() + PROGRESS_NANOS;
+                context.wakeBy(progressNanos);
+            }
+            all.add(search);
+            queued.add(search);
+            context.touch(leader.replica().partition);
+        });
+    }
+
+    /** Forms the next group, unless there is one or an update runs. */
+    public void advance() {
+        if (!group.isEmpty() || queued.isEmpty() || indexes.isUpdating()) {
+            return;
+        }
+        long nowMillis = leader.openEntry().logTimeMillis();
+        for (Search search : take(queued)) {
+            Claim claim = Claim.toList(Databases.prefix(search.request.input().request().database()));
+            if (!leader.locks().isEmpty() && leader.locks().blocks(claim)) {
+                end(search, new Next.AwaitLocks(claim));
+            } else {
+                search.timeMillis = nowMillis;
+                group.add(search);
+            }
+        }
+        if (group.isEmpty()) {
+            return;
+        }
+        if (indexes.expiresBy(nowMillis)) {
+            leader.openEntry().advanceTimeTo(nowMillis);
+        }
+        groupIndex = leader.openEntry().lastAssignedIndex();
+        indexes.reserve(true);
+        if (groupIndex <= leader.replica().table().applied().index()) {
+            reached();
+        }
+    }
+
+    /** The indexes have noted the entry. No later one is applied yet, so no write is applied in part. */
+    public void applied(Entry entry) {
+        if (entry.index() == groupIndex) {
+            reached();
+            context.touch(leader.replica().partition);
+        }
+    }
+
+    private void reached() {
+        groupIndex = 0;
+        indexes.reserve(false);
+        Optional<IndexUpdate> current = indexes.current(group.getFirst().timeMillis);
+        if (current.isPresent()) {
+            take(group).forEach(search -> start(search, current.get()));
+            indexes.tick();
+        } else {
+            indexes.update();
+        }
+    }
+
+    /** An update has ended. */
+    public void updated() {
+        for (Search search : groupIndex == 0 ? take(group) : List.<Search>of()) {
+            if (indexes.latest().isEmpty()) {
+                giveBack(search);
+            } else if (indexes.expiresBy(search.timeMillis)) {
+                queued.add(search);
+            } else {
+                start(search, indexes.latest().get());
+            }
+        }
+        advance();
+        indexes.tick();
+        take(writers).forEach(Runnable::run);
+    }
+
+    private void start(Search search, IndexUpdate update) {
+        search.update = update;
+        search.mayWait = context.nanos() - search.arrivedNanos < MAX_BUILD_NANOS;
+        running.add(search);
+        indexes.query(update, search);
+    }
+
+    public void taskEnded(LongTask task) {
+        if (!(task instanceof Search search) || !running.remove(search)) {
+            return;
+        }
+        if (!search.replies.isEmpty()) {
+            search.replies.subList(0, search.isShortened ? 1 : search.replies.size()).forEach(search.request.log()::add);
+            end(search, search.request.finish().get());
+        } else if (indexes.isReadable()) {
+            queued.add(search);
+            advance();
+        } else {
+            giveBack(search);
+        }
+    }
+
+    private void end(Search search, Next next) {
+        all.remove(search);
+        PipelineRequest pending = search.request.pending();
+        pending.deadlineNanos = Math.max(pending.deadlineNanos, context.nanos() + context.settings.stallNanos());
+        pending.proceed(next);
+    }
+
+    private void giveBack(Search search) {
+        all.remove(search);
+        leader.replica().responder().notLeader(search.request.pending().origin, leader.replica().term());
+    }
+
+    private static <T> List<T> take(List<T> list) {
+        List<T> taken = List.copyOf(list);
+        list.clear();
+        return taken;
+    }
+
+    @Override
+    public void tick() {
+        if (all.isEmpty()) {
+            return;
+        }
+        if (progressNanos <= context.nanos()) {
+            progressNanos = context.nanos() + PROGRESS_NANOS;
+            for (Search search : List.copyOf(all)) {
+                if (context.nanos() - search.arrivedNanos >= PROGRESS_NANOS) {
+                    search.isShortened = true;
+                    leader.longLocks().reportProgress(search.request.pending().origin);
+                }
+            }
+        }
+        context.wakeBy(progressNanos);
+    }
+
+    @Override
+    public void stepDown() {
+        indexes.reserve(false);
+        context.wakeBy(indexes.isActive() ? context.nanos() : Long.MAX_VALUE);
+        List.copyOf(all).forEach(this::giveBack);
+        take(writers).forEach(Runnable::run);
+    }
+}

@@ -1,0 +1,297 @@
+package io.quorate.search;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Record;
+import io.quorate.core.port.CorruptionException;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.PartitionView;
+import io.quorate.core.redis.SearchEngine;
+import io.quorate.core.redis.SearchEngine.Snapshot;
+import io.quorate.redis.search.IndexDefinition;
+import io.quorate.search.index.Indexed;
+import io.quorate.search.index.Layout;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.lucene.index.DirectoryReader;
+import org.apache.lucene.index.IndexWriter;
+import org.apache.lucene.index.IndexableField;
+import org.apache.lucene.index.Term;
+import org.apache.lucene.util.BytesRef;
+import org.apache.lucene.util.IOUtils;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One index, as a cache of the keys with its prefixes. Its only operation makes the document of a key equal to a snapshot.
+ * That is done for the keys that have changed or expired, and in a <em>repair</em> for all keys that the snapshot or the index
+ * has. A repair builds a new index, and follows a restart, an installed snapshot, too many changes and any failure.
+ *
+ * <p>One thread at a time updates it.
+ */
+final class DerivedIndex {
+    private static final Logger LOG = LoggerFactory.getLogger(DerivedIndex.class);
+    private static final int REPAIR_KEYS = 1_000;
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(4);
+
+    /** @param key the last one that could not be indexed */
+    record Failures(long count, Optional<String> reason, Optional<Bytes> key) {}
+
+    /**
+     * The index at one snapshot.
+     *
+     * @param reader null if the index has failed
+     * @param problem why the index is incomplete, unless waiting helps
+     * @param pendingKeys an estimate of the keys that a repair has yet to compare
+     */
+    record State(DerivedIndex index, @Nullable DirectoryReader reader, Optional<String> problem, long builtKeys, long pendingKeys, long expiresMillis, long sizeBytes, Failures failures) {
+        boolean isComplete() {
+            return pendingKeys == 0;
+        }
+
+        int documents() {
+            return reader == null ? 0 : reader.numDocs();
+        }
+
+        double fraction() {
+            return isComplete() ? 1 : builtKeys / (double) (builtKeys + pendingKeys);
+        }
+    }
+
+    final int database;
+    final Layout layout;
+    final Path path;
+
+    /** Ascending, and none is a prefix of another. */
+    final List<Bytes> prefixes = new ArrayList<>();
+
+    private final LuceneSearch.Settings settings;
+    private volatile @Nullable IndexFiles files;
+    private volatile boolean isSuspect;
+    private @Nullable DirectoryReader reader;
+    private Optional<String> failure = Optional.empty();
+    private long failedNanos;
+    private Failures failures = new Failures(0, Optional.empty(), Optional.empty());
+
+    /** No document expires earlier. */
+    private long expiresMillis;
+
+    /** The key at which the repair continues, and how many it has compared. */
+    private Optional<Bytes> repairFrom = Optional.empty();
+
+    private long repairedKeys;
+    private long sizeBytes;
+
+    DerivedIndex(int database, IndexDefinition definition, Path path, LuceneSearch.Settings settings) {
+        this.database = database;
+        this.layout = new Layout(definition);
+        this.path = path;
+        this.settings = settings;
+        for (Bytes prefix : new TreeSet<>(definition.prefixes())) {
+            if (prefixes.isEmpty() || !prefix.startsWith(prefixes.getLast())) {
+                prefixes.add(prefix);
+            }
+        }
+    }
+
+    /** Has the next update verify the files, because a query has failed. Thread-safe. */
+    void suspect() {
+        isSuspect = true;
+    }
+
+    /**
+     * Applies the changes, and continues a repair until the deadline. The caller must release the reader of the result.
+     *
+     * @throws CorruptionException if the snapshot is unreadable
+     */
+    State update(Snapshot snapshot, SearchEngine.Changes changes, long deadlineNanos) {
+        try {
+            if (isSuspect) {
+                isSuspect = false;
+                close();
+            }
+            if (files == null && (failure.isEmpty() || System.nanoTime() - failedNanos > RETRY_NANOS)) {
+                open();
+            }
+            if (files != null) {
+                if (changes.isIncomplete()) {
+                    startRepair();
+                }
+                new Update(snapshot, Objects.requireNonNull(files).writer).run(changes, deadlineNanos);
+            }
+        } catch (CorruptionException ofStore) {
+            close();
+            throw ofStore;
+        } catch (IOException | RuntimeException | InternalError cause) {
+            if (failure.isEmpty()) {
+                LOG.warn("The search index in {} has failed, and will be repaired", path, cause);
+            }
+            failure = Optional.of("it has failed on this worker, and will be repaired: " + cause);
+            failedNanos = System.nanoTime();
+            close();
+        }
+        if (reader != null) {
+            reader.incRef();
+        }
+        boolean isBuilding = repairFrom.isPresent() || reader == null;
+        Optional<String> problem = reader == null ? failure : isBuilding && !changes.hasSpace() ? Optional.of("the disk is too full to build it") : Optional.empty();
+        long pendingKeys = isBuilding ? Math.max(snapshot.countKeys(database) - repairedKeys, REPAIR_KEYS) : 0;
+        return new State(this, reader, problem, repairedKeys, pendingKeys, reader == null ? Record.NEVER : expiresMillis, sizeBytes, failures);
+    }
+
+    private void open() throws IOException {
+        IndexFiles opened = IndexFiles.open(path, layout, settings);
+        files = opened;
+        reader = DirectoryReader.open(opened.writer);
+        sizeBytes = IndexFiles.sizeBytes(reader);
+        expiresMillis = Long.MIN_VALUE;
+        startRepair();
+    }
+
+    private void startRepair() {
+        repairFrom = Optional.of(prefixes.getFirst());
+        repairedKeys = 0;
+    }
+
+    /** Saves the next start from indexing everything again. Thread-safe. */
+    void commit() {
+        IndexFiles current = files;
+        try {
+            if (current != null && current.writer.hasUncommittedChanges()) {
+                current.writer.commit();
+            }
+        } catch (IOException | IllegalStateException failed) {
+            LOG.debug("The search index in {} was not committed", path, failed);
+        }
+    }
+
+    void close() {
+        IOUtils.closeWhileHandlingException(reader, files);
+        reader = null;
+        files = null;
+    }
+
+    /** One update. The reader has everything that earlier ones have written, and nothing of this one. */
+    private final class Update {
+        private final Snapshot snapshot;
+        private final IndexWriter writer;
+        private final DirectoryReader before = Objects.requireNonNull(reader);
+        private @Nullable IndexedKeys indexed;
+
+        Update(Snapshot snapshot, IndexWriter writer) {
+            this.snapshot = snapshot;
+            this.writer = writer;
+        }
+
+        private IndexedKeys indexed() throws IOException {
+            indexed = indexed == null ? new IndexedKeys(before) : indexed;
+            return indexed;
+        }
+
+        void run(SearchEngine.Changes changes, long deadlineNanos) throws IOException {
+            boolean hasExpired = expiresMillis <= snapshot.timeMillis();
+            if (hasExpired) {
+                indexed().visitExpired(snapshot.timeMillis(), this::equalize);
+            }
+            List<Bytes> storedPrefixes = prefixes.stream().map(prefix -> Databases.stored(database, prefix)).toList();
+            for (Bytes storedKey : changes.keys()) {
+                if (hasPrefix(storedKey, storedPrefixes)) {
+                    equalize(Databases.clientKey(database, storedKey));
+                }
+            }
+            // An index that is new or small is complete after its first update, even on a slow machine.
+            while (repairFrom.isPresent() && (repairedKeys == 0 || (changes.hasSpace() && System.nanoTime() < deadlineNanos))) {
+                repairFrom = repair(repairFrom.get(), changes.keys());
+            }
+            DirectoryReader after = DirectoryReader.openIfChanged(before, writer);
+            if (after != null) {
+                reader = after;
+                before.close();
+                sizeBytes = IndexFiles.sizeBytes(after);
+            }
+            if (hasExpired) {
+                expiresMillis = new IndexedKeys(Objects.requireNonNull(reader)).nextExpiry(snapshot.timeMillis());
+            }
+            failure = Optional.empty();
+        }
+
+        private static boolean hasPrefix(Bytes key, List<Bytes> sorted) {
+            int found = Collections.binarySearch(sorted, key);
+            return found >= 0 || (found < -1 && key.startsWith(sorted.get(-found - 2)));
+        }
+
+        /** Compares the next keys of the snapshot and of the index; returns where to continue. */
+        private Optional<Bytes> repair(Bytes from, Set<Bytes> equalized) throws IOException {
+            Bytes prefix = prefixes.stream().filter(from::startsWith).findFirst().orElseThrow();
+            PartitionView.Page stored = snapshot.list(Databases.stored(database, prefix), Databases.stored(database, from));
+            List<Bytes> known = indexed().list(prefix, from, REPAIR_KEYS);
+            Optional<Bytes> next = Stream.concat(
+                            stored.next().map(key -> Databases.clientKey(database, key)).stream(),
+                            known.size() == REPAIR_KEYS ? Stream.of(known.getLast().successor()) : Stream.empty())
+                    .min(Comparator.naturalOrder());
+            NavigableSet<Bytes> keys = new TreeSet<>(known);
+            stored.keys().forEach(key -> keys.add(Databases.clientKey(database, key)));
+            for (Bytes key : next.isPresent() ? keys.headSet(next.get()) : keys) {
+                repairedKeys++;
+                if (!equalized.contains(Databases.stored(database, key))) {
+                    equalize(key);
+                }
+            }
+            return next.or(() -> prefixes.stream().filter(later -> later.compareTo(prefix) > 0).findFirst());
+        }
+
+        /** A key that the reader lacks must be equalized only once, or it would be added twice. */
+        private void equalize(Bytes key) throws IOException {
+            Term term = new Term(Layout.KEY, new BytesRef(key.toArray()));
+            Optional<IndexedKeys.State> known = indexed().find(term.bytes());
+            Optional<Record> record = Databases.canHold(database, key) ? snapshot.key(Databases.stored(database, key)) : Optional.empty();
+            try {
+                if (record.isPresent() && write(key, term, record.get(), known)) {
+                    return;
+                }
+            } catch (CommandException | IllegalArgumentException invalid) {
+                failures = new Failures(failures.count() + 1, Optional.of(String.valueOf(invalid.getMessage())), Optional.of(key));
+            }
+            if (known.isPresent()) {
+                writer.deleteDocuments(term);
+            }
+        }
+
+        /** Returns false if the key does not belong into the index. */
+        private boolean write(Bytes key, Term term, Record record, Optional<IndexedKeys.State> known) throws IOException, CommandException {
+            long version = StoredContent.versionOf(record);
+            Optional<IndexedKeys.State> valid = known.filter(state -> state.expiresMillis() > snapshot.timeMillis());
+            if (valid.isPresent() && valid.get().version() == version) {
+                return true;
+            }
+            StoredContent stored = StoredContent.load(snapshot, record, layout.definition().isJson(), settings.maxKeyBytes()).orElse(null);
+            switch (stored == null ? new Indexed.Skipped() : layout.extract(key, stored.content())) {
+                case Indexed.Skipped _ -> {
+                    return false;
+                }
+                case Indexed.Failed(String reason) -> throw new CommandException(reason);
+                case Indexed.Fields(long fingerprint, List<IndexableField> fields) -> {
+                    var state = new IndexedKeys.State(version, fingerprint, Objects.requireNonNull(stored).expiresMillis());
+                    // After a renewed TTL, or a change of other fields, the document stays as it is.
+                    if (valid.isEmpty() || valid.get().fingerprint() != fingerprint || valid.get().expiresMillis() > state.expiresMillis()) {
+                        writer.updateDocument(known.isPresent() ? term : null, state.addTo(fields));
+                        expiresMillis = Math.min(expiresMillis, state.expiresMillis());
+                    }
+                    return true;
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package io.quorate.search;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Record;
+import io.quorate.api.Value;
+import io.quorate.core.collection.ChunkedString;
+import io.quorate.core.collection.CollectionType;
+import io.quorate.core.collection.PageSource;
+import io.quorate.core.collection.PageUnavailable;
+import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.SearchEngine.Snapshot;
+import io.quorate.redis.collection.StoredHash;
+import io.quorate.redis.search.Content;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A hash or document as a snapshot has it.
+ *
+ * @param expiresMillis when the key or one of its fields expires
+ */
+record StoredContent(Content content, long expiresMillis) {
+
+    /** Returns a number that differs between any two versions of a key, even those of different clusters. */
+    static long versionOf(Record record) {
+        return ((record.revision().term() << 40) + record.revision().index()) * 1_000_003 ^ record.modifiedMillis() * 0x9E3779B97F4A7C15L;
+    }
+
+    /**
+     * Returns empty if the key has expired, or has another type.
+     *
+     * @throws CommandException if it is too large, or a follower has applied only a part of a write to it
+     */
+    static Optional<StoredContent> load(Snapshot snapshot, Record record, boolean isJson, long maxBytes) throws CommandException {
+        Value value = record.value();
+        if (record.expiredAt(snapshot.timeMillis()) || !Content.isOfType(value, isJson)) {
+            return Optional.empty();
+        }
+        if (!Keyspace.isCollection(value)) {
+            return Optional.of(new StoredContent(new Content.Json(value.bytes()), record.expiresMillis()));
+        }
+        try {
+            StoredCollection stored = StoredCollection.open(value, new Pages(snapshot, maxBytes));
+            if (!isJson) {
+                return hash(new StoredHash(stored, snapshot.timeMillis()), record.expiresMillis());
+            }
+            ChunkedString text = new ChunkedString(stored);
+            if (text.length() <= maxBytes) {
+                return Optional.of(new StoredContent(new Content.Json(text.read(0, text.length())), record.expiresMillis()));
+            }
+        } catch (PageUnavailable | IndexOutOfBoundsException unreadable) {
+            // A large write changes the pages first and the key last, which has it indexed again.
+        }
+        throw new CommandException("the key needs more than " + maxBytes + " bytes of memory, or is being written");
+    }
+
+    private static Optional<StoredContent> hash(StoredHash hash, long keyExpiresMillis) {
+        SequencedMap<Bytes, Bytes> fields = new LinkedHashMap<>();
+        hash.read(0, hash.stored().length(), fields::put);
+        long expiresMillis = keyExpiresMillis;
+        if (!hash.stored().fieldTimes().isNone()) {
+            for (Bytes field : fields.keySet()) {
+                expiresMillis = Math.min(expiresMillis, hash.expiresMillis(field));
+            }
+        }
+        return fields.isEmpty() ? Optional.empty() : Optional.of(new StoredContent(new Content.Hash(fields), expiresMillis));
+    }
+
+    private static final class Pages implements PageSource {
+        /** The heap memory of a field, without its bytes. */
+        private static final int FIELD_BYTES = 128;
+
+        private final Snapshot snapshot;
+        private long leftBytes;
+
+        Pages(Snapshot snapshot, long maxBytes) {
+            this.snapshot = snapshot;
+            this.leftBytes = maxBytes;
+        }
+
+        @Override
+        public @Nullable Bytes read(CollectionType type, Bytes pageKey) {
+            Optional<Record> page = isOverLimit() ? Optional.empty() : snapshot.page(pageKey);
+            leftBytes -= page.map(Record::bytes).orElse(0L);
+            return page.map(found -> found.value().bytes()).orElse(null);
+        }
+
+        @Override
+        public boolean admit(CollectionType type, long items) {
+            leftBytes -= items * FIELD_BYTES;
+            return !isOverLimit();
+        }
+
+        @Override
+        public boolean isOverLimit() {
+            return leftBytes < 0;
+        }
+    }
+}
