@@ -134,12 +134,14 @@ public final class Layout {
      */
     public IndexWriterConfig configure(IndexWriterConfig config) {
         Map<String, KnnVectorsFormat> formats = new HashMap<>();
+        boolean hasGraphs = false;
         for (Column column : columns.values()) {
             if (column.type() instanceof FieldType.Vector vector) {
                 formats.put(column.name(), new VectorFormat(vector));
+                hasGraphs |= vector.algorithm() == FieldType.Vector.Algorithm.HNSW;
             }
         }
-        return config.setSimilarity(SIMILARITY).setMergePolicy(new LogByteSizeMergePolicy()).setCodec(new Lucene104Codec() {
+        return config.setSimilarity(SIMILARITY).setMergePolicy(hasGraphs ? new GraphMergePolicy() : new LogByteSizeMergePolicy()).setCodec(new Lucene104Codec() {
             @Override
             public KnnVectorsFormat getKnnVectorsFormatForField(String field) {
                 return formats.getOrDefault(field, super.getKnnVectorsFormatForField(field));
