@@ -164,7 +164,9 @@ final class QueryParser {
     }
 
     private Clause word(Token token) throws CommandException {
-        return word(Words.bounded(Words.lowerCase(tokens.unescaped(token))), true);
+        Bytes term = Words.bounded(Words.lowerCase(tokens.unescaped(token)));
+        // Dropping a parameter that is a stop word would widen the query.
+        return token.isParameter() ? new Clause.Text(new TermPattern.Exact(term), true) : word(term, true);
     }
 
     private Clause word(Bytes term, boolean isStemmed) {

@@ -13,12 +13,14 @@ import org.apache.lucene.index.LeafReader;
 import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.ReaderUtil;
 import org.apache.lucene.search.AcceptDocs;
+import org.apache.lucene.search.ConjunctionUtils;
 import org.apache.lucene.search.DocIdSetIterator;
 import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.search.MatchAllDocsQuery;
 import org.apache.lucene.search.Query;
 import org.apache.lucene.search.TopKnnCollector;
 import org.apache.lucene.search.knn.KnnSearchStrategy;
+import org.apache.lucene.util.BitSetIterator;
 import org.apache.lucene.util.Bits;
 import org.apache.lucene.util.FixedBitSet;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +81,7 @@ final class VectorSearch {
         if (nearest.count() == 0) {
             return List.of();
         }
-        limits.hold((long) Limits.ITEM_BYTES * Math.min(index.maxDoc(), Math.max(nearest.count(), nearest.candidates())));
+        limits.hold((long) Limits.ITEM_BYTES * Math.min(index.maxDoc(), nearest.count()));
         List<FixedBitSet> matches = filter instanceof MatchAllDocsQuery ? null : matches(searcher, filter, limits);
         VectorSearch search = new VectorSearch(nearest, limits);
         for (LeafReaderContext segment : index.leaves()) {
@@ -123,7 +125,10 @@ final class VectorSearch {
             }
             return;
         }
-        for (int doc = docs.nextDoc(); doc != DocIdSetIterator.NO_MORE_DOCS; doc = docs.nextDoc()) {
+        DocIdSetIterator chosen = accepted instanceof FixedBitSet bits
+                ? ConjunctionUtils.intersectIterators(List.of(new BitSetIterator(bits, acceptedCount), docs))
+                : docs;
+        for (int doc = chosen.nextDoc(); doc != DocIdSetIterator.NO_MORE_DOCS; doc = chosen.nextDoc()) {
             if (accepted == null || accepted.get(doc)) {
                 offer(segment.docBase + doc, vectors.vectorValue(docs.index()));
             }
@@ -132,6 +137,7 @@ final class VectorSearch {
 
     /** Returns the documents in ascending order; null if the graph has too few, or costs more than comparing all. */
     private int @Nullable [] searchGraph(LeafReader segment, @Nullable Bits accepted, int acceptedCount, int candidates) throws IOException {
+        limits.hold((long) Long.BYTES * candidates);
         TopKnnCollector collector = new TopKnnCollector(candidates, acceptedCount + 1, KnnSearchStrategy.Hnsw.DEFAULT);
         segment.searchNearestVectors(target.column.name(), target.vector, collector, AcceptDocs.fromLiveDocs(accepted, segment.maxDoc()));
         if (collector.earlyTerminated() || collector.numCollected() < nearest.count()) {
