@@ -4,6 +4,7 @@ import io.quorate.search.index.Layout;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.logging.Level;
 import org.apache.lucene.index.ConcurrentMergeScheduler;
 import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.IndexWriter;
@@ -33,6 +34,13 @@ final class IndexFiles implements Closeable {
     private static final int MERGE_THREADS = 2;
 
     private static final int MAX_MERGES = 4;
+
+    /** Lucene would print advice on JVM options. A logger keeps its level only while it is referenced. */
+    private static final java.util.logging.Logger LUCENE_LOG = java.util.logging.Logger.getLogger("org.apache.lucene");
+
+    static {
+        LUCENE_LOG.setLevel(Level.SEVERE);
+    }
 
     final IndexWriter writer;
     private final Directory directory;

@@ -17,9 +17,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.search.SearchProtocol.SearchCommand;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -51,6 +53,10 @@ class GrowthIT {
     @Test
     void oneNodeGrowsToThreeWhichSurviveItsLossAndMoveTheVoteOfADrainedNode() {
         ServedNode a = serve("--id=a", "--partitions=8").awaitReady();
+        try (Jedis redis = a.redis()) {
+            redis.sendCommand(SearchCommand.CREATE, "index PREFIX 1 item: SCHEMA color TAG".split(" "));
+            redis.hset("item:1", "color", "red");
+        }
         ServedNode b = serve("--id=b", "--join=" + a.address());
         whileWriting(a, () -> {
             awaitCluster(b, "2 replicas, quorum 1: a* b");
@@ -73,6 +79,11 @@ class GrowthIT {
                     .doesNotContain("\nb.");
         });
         b.process().await(LIMIT, () -> b.output().contains("continues as a spare"));
+        // A new replica builds its index before any search asks for it.
+        await().atMost(LIMIT).until(() -> hasIndex(d) && !hasIndex(b));
+        try (Jedis redis = b.redis()) {
+            assertThat(redis.sendCommand(SearchCommand.SEARCH, "index @color:{red} LIMIT 0 0".split(" "))).isEqualTo(List.of(1L));
+        }
         assertCounter(b);
     }
 
@@ -132,6 +143,10 @@ class GrowthIT {
     }
 
     /** Waits until the cluster is healthy and has these settings and nodes, of which the voters have an asterisk. */
+    private static boolean hasIndex(ServedNode node) {
+        return Stream.ofNullable(node.directory().resolve("worker/.quorate/search").toFile().list()).anyMatch(partitions -> partitions.length > 0);
+    }
+
     private void awaitCluster(ServedNode asked, String expected) {
         await().atMost(LIMIT)
                 .pollInterval(POLL)

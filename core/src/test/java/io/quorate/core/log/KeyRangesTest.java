@@ -27,6 +27,16 @@ final class KeyRangesTest {
     }
 
     @Test
+    void rangesOfPrefixesHaveTheKeysWithThem() {
+        for (Bytes one : KEYS) {
+            for (Bytes other : KEYS) {
+                KeyRanges ranges = KeyRanges.withPrefixes(List.of(one, other));
+                assertThat(KEYS).allMatch(key -> ranges.contains(key) == (key.startsWith(one) || key.startsWith(other)));
+            }
+        }
+    }
+
+    @Test
     void operationsAgreeWithTheirDefinitions() {
         for (int round = 0; round < 500; round++) {
             KeyRanges one = any();

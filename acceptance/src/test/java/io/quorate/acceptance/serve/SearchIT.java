@@ -1,0 +1,200 @@
+package io.quorate.acceptance.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.quorate.acceptance.cluster.PortBlock;
+import io.quorate.acceptance.cluster.Quorate;
+import io.quorate.acceptance.cluster.ServedNode;
+import io.quorate.acceptance.harness.RedisConnection;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+
+/** Searches on real nodes, after every kind of change and failure. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(180)
+class SearchIT {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final String CREATE = "FT.CREATE items PREFIX 1 item: SCHEMA color TAG size NUMERIC";
+    private static final int MANY = 30_000;
+
+    private final ServedNode node = ServedNode.serve("--partitions=4").awaitReady();
+    private RedisConnection redis = connect(node);
+
+    private static RedisConnection connect(ServedNode to) {
+        try {
+            return new RedisConnection(to.redisPort());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @BeforeEach
+    void createIndex() throws IOException {
+        assertThat(call("FLUSHDB")).isEqualTo("+OK");
+        assertThat(call(CREATE)).isEqualTo("+OK");
+    }
+
+    @AfterAll
+    void close() throws IOException {
+        redis.close();
+        node.close();
+    }
+
+    private String call(String line) throws IOException {
+        return redis.call(line.split(" "));
+    }
+
+    private String red() throws IOException {
+        return call("FT.SEARCH items @color:{red} NOCONTENT SORTBY size");
+    }
+
+    private void fill() throws IOException {
+        String script = "for i = 1, ARGV[1] do redis.call('HSET', 'item:' .. i, 'color', i % 3 == 0 and 'red' or 'blue', 'size', i) end";
+        assertThat(redis.call("EVAL", script, "0", Integer.toString(MANY))).isEqualTo("$-1");
+    }
+
+    private String countRed() throws IOException {
+        return call("FT.SEARCH items @color:{red} LIMIT 0 0");
+    }
+
+    @Test
+    void theNextSearchSeesEveryKindOfChange() throws IOException {
+        call("HSET item:1 color red size 1");
+        call("HSET other color red size 2");
+        assertThat(red()).isEqualTo("[:1, item:1]");
+        call("RENAME other item:2");
+        call("COPY item:1 item:3");
+        call("HINCRBY item:3 size 2");
+        assertThat(red()).isEqualTo("[:3, item:1, item:2, item:3]");
+        call("SET item:1 string");
+        call("MOVE item:2 5");
+        assertThat(red()).isEqualTo("[:1, item:3]");
+        call("FT.ALTER items SCHEMA ADD name TEXT");
+        call("HSET item:3 name running");
+        assertThat(call("FT.SEARCH items runs RETURN 1 size")).isEqualTo("[:1, item:3, [size, 3]]");
+        assertThat(call("DBSIZE")).isEqualTo(":2");
+        assertThat(call("FT.DROPINDEX items DD")).isEqualTo("+OK");
+        assertThat(call("KEYS *")).isEqualTo("[item:1]");
+        call(CREATE);
+        call("FLUSHDB");
+        assertThat(red()).isEqualTo("-items: no such index");
+    }
+
+    @Test
+    void keysAndFieldsAreGoneAsSoonAsTheyExpire() throws IOException {
+        for (String expiry : List.of("PEXPIRE item:1 50", "HPEXPIRE item:1 50 FIELDS 1 color")) {
+            call("HSET item:1 color red size 1");
+            call(expiry);
+            // Only the searches run meanwhile, so nothing else advances the log.
+            long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(52);
+            while (System.nanoTime() < endNanos) {
+                red();
+            }
+            assertThat(red()).isEqualTo("[:0]");
+        }
+    }
+
+    @Test
+    void aLargeKeyAndALongRequestAreFoundWhole() throws IOException {
+        redis.call("HSET", "item:0", "color", "red", "size", "0", "padding", "x".repeat(3 << 20));
+        assertThat(call("FT.SEARCH items @color:{red} RETURN 1 size")).isEqualTo("[:1, item:0, [size, 0]]");
+        try (RedisConnection reader = connect(node)) {
+            CompletableFuture<Set<String>> counts = CompletableFuture.supplyAsync(() -> {
+                Set<String> seen = new HashSet<>();
+                await().atMost(LIMIT).pollInterval(Duration.ofMillis(1)).until(() -> {
+                    seen.add(reader.call("FT.SEARCH", "items", "@color:{red}", "LIMIT", "0", "0"));
+                    return seen.contains("[:10001]");
+                });
+                return seen;
+            });
+            fill();
+            assertThat(counts.join()).isSubsetOf("[:1]", "[:10001]");
+        }
+    }
+
+    @Test
+    void searchesMayFormATransactionOrFollowWritesInAPipeline() throws IOException {
+        List<String> replies = redis.pipeline(Stream.of(
+                        "HSET item:1 color red", "FT.SEARCH items * NOCONTENT", "HSET item:2 color red", "FT.SEARCH items * LIMIT 0 0",
+                        "MULTI", "FT.SEARCH items * LIMIT 0 0", "FT.SEARCH none *", "EXEC",
+                        "MULTI", "DEL item:1", "FT.SEARCH items *", "EXEC", "EXISTS item:1")
+                .map(line -> List.of(line.split(" ")))
+                .toList());
+        assertThat(replies).map(reply -> reply.replace("\r\n", " ").strip()).startsWith(":1", "*2 :1 $6 item:1", ":1", "*1 :2").contains("*2 *1 :2 -none: no such index").endsWith(":1");
+        assertThat(replies.get(11)).contains("cannot run in a script, or in a transaction with other");
+    }
+
+    @Test
+    void aCursorReturnsEachRowOnce() throws IOException {
+        fill();
+        Set<String> sizes = new HashSet<>();
+        String page = call("FT.AGGREGATE items @color:{red} LOAD 1 @size WITHCURSOR COUNT 3000");
+        call("DEL item:3");
+        for (int pages = 1; pages <= 4; pages++) {
+            Pattern.compile("size, (\\d+)").matcher(page).results().forEach(size -> assertThat(sizes.add(size.group(1))).isTrue());
+            page = call("FT.CURSOR READ items " + page.substring(page.lastIndexOf(':') + 1, page.length() - 1));
+        }
+        assertThat(sizes).hasSize(MANY / 3);
+        assertThat(page).isEqualTo("-Cursor not found, id: 0");
+    }
+
+    @Test
+    void anIndexIsRepairedAfterACrashAndAfterItsFilesAreDamaged() throws IOException {
+        fill();
+        assertThat(countRed()).isEqualTo("[:10000]");
+        node.close();
+        List<Path> files;
+        try (Stream<Path> all = Files.walk(node.directory())) {
+            files = all.filter(path -> path.toString().contains("/.quorate/search/") && path.toString().endsWith(".cfs")).toList();
+        }
+        assertThat(files).isNotEmpty();
+        for (Path file : files) {
+            Files.write(file, new byte[(int) Files.size(file)]);
+        }
+        redis = connect(node.restart().awaitReady());
+        assertThat(countRed()).isEqualTo("[:10000]");
+        assertThat(node.output()).contains("is unreadable, and will be built again");
+        call("DEL item:3 item:6");
+        node.kill();
+        redis = connect(node.restart().awaitReady());
+        assertThat(countRed()).isEqualTo("[:9998]");
+    }
+
+    @Test
+    void usersFindAndCountOnlyTheirKeys() throws IOException {
+        Path file = Quorate.freshDirectory("users").resolve("redis.conf");
+        int other = PortBlock.free();
+        Files.writeString(file, "dir %s\nport %d\nrequirepass long-enough-secret\nuser ada on >another-secret ~item:ada:* +@all\n".formatted(file.getParent(), other - 1_621));
+        try (ServedNode secured = new ServedNode(other, file.getParent(), List.of("redis-server", file.toString(), "--http-port", Integer.toString(other), "--sentinel-port", "off")).awaitReady();
+                RedisConnection admin = connect(secured);
+                RedisConnection ada = connect(secured)) {
+            admin.call("AUTH", "long-enough-secret");
+            assertThat(ada.call("AUTH", "ada", "another-secret")).isEqualTo("+OK");
+            admin.call(CREATE.split(" "));
+            admin.call("HSET", "item:ada:1", "color", "red");
+            admin.call("HSET", "item:bob:1", "color", "blue");
+            assertThat(ada.call("FT.SEARCH", "items", "*", "NOCONTENT")).isEqualTo("[:1, item:ada:1]");
+            assertThat(ada.call("FT.TAGVALS", "items", "color")).isEqualTo("[red]");
+            assertThat(ada.call("FT.AGGREGATE items * GROUPBY 0 REDUCE COUNT 0 AS n".split(" "))).endsWith("[n, 1]]");
+            assertThat(List.of(ada.call("FT.INFO", "items"), ada.call("FT.DROPINDEX", "items"), ada.call("FT.CREATE all SCHEMA a TAG".split(" "))))
+                    .allMatch(reply -> reply.startsWith("-NOPERM"));
+            assertThat(ada.call("FT.CREATE own PREFIX 1 item:ada: SCHEMA color TAG".split(" "))).isEqualTo("+OK");
+        }
+    }
+}

@@ -1,0 +1,268 @@
+package io.quorate.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Record;
+import io.quorate.api.Revision;
+import io.quorate.api.Value;
+import io.quorate.core.access.Permissions;
+import io.quorate.core.log.KeyRanges;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Budget;
+import io.quorate.core.redis.CommandEngine;
+import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.PartitionView;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.ReservedKeys;
+import io.quorate.core.redis.SearchEngine;
+import io.quorate.redis.search.IndexCatalog;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Changes documents at random, and compares each view with a scan, through restarts, crashes and damaged files. */
+class LuceneSearchTest {
+    private static final int PARTITION = 3;
+    private static final int DATABASE = 1;
+    private static final int KEYS = 2_500;
+    private static final int COLORS = 5;
+
+    private static final Budget.Allowance UNLIMITED = new Budget.Allowance() {
+        @Override
+        public long maxWork() {
+            return Long.MAX_VALUE;
+        }
+
+        @Override
+        public boolean reserve(long bytes) {
+            return true;
+        }
+
+        @Override
+        public boolean isCancelled() {
+            return false;
+        }
+    };
+
+    private record Keys(NavigableMap<Bytes, Record> records, long timeMillis) implements SearchEngine.Snapshot {
+        @Override
+        public Optional<Record> key(Bytes storedKey) {
+            return Optional.ofNullable(records.get(storedKey));
+        }
+
+        @Override
+        public Optional<Record> page(Bytes pageKey) {
+            return Optional.empty();
+        }
+
+        @Override
+        public PartitionView.Page list(Bytes prefix, Bytes from) {
+            List<Bytes> keys = records.tailMap(from).keySet().stream().takeWhile(key -> key.startsWith(prefix)).limit(300).toList();
+            return new PartitionView.Page(
+                    keys.stream().filter(key -> !key(key).orElseThrow().expiredAt(timeMillis)).toList(),
+                    keys.isEmpty() ? Optional.empty() : Optional.of(keys.getLast().successor()));
+        }
+
+        @Override
+        public long countKeys(int database) {
+            return records.size();
+        }
+    }
+
+    private final Random random = new Random(Long.getLong("quorate.seed", 0));
+    private final NavigableMap<Bytes, Record> records = new TreeMap<>();
+    private final Set<Bytes> changed = new LinkedHashSet<>();
+    private final Path directory;
+    private LuceneSearch engine;
+    private long nowMillis = 1_000;
+    private long lastIndex;
+    private boolean isIncomplete;
+
+    LuceneSearchTest(@TempDir Path root) {
+        this.directory = root.resolve("search");
+        this.engine = open(directory);
+    }
+
+    private static LuceneSearch open(Path directory) {
+        return new LuceneSearch(directory, new LuceneSearch.Settings(1 << 20, 0), Thread.ofPlatform().daemon().factory());
+    }
+
+    @AfterEach
+    void close() {
+        engine.close();
+    }
+
+    private static Arguments command(String line) {
+        return new Arguments(Stream.of(line.split(" ")).map(Bytes::utf8).toList());
+    }
+
+    private void put(Bytes key, @Nullable Value value, long expiresMillis) {
+        Bytes stored = Databases.stored(DATABASE, key);
+        records.compute(stored, (_, _) -> value == null ? null : Record.of(value, new Revision(1, ++lastIndex), nowMillis, expiresMillis));
+        changed.add(stored);
+    }
+
+    private void define(String schema) {
+        IndexCatalog catalog = IndexCatalog.empty();
+        catalog.definitions().put(Bytes.utf8("index"), command("FT.CREATE index ON JSON PREFIX 3 b: a: a:1 SCHEMA " + schema));
+        put(ReservedKeys.INDEXES, catalog.encode(), Record.NEVER);
+    }
+
+    private void write(int count) {
+        for (int write = 0; write < count; write++) {
+            int number = random.nextInt(KEYS);
+            String text = "{\"color\":\"c%d\",\"other\":%d}".formatted(random.nextInt(COLORS), write);
+            put(
+                    Bytes.utf8("abc".charAt(number % 3) + ":" + number),
+                    switch (random.nextInt(8)) {
+                        case 0 -> null;
+                        case 1 -> Value.raw(Bytes.utf8(text), Value.OCTET_STREAM);
+                        default -> Value.document(text);
+                    },
+                    random.nextInt(4) == 0 ? nowMillis + 1 + random.nextInt(100) : Record.NEVER);
+        }
+    }
+
+    private Keys snapshot() {
+        return new Keys(new TreeMap<>(records), nowMillis);
+    }
+
+    private SearchEngine.View update(Keys keys, boolean hasSpace) {
+        var changes = new SearchEngine.Changes(isIncomplete ? Set.of() : new LinkedHashSet<>(changed), isIncomplete, hasSpace);
+        changed.clear();
+        isIncomplete = false;
+        return engine.update(PARTITION, keys, changes);
+    }
+
+    /** Writes continue during the build. */
+    private SearchEngine.View build() {
+        for (int updates = 0; updates < KEYS; updates++) {
+            SearchEngine.View view = update(snapshot(), random.nextBoolean());
+            if (view.work() == SearchEngine.Work.NONE) {
+                return view;
+            }
+            assertThat(query(view, snapshot(), "FT.SEARCH index *").filter(reply -> !(reply instanceof Reply.ErrorReply))).isEmpty();
+            view.close();
+            write(20);
+        }
+        throw new AssertionError("the build does not end");
+    }
+
+    private static Optional<Reply> query(SearchEngine.View view, Keys keys, String line) {
+        var scope = new CommandEngine.Scope("", Permissions.ALL, Map.of(), _ -> true);
+        return view.query(new SearchEngine.Query(DATABASE, command(line), scope, true, false), keys, UNLIMITED)
+                .map(reply -> reply instanceof Reply.Versioned both ? both.resp2() : reply);
+    }
+
+    private void check(SearchEngine.View view, Keys keys) {
+        String color = "c" + random.nextInt(COLORS);
+        List<Map.Entry<Bytes, Record>> scanned = keys.records().entrySet().stream()
+                .filter(each -> view.covered().contains(each.getKey()) && !each.getValue().expiredAt(keys.timeMillis()))
+                .filter(each -> each.getValue().value().isDocument() && each.getValue().value().bytes().toString().contains(color))
+                .toList();
+        List<Reply> found = ((Reply.Array) query(view, keys, "FT.SEARCH index @color:{" + color + "} NOCONTENT LIMIT 0 9999").orElseThrow()).items();
+        assertThat(found.stream().skip(1).map(key -> Databases.stored(DATABASE, ((Reply.Bulk) key).bytes())).sorted())
+                .isNotEmpty()
+                .isEqualTo(scanned.stream().map(Map.Entry::getKey).toList());
+        assertThat(view.expiresMillis()).isGreaterThan(keys.timeMillis());
+        assertThat(scanned).allMatch(each -> each.getValue().expiresMillis() >= view.expiresMillis());
+    }
+
+    private List<Path> files() throws IOException {
+        try (Stream<Path> all = Files.walk(directory)) {
+            return all.filter(Files::isRegularFile).sorted().toList();
+        }
+    }
+
+    private void restart(int round) throws IOException {
+        engine.close();
+        if (round % 2 == 0) {
+            Path file = files().get(random.nextInt(files().size()));
+            byte[] bytes = Files.readAllBytes(file);
+            bytes[random.nextInt(bytes.length)] ^= 1;
+            Files.delete(file);
+            Files.write(file, random.nextBoolean() ? bytes : Arrays.copyOf(bytes, bytes.length / 2));
+        }
+        // The files lack these changes, as after a crash.
+        write(KEYS / 4);
+        engine = open(directory);
+        assertThat(engine.hadIndexes(PARTITION)).isTrue();
+        isIncomplete = true;
+    }
+
+    @Test
+    void everyViewEqualsItsSnapshot() throws IOException {
+        write(2 * KEYS);
+        define("$.color AS color TAG");
+        SearchEngine.View earlier = build();
+        Keys earlierKeys = snapshot();
+        assertThat(earlier.covered().contains(Databases.stored(DATABASE, Bytes.utf8("c:2")))).isFalse();
+        for (int round = 1; round <= 60; round++) {
+            write(random.nextInt(3) == 0 ? 0 : random.nextInt(200));
+            nowMillis += random.nextInt(20);
+            isIncomplete = round % 11 == 0;
+            if (round == 30) {
+                define("$.color AS color TAG $.other AS other NUMERIC");
+            } else if (round % 7 == 0) {
+                restart(round);
+            }
+            SearchEngine.View view = build();
+            check(view, snapshot());
+            check(earlier, earlierKeys);
+            earlier.close();
+            earlier = view;
+            earlierKeys = snapshot();
+        }
+    }
+
+    @Test
+    void aRenewedTtlAddsNoDocument() {
+        define("$.color AS color TAG");
+        build().close();
+        for (int renewal = 0; renewal < 5; renewal++) {
+            put(Bytes.utf8("a:" + renewal), Value.document("{\"color\":\"red\"}"), nowMillis + 100);
+        }
+        build().close();
+        put(Bytes.utf8("a:0"), Value.document("{\"color\":\"red\",\"other\":1}"), nowMillis + 200);
+        assertThat(((Reply.MapReply) query(build(), snapshot(), "FT.INFO index").orElseThrow()).items())
+                .contains(Map.entry(Reply.bulk("max_doc_id"), new Reply.Int(5)));
+        nowMillis += 150;
+        assertThat(query(build(), snapshot(), "FT.SEARCH index * NOCONTENT")).contains(Reply.array(Reply.ONE, Reply.bulk("a:0")));
+    }
+
+    @Test
+    void aDirectoryThatCannotBeWrittenFailsOnlyTheSearches() throws IOException {
+        Files.createFile(directory);
+        define("$.color AS color TAG");
+        SearchEngine.View view = update(snapshot(), true);
+        assertThat(view.work()).isEqualTo(SearchEngine.Work.LATER);
+        assertThat(query(view, snapshot(), "FT.SEARCH index *").orElseThrow()).asString().contains("TRYAGAIN", "has failed");
+        assertThat(engine.usage().failed()).isOne();
+    }
+
+    @Test
+    void theFilesAreDeletedWithTheLastDefinition() {
+        write(KEYS);
+        define("$.color AS color TAG");
+        build().close();
+        assertThat(directory.resolve("3")).isDirectory();
+        put(ReservedKeys.INDEXES, null, Record.NEVER);
+        assertThat(update(snapshot(), true).covered()).isEqualTo(KeyRanges.NONE);
+        assertThat(directory).isEmptyDirectory();
+    }
+}
