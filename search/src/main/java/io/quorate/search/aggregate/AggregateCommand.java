@@ -76,7 +76,8 @@ public final class AggregateCommand {
             } else if (options.accept("MAXIDLE")) {
                 maxIdleMillis = options.integer("MAXIDLE", 1, Long.MAX_VALUE);
             } else {
-                return new Aggregation.Cursor(count, Math.min(maxIdleMillis, Aggregation.Cursor.DEFAULT.maxIdleMillis()));
+                return new Aggregation.Cursor(
+                        count, Math.min(maxIdleMillis, Aggregation.Cursor.DEFAULT.maxIdleMillis()));
             }
         }
     }

@@ -14,7 +14,7 @@ final class Budget {
     private long spareBytes;
 
     Budget(Corpus corpus, Matches matches) {
-this.matches = matches;
+        this.matches = matches;
         this.corpus = corpus;
     }
 

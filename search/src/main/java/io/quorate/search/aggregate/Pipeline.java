@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Pipeline {
     private final boolean countsAll;
-private final Budget budget;
+    private final Budget budget;
     private final List<Stage> stages = new ArrayList<>();
     private final List<Reply> rows = new ArrayList<>();
     private long memoryBytes;
@@ -28,8 +28,8 @@ private final Budget budget;
     private @Nullable Arrangement lastLimit;
 
     /** @param countsAll whether the input of a limit is read to its end, for an exact total */
-Pipeline(Scope documents, List<Step> steps, boolean countsAll, Budget budget) throws CommandException {
-this.countsAll = countsAll;
+    Pipeline(Scope documents, List<Step> steps, boolean countsAll, Budget budget) throws CommandException {
+        this.countsAll = countsAll;
         this.budget = budget;
         this.scope = documents;
         for (Step step : steps) {

@@ -28,13 +28,19 @@ class RecordedAggregationTest {
 
     /** Leaves out the total, which Redis does not define, and sorts the lists of {@code TOLIST}, which have no order. */
     private static List<?> rows(Object reply) {
-        return ((List<?>) reply).stream()
-                .skip(1)
-                .map(row -> ((List<?>) row).stream().map(RecordedAggregationTest::sortedIfList).toList())
-                .toList();
+        return ((List<?>) reply)
+                .stream()
+                        .skip(1)
+                        .map(row -> ((List<?>) row)
+                                .stream()
+                                        .map(RecordedAggregationTest::sortedIfList)
+                                        .toList())
+                        .toList();
     }
 
     private static Object sortedIfList(Object value) {
-        return value instanceof List<?> items ? items.stream().sorted(Comparator.comparing(Object::toString)).toList() : value;
+        return value instanceof List<?> items
+                ? items.stream().sorted(Comparator.comparing(Object::toString)).toList()
+                : value;
     }
 }
