@@ -16,7 +16,32 @@ public sealed interface Value {
     Value TRUE = new Numeric(1);
     Value FALSE = new Numeric(0);
 
-    record Null() implements Value {}
+    record Null() implements Value {
+        @Override
+        public boolean isTrue() {
+            return false;
+        }
+
+        @Override
+        public OptionalDouble toNumber() {
+            return OptionalDouble.empty();
+        }
+
+        @Override
+        public Bytes toText() {
+            return Bytes.EMPTY;
+        }
+
+        @Override
+        public Reply toReply() {
+            return Reply.NULL;
+        }
+
+        @Override
+        public long memoryBytes() {
+            return Reply.ELEMENT_BYTES;
+        }
+    }
 
     record Numeric(double number) implements Value {
         private static final MathContext DIGITS = new MathContext(12, RoundingMode.HALF_EVEN);
@@ -26,8 +51,33 @@ public sealed interface Value {
             number = number == 0 ? 0 : number;
         }
 
+        @Override
+        public boolean isTrue() {
+            return number != 0;
+        }
+
+        @Override
+        public OptionalDouble toNumber() {
+            return OptionalDouble.of(number);
+        }
+
+        @Override
+        public Bytes toText() {
+            return Bytes.utf8(print());
+        }
+
+        @Override
+        public Reply toReply() {
+            return new Reply.Bulk(toText());
+        }
+
+        @Override
+        public long memoryBytes() {
+            return Reply.ELEMENT_BYTES;
+        }
+
         /** Prints a 64-bit integer in full, and any other number as {@code %.12g} does in C. */
-        String print() {
+        private String print() {
             if (number == Math.rint(number) && Math.abs(number) < 0x1p63) {
                 return Long.toString((long) number);
             }
@@ -46,11 +96,66 @@ public sealed interface Value {
         }
     }
 
-    record Text(Bytes bytes) implements Value {}
+    record Text(Bytes bytes) implements Value {
+        @Override
+        public boolean isTrue() {
+            return !bytes.isEmpty();
+        }
+
+        @Override
+        public OptionalDouble toNumber() {
+            try {
+                return OptionalDouble.of(Scores.parse(bytes, ""));
+            } catch (CommandException notANumber) {
+                return OptionalDouble.empty();
+            }
+        }
+
+        @Override
+        public Bytes toText() {
+            return bytes;
+        }
+
+        @Override
+        public Reply toReply() {
+            return new Reply.Bulk(bytes);
+        }
+
+        @Override
+        public long memoryBytes() {
+            return (long) Reply.ELEMENT_BYTES + bytes.length();
+        }
+    }
 
     record Array(List<Value> items) implements Value {
         public Array {
             items = List.copyOf(items);
+        }
+
+        @Override
+        public boolean isTrue() {
+            return !items.isEmpty();
+        }
+
+        @Override
+        public OptionalDouble toNumber() {
+            return OptionalDouble.empty();
+        }
+
+        @Override
+        public Bytes toText() {
+            return Bytes.EMPTY;
+        }
+
+        @Override
+        public Reply toReply() {
+            return Reply.array(items, Value::toReply);
+        }
+
+        @Override
+        public long memoryBytes() {
+            return Reply.ELEMENT_BYTES
+                    + items.stream().mapToLong(Value::memoryBytes).sum();
         }
     }
 
@@ -59,55 +164,18 @@ public sealed interface Value {
     }
 
     /** Whether this is neither null, zero nor empty. */
-    default boolean isTrue() {
-        return switch (this) {
-            case Null _ -> false;
-            case Numeric(double number) -> number != 0;
-            case Text(Bytes bytes) -> !bytes.isEmpty();
-            case Array(List<Value> items) -> !items.isEmpty();
-        };
-    }
+    boolean isTrue();
 
     /** Returns a number, or the number that a string spells. */
-    default OptionalDouble toNumber() {
-        try {
-            return switch (this) {
-                case Numeric(double number) -> OptionalDouble.of(number);
-                case Text(Bytes bytes) -> OptionalDouble.of(Scores.parse(bytes, ""));
-                case Null _, Array _ -> OptionalDouble.empty();
-            };
-        } catch (CommandException notANumber) {
-            return OptionalDouble.empty();
-        }
-    }
+    OptionalDouble toNumber();
 
     /** Returns a string or a printed number. Other values have no text. */
-    default Bytes toText() {
-        return switch (this) {
-            case Text(Bytes bytes) -> bytes;
-            case Numeric numeric -> Bytes.utf8(numeric.print());
-            case Null _, Array _ -> Bytes.EMPTY;
-        };
-    }
+    Bytes toText();
 
-    default Reply toReply() {
-        return switch (this) {
-            case Null _ -> Reply.NULL;
-            case Numeric _, Text _ -> new Reply.Bulk(toText());
-            case Array(List<Value> items) -> Reply.array(items, Value::toReply);
-        };
-    }
+    Reply toReply();
 
     /** Estimates the heap memory of this value. */
-    default long memoryBytes() {
-        return Reply.ELEMENT_BYTES
-                + switch (this) {
-                    case Null _, Numeric _ -> 0L;
-                    case Text(Bytes bytes) -> bytes.length();
-                    case Array(List<Value> items) ->
-                        items.stream().mapToLong(Value::memoryBytes).sum();
-                };
-    }
+    long memoryBytes();
 
     /**
      * Orders two values. Null is the least. A string is compared with a number as a number if it spells one, and otherwise as

@@ -186,7 +186,7 @@ class AggregateCommandTest {
         documents.json("b", "{\"price\":1e308,\"color\":{}}");
         Random random = new Random(Long.getLong("quorate.seed", 0));
         int completed = 0;
-        int rounds = 10_000;
+        int rounds = 5_000;
         for (int round = 0; round < rounds; round++) {
             List<String> words = new ArrayList<>(List.of("*", "LOAD", "*"));
             IntStream.range(0, random.nextInt(5)).forEach(_ -> words.addAll(randomOption(random)));

@@ -157,17 +157,21 @@ class ExpressionTest {
                             .split(" ", -1);
             return random.nextInt(6) == 0
                     ? "'%" + (char) random.nextInt('A', 'z') + "%" + (char) random.nextInt('A', 'z') + "'"
-                    : leaves[random.nextInt(leaves.length)];
+                    : pick(random, leaves);
         }
         if (random.nextInt(3) == 0) {
             return randomExpression(random, depth - 1)
-                    + Operator.values()[random.nextInt(Operator.values().length)].symbol
+                    + pick(random, Operator.values()).symbol
                     + randomExpression(random, depth - 1);
         }
-        Builtin function = Builtin.values()[random.nextInt(Builtin.values().length)];
+        Builtin function = pick(random, Builtin.values());
         return IntStream.range(0, random.nextInt(function.minArguments, Math.min(4, function.maxArguments) + 1))
                 .mapToObj(_ -> randomExpression(random, random.nextInt(depth)))
                 .collect(Collectors.joining(",", function + "(", ")"));
+    }
+
+    private static <T> T pick(Random random, T[] choices) {
+        return choices[random.nextInt(choices.length)];
     }
 
     private static void assertRejected(String expression, String error) {
