@@ -110,6 +110,13 @@ class ArchitectureTest {
     }
 
     @Test
+    void searchDependsOnlyOnCoreRedisAndLucene() {
+        onlyUses("io.quorate.search..", "io.quorate.redis..", "io.quorate.core..", "io.quorate.api..", "org.apache.lucene..", "org.tartarus.snowball..", "org.slf4j..")
+                .because("it is an adapter behind the port SearchEngine")
+                .check(PRODUCT);
+    }
+
+    @Test
     void simulationDependsOnlyOnCoreRedisAndLua() {
         onlyUses(
                         "io.quorate.simulation..",

@@ -56,9 +56,17 @@ final class DerivedIndex {
      * @param problem why the index is incomplete, unless waiting helps
      * @param pendingKeys an estimate of the keys that a repair has yet to compare
      */
-    record State(DerivedIndex index, @Nullable DirectoryReader reader, Optional<String> problem, long builtKeys, long pendingKeys, long expiresMillis, long sizeBytes, Failures failures) {
+    record State(DerivedIndex index, @Nullable DirectoryReader reader, Optional<String> problem, long builtKeys, long pendingKeys, long expiresMillis, long sizeBytes, Failures failures, boolean isMerging) {
         boolean isComplete() {
             return pendingKeys == 0;
+        }
+
+        /** Only a new reader lets go of the files that a merge has replaced. */
+        SearchEngine.Work work() {
+            if (!isComplete() && problem.isEmpty()) {
+                return SearchEngine.Work.NOW;
+            }
+            return isComplete() && !isMerging ? SearchEngine.Work.NONE : SearchEngine.Work.LATER;
         }
 
         int documents() {
@@ -93,6 +101,7 @@ final class DerivedIndex {
 
     private long repairedKeys;
     private long sizeBytes;
+    private boolean isMerging;
 
     DerivedIndex(int database, IndexDefinition definition, Path path, LuceneSearch.Settings settings) {
         this.database = database;
@@ -129,7 +138,7 @@ final class DerivedIndex {
                 if (changes.isIncomplete()) {
                     startRepair();
                 }
-                new Update(snapshot, Objects.requireNonNull(files).writer).run(changes, deadlineNanos);
+                new Update(snapshot).run(changes, deadlineNanos);
             }
         } catch (CorruptionException ofStore) {
             close();
@@ -148,7 +157,7 @@ final class DerivedIndex {
         boolean isBuilding = repairFrom.isPresent() || reader == null;
         Optional<String> problem = reader == null ? failure : isBuilding && !changes.hasSpace() ? Optional.of("the disk is too full to build it") : Optional.empty();
         long pendingKeys = isBuilding ? Math.max(snapshot.countKeys(database) - repairedKeys, REPAIR_KEYS) : 0;
-        return new State(this, reader, problem, repairedKeys, pendingKeys, reader == null ? Record.NEVER : expiresMillis, sizeBytes, failures);
+        return new State(this, reader, problem, repairedKeys, pendingKeys, reader == null ? Record.NEVER : expiresMillis, sizeBytes, failures, isMerging);
     }
 
     private void open() throws IOException {
@@ -186,13 +195,13 @@ final class DerivedIndex {
     /** One update. The reader has everything that earlier ones have written, and nothing of this one. */
     private final class Update {
         private final Snapshot snapshot;
-        private final IndexWriter writer;
+        private final IndexFiles opened = Objects.requireNonNull(files);
+        private final IndexWriter writer = opened.writer;
         private final DirectoryReader before = Objects.requireNonNull(reader);
         private @Nullable IndexedKeys indexed;
 
-        Update(Snapshot snapshot, IndexWriter writer) {
+        Update(Snapshot snapshot) {
             this.snapshot = snapshot;
-            this.writer = writer;
         }
 
         private IndexedKeys indexed() throws IOException {
@@ -215,7 +224,9 @@ final class DerivedIndex {
             while (repairFrom.isPresent() && (repairedKeys == 0 || (changes.hasSpace() && System.nanoTime() < deadlineNanos))) {
                 repairFrom = repair(repairFrom.get(), changes.keys());
             }
+            isMerging = opened.isMerging();
             DirectoryReader after = DirectoryReader.openIfChanged(before, writer);
+            isMerging |= opened.isMerging();
             if (after != null) {
                 reader = after;
                 before.close();

@@ -44,14 +44,16 @@ final class IndexFiles implements Closeable {
 
     final IndexWriter writer;
     private final Directory directory;
+    private final Merges merges;
 
     private IndexFiles(Path path, Layout layout, LuceneSearch.Settings settings) throws IOException {
         directory = new NRTCachingDirectory(new MMapDirectory(path, NoLockFactory.INSTANCE), CACHED_SEGMENT_MEGABYTES, CACHED_MEGABYTES);
+        merges = new Merges(path, settings);
         IndexWriterConfig config = layout.configure(new IndexWriterConfig())
                 .setCommitOnClose(false)
                 .setMaxFullFlushMergeWaitMillis(0)
                 .setRAMBufferSizeMB(BUFFER_MEGABYTES)
-                .setMergeScheduler(new Merges(path, settings));
+                .setMergeScheduler(merges);
         writer = new IndexWriter(directory, config);
     }
 
@@ -70,6 +72,10 @@ final class IndexFiles implements Closeable {
             IOUtils.rm(path);
         }
         return new IndexFiles(path, layout, settings);
+    }
+
+    boolean isMerging() {
+        return writer.hasPendingMerges() || merges.mergeThreadCount() > 0;
     }
 
     /** Returns the size of the segments of a reader. */

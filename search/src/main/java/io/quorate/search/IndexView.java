@@ -62,7 +62,7 @@ record IndexView(Map<Integer, Map<Bytes, DerivedIndex>> names, Map<DerivedIndex,
     @Override
     public SearchEngine.Work work() {
         return states.values().stream()
-                .map(state -> state.isComplete() ? SearchEngine.Work.NONE : state.problem().isPresent() ? SearchEngine.Work.LATER : SearchEngine.Work.NOW)
+                .map(DerivedIndex.State::work)
                 .max(Comparator.naturalOrder())
                 .orElse(SearchEngine.Work.NONE);
     }

@@ -153,7 +153,7 @@ class LuceneSearchTest {
     private SearchEngine.View build() {
         for (int updates = 0; updates < KEYS; updates++) {
             SearchEngine.View view = update(snapshot(), random.nextBoolean());
-            if (view.work() == SearchEngine.Work.NONE) {
+            if (engine.usage().building() + engine.usage().failed() == 0) {
                 return view;
             }
             assertThat(query(view, snapshot(), "FT.SEARCH index *").filter(reply -> !(reply instanceof Reply.ErrorReply))).isEmpty();

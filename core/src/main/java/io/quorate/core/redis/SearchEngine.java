@@ -50,7 +50,7 @@ public interface SearchEngine {
     /** When the next update is needed, if no key changes. */
     enum Work {
         NONE,
-        /** An index has failed, or waits for disk space. */
+        /** An index has failed, waits for disk space, or has other work in the background. */
         LATER,
         /** An index is being built. */
         NOW

@@ -131,17 +131,6 @@ final class ArrayCommands {
     }
 
     static Reply length(Call call) throws CommandException {
-        Document document = call.document();
-        Path path = call.path();
-        return !document.exists() && path.isLegacy()
-                ? Reply.NULL
-                : Call.query(
-                        path,
-                        document.select(path),
-                        Call.only(
-                                Node.Type.ARRAY,
-                                path,
-                                Call.missingOr(NOT_AN_ARRAY),
-                                array -> new Reply.Int(array.size())));
+        return call.measure(Node.Type.ARRAY, Call.missingOr(NOT_AN_ARRAY), array -> new Reply.Int(array.size()));
     }
 }

@@ -93,6 +93,13 @@ record Call(Arguments arguments, Keyspace keyspace, Meter meter) {
         };
     }
 
+    /** Returns the length of the matches of one type. */
+    Reply measure(Node.Type type, String error, Query length) throws CommandException {
+        Document document = document();
+        Path path = path();
+        return !document.exists() && path.isLegacy() ? Reply.NULL : query(path, document.select(path), only(type, path, error, length));
+    }
+
     static String expected(String type) {
         return "WRONGTYPE wrong type of path value - expected " + type;
     }

@@ -106,17 +106,6 @@ final class ScalarCommands {
     }
 
     static Reply length(Call call) throws CommandException {
-        Document document = call.document();
-        Path path = call.path();
-        return !document.exists() && path.isLegacy()
-                ? Reply.NULL
-                : Call.query(
-                        path,
-                        document.select(path),
-                        Call.only(
-                                Node.Type.STRING,
-                                path,
-                                Call.expected("string"),
-                                string -> new Reply.Int(string.string().length())));
+        return call.measure(Node.Type.STRING, Call.expected("string"), string -> new Reply.Int(string.string().length()));
     }
 }
