@@ -16,6 +16,8 @@ tests:
       - {series: 'quorate_store_backlog_ratio{job="q"}', values: 0+0x17 0.9 0 0 0.6+0x20}
       - {series: 'quorate_snapshots_aborted_total{job="q"}', values: 0+0x10 2+0x9 3+1x20}
       - {series: 'quorate_partitions_damaged{job="q"}', values: 0+0x20 1+0x20}
+      - {series: 'quorate_search_indexes_failed{job="q",instance="w1"}', values: 0+0x20 1+0x20}
+      - {series: 'quorate_search_lag_seconds{job="q",instance="w2"}', values: 5+0x20 40+0x20}
       - {series: 'quorate_backup_lag_seconds{job="q"}', values: 2+0x20 90+0x20}
       - {series: 'quorate_mirror_lag_seconds{job="q"}', values: 0+0x20 90+0x20}
       - {series: 'quorate_tls_certificate_end_time_seconds{job="q"}', values: 9000000+0x20 90000+0x20}
@@ -25,7 +27,7 @@ tests:
     promql_expr_test:
       - {eval_time: 20m, expr: ALERTS, exp_samples: []}
       - {eval_time: 21m, expr: 'ALERTS{alertstate="firing"}', exp_samples: []}
-      - {eval_time: 40m, expr: 'count(ALERTS{alertstate="firing"})', exp_samples: [{value: 16}]}
+      - {eval_time: 40m, expr: 'count(ALERTS{alertstate="firing"})', exp_samples: [{value: 18}]}
   - name: only a database that cannot evict is too full
     interval: 1m
     input_series:

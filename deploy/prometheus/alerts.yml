@@ -70,6 +70,11 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations: {summary: "A replica is corrupt. If this recurs, replace the disk."}
+      - alert: QuorateIndexBehind
+        expr: quorate_search_indexes_failed > 0 or quorate_search_lag_seconds > 30
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "A search index has failed or lags by more than 30 seconds, so searches fail or wait."}
       - alert: QuorateRequestsFail
         expr: sum by (job) (rate(quorate_http_requests_seconds_count{route=~"/kv.*",status=~"5.."}[5m])) / sum by (job) (rate(quorate_http_requests_seconds_count{route=~"/kv.*"}[5m])) > 0.01
         for: 5m

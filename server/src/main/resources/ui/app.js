@@ -10,6 +10,7 @@ import { DataView } from "./data.js";
 import { OverviewView } from "./overview.js";
 import { redisDatabaseOf } from "./redis.js";
 import { hrefOf, useRoute } from "./route.js";
+import { SearchView } from "./search.js";
 import { Account, Limits, rightsOf, SignIn, useSession } from "./session.js";
 import { useTitle } from "./status.js";
 import { ClusterView } from "./topology.js";
@@ -17,6 +18,7 @@ import { ClusterView } from "./topology.js";
 const VIEWS = [
   { path: "", title: "Overview", View: OverviewView, isAllowed: () => true },
   { path: "data", title: "Data", View: DataView, isAllowed: ({ reads }) => reads.length > 0 },
+  { path: "search", title: "Search", View: SearchView, isAllowed: ({ reads }) => reads.length > 0 },
   { path: "cluster", title: "Cluster", View: ClusterView, isAllowed: ({ monitor }) => monitor },
   { path: "activity", title: "Activity", View: ActivityView, isAllowed: ({ monitor }) => monitor },
   { path: "backups", title: "Backups", View: BackupsView, isAllowed: ({ monitor }) => monitor },

@@ -39,7 +39,7 @@ class PackageStructureTest {
                             + " replica.lead.redis replica.lead replica worker.gateway worker worker.health"),
             Map.entry("redis", "command collection stream json search transfer rdb delivery key string ."),
             Map.entry("search", "expression text index query aggregate ."),
-            Map.entry("server.http", "message exchange kv scan outgoing watch monitor controller worker"),
+            Map.entry("server.http", "message exchange kv scan search outgoing watch monitor controller worker"),
             Map.entry(
                     "server.redis",
                     "protocol peers discovery pubsub stats execution function scan client keyspace command ."),

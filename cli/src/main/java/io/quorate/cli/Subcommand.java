@@ -27,6 +27,7 @@ import io.quorate.cli.command.key.DeletePrefixCommand;
 import io.quorate.cli.command.key.KeyCommands;
 import io.quorate.cli.command.key.LockCommand;
 import io.quorate.cli.command.key.ScanCommand;
+import io.quorate.cli.command.key.SearchCommands;
 import io.quorate.cli.command.key.WatchCommand;
 import io.quorate.cli.command.key.WriteCommands;
 import io.quorate.cli.command.migrate.MigrateCommands;
@@ -70,6 +71,8 @@ enum Subcommand {
     DEL(WriteCommands.Del.class),
     KEYS(KeyCommands.Keys.class),
     SCAN(ScanCommand.class),
+    SEARCH(SearchCommands.Search.class),
+    INDEXES(SearchCommands.Indexes.class),
     DEL_PREFIX(DeletePrefixCommand.class),
     BATCH(BatchCommand.class),
     WATCH(WatchCommand.class),

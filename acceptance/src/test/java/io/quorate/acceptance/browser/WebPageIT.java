@@ -10,6 +10,7 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import io.quorate.acceptance.cluster.ClusterUnderTest;
 import io.quorate.acceptance.cluster.Quorate;
+import io.quorate.acceptance.harness.RedisConnection;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -327,6 +328,8 @@ class WebPageIT {
                             "Latency",
                             "Data",
                             "Keys",
+                            "Search",
+                            "Indexes",
                             "Cluster",
                             "Partitions",
                             "Activity",
@@ -354,6 +357,39 @@ class WebPageIT {
         }
         assertThat(foreign).isEmpty();
         assertThat(errors).isEmpty();
+    }
+
+    @Test
+    void aSearchIsPagedAndLeadsToAKeyByKeyboard() throws IOException {
+        try (RedisConnection redis = new RedisConnection(cluster.redisPort("w1"));
+                Page page = browser.open(cluster, ColorScheme.LIGHT, "search")) {
+            Locator indexes = PageBrowser.card(page, "Indexes");
+            assertThat(indexes).containsText("Database 0 spans all partitions");
+            PageBrowser.field(indexes, "Redis database").fill("6");
+            page.keyboard().press("Enter");
+            assertThat(indexes).containsText("This database has no indexes");
+            redis.call("SELECT", "6");
+            for (int number = 1; number <= 25; number++) {
+                redis.call("HSET", "item:" + number, "n", Integer.toString(number), "note", "<b>" + number);
+            }
+            redis.call("FT.CREATE", "items", "SCHEMA", "n", "NUMERIC");
+            assertThat(indexes).containsText(Pattern.compile("items.*25.*0 keys\\s*Ready"));
+
+            Locator search = PageBrowser.card(page, "Search");
+            PageBrowser.button(search, "Next").click();
+            assertThat(search).containsText("25 results; showing 21 to 25");
+            for (var step : List.of(
+                    List.of("@n:[", "Syntax error"),
+                    List.of("@n:[0 0]", "No keys match"),
+                    List.of("@n:[7 7]", "note <b>7"))) {
+                PageBrowser.field(search, "Query").fill(step.getFirst());
+                page.keyboard().press("Enter");
+                assertThat(search).containsText(step.getLast());
+            }
+            PageBrowser.link(search, "item:7").press("Enter");
+            assertThat(PageBrowser.card(page, "Key")).containsText("<b>7");
+            redis.call("FT.DROPINDEX", "items", "DD");
+        }
     }
 
     private static void signIn(Page page, String name, String password) {

@@ -97,13 +97,7 @@ class AccessIT {
                 "allreader", "[\"read:\"]",
                 "monitor", "[\"monitor\"]",
                 "runner", "[\"admin\"]");
-        roles.forEach((name, grants) -> {
-            ask("PUT", "/admin/roles/" + name, "{\"grants\":" + grants + "}", "");
-            ask("PUT", "/admin/users/" + name, "{\"roles\":[\"" + name + "\"]}", "");
-            String made = ask("POST", "/admin/tokens", "{\"user\":\"" + name + "\"}", "")
-                    .body();
-            TOKENS.put(name, made.replaceAll(".*\"token\":\"([^\"]*)\".*", "$1"));
-        });
+        roles.forEach((name, grants) -> TOKENS.put(name, createUser(name, grants, "")));
         assertThat(ask("POST", "/admin/settings", "{\"security\":\"required\"}", "")
                         .statusCode())
                 .isEqualTo(200);
@@ -113,8 +107,21 @@ class AccessIT {
                         .allMatch(worker -> status("", "GET", address(worker) + "/kv/x") == 401));
     }
 
+    /** Returns the user's token. */
+    private static String createUser(String name, String grants, String adminToken) {
+        ask("PUT", "/admin/roles/" + name, "{\"grants\":" + grants + "}", adminToken);
+        ask("PUT", "/admin/users/" + name, "{\"roles\":[\"" + name + "\"]}", adminToken);
+        String made = ask("POST", "/admin/tokens", "{\"user\":\"" + name + "\"}", adminToken)
+                .body();
+        return made.replaceAll(".*\"token\":\"([^\"]*)\".*", "$1");
+    }
+
     private static HttpResponse<String> ask(String method, String path, String body, String token) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address("c1") + path))
+        return ask("c1", method, path, body, token);
+    }
+
+    private static HttpResponse<String> ask(String node, String method, String path, String body, String token) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address(node) + path))
                 .header("Content-Type", "application/json")
                 .method(method, HttpRequest.BodyPublishers.ofString(body));
         if (!token.isEmpty()) {
@@ -273,6 +280,41 @@ class AccessIT {
             assertThat(status("writer", "POST", at + "/sessions?key=other")).isEqualTo(403);
             assertThat(status("runner", "POST", at + "/pull")).isEqualTo(200);
         }
+    }
+
+    @Test
+    void a_search_finds_and_counts_only_readable_keys() {
+        String finder = createUser("finder", "[\"read-db:7:doc:a\"]", TOKENS.get("runner"));
+        String indexer = createUser("indexer", "[\"write-db:7\"]", TOKENS.get("runner"));
+        try (Jedis redis = jedis("w1")) {
+            await().atMost(TIMEOUT)
+                    .ignoreExceptionsInstanceOf(JedisDataException.class)
+                    .until(() -> redis.auth("indexer", indexer).equals("OK"));
+            redis.select(7);
+            redis.sendCommand(() -> "FT.CREATE".getBytes(StandardCharsets.UTF_8), "docs", "SCHEMA", "tag", "TAG");
+            List.of("doc:a", "doc:b").forEach(key -> redis.hset(key, "tag", "x"));
+        }
+        String all = "{\"index\":\"docs\",\"query\":\"*\"}";
+        Map.of("w2", "", "c1", "/ui/api").forEach((node, api) -> {
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(ask(node, "POST", api + "/search?db=7", all, finder)
+                                    .body())
+                            .contains("\"total\":1,", "doc:a")
+                            .doesNotContain("doc:b"));
+            assertThat(ask(node, "POST", api + "/search?db=7", all, TOKENS.get("allreader"))
+                            .body())
+                    .contains("\"total\":2,");
+            assertThat(ask(node, "POST", api + "/search?db=7", all, "").statusCode())
+                    .isEqualTo(401);
+            assertThat(ask(node, "GET", api + "/indexes?db=7", "", TOKENS.get("reader"))
+                            .body())
+                    .isEqualTo("{\"indexes\":[{\"name\":\"docs\"}]}");
+            assertThat(ask(node, "GET", api + "/indexes?db=7", "", TOKENS.get("allreader"))
+                            .body())
+                    .contains("\"documents\":2");
+            assertThat(ask(node, "GET", api + "/indexes?db=7", "", "").statusCode())
+                    .isEqualTo(401);
+        });
     }
 
     private static int status(String user, String method, String address) {

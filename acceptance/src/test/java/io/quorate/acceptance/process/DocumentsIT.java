@@ -25,7 +25,10 @@ import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.json.Path2;
 
-/** JSON documents in the sharded database, whose keys are mostly led by other workers than the client's. */
+/**
+ * JSON documents in the sharded database, whose keys are mostly led by other workers than the client's, and
+ * searches over HTTP and from the command line.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(120)
 class DocumentsIT {
@@ -187,6 +190,117 @@ class DocumentsIT {
             assertThat(quorate("get", "cli").output()).contains("[1,2,3]");
             assertThat(quorate("put", "cli", "[1", "--document").output()).contains("EOF while parsing a list");
         }
+    }
+
+    private RedisConnection database(int number, String... commands) throws IOException {
+        RedisConnection redis = redis();
+        redis.call("SELECT", Integer.toString(number));
+        for (String command : commands) {
+            assertThat(redis.call(command.split(" ", -1))).as(command).matches("\\+?OK|:\\d+");
+        }
+        return redis;
+    }
+
+    /** Single quotes stand for double quotes, in the request and in the response. */
+    private String search(int database, String members) {
+        RecordedExchange found =
+                http.sendJson("w2", "POST", "/search?db=" + database, "{" + members.replace('\'', '"') + "}");
+        return found.status() + " "
+                + found.text().replaceAll("\"score\":[\\d.]+", "SCORE").replace('"', '\'');
+    }
+
+    @Test
+    void httpAndTheCommandLineSearchDocumentsAndListIndexes() throws IOException {
+        database(
+                        1,
+                        "FT.CREATE books ON JSON PREFIX 1 book: SCHEMA $.title AS title TEXT $.year AS year NUMERIC",
+                        "JSON.SET book:1 $ {\"title\":\"Dune\",\"year\":1965}",
+                        "JSON.SET book:2 $ {\"title\":\"Solaris\",\"year\":1961}",
+                        "JSON.SET book:3 $ {\"title\":\"Ubik\",\"year\":1969}",
+                        "JSON.SET book:4 $ {\"year\":\"unknown\"}")
+                .close();
+        assertThat(
+                        search(
+                                1,
+                                "'index':'books','query':'@year:[$from +inf]','params':{'from':1962},'sort':'year','descending':true,'offset':1"))
+                .isEqualTo(
+                        "200 {'keyPrefix':'{redis:1}','total':2,'results':[{'key':'book:1',SCORE,'document':{'title':'Dune','year':1965},'fields':{'year':'1965'}}]}");
+        assertThat(search(1, "'index':'books','query':'$word','params':{'word':'ubik'},'fields':['$.year']"))
+                .endsWith("[{'key':'book:3',SCORE,'fields':{'$.year':'1969'}}]}");
+        assertThat(search(1, "'index':'books','query':'dune','fields':[]")).endsWith("[{'key':'book:1',SCORE}]}");
+        assertThat(http.send("w3", "GET", "/indexes?db=1").text().replace('"', '\''))
+                .contains(
+                        "{'name':'books','keyType':'JSON','prefixes':['book:']",
+                        "{'name':'year','identifier':'$.year','type':'NUMERIC'}")
+                .contains("'documents':3", "'building':false,'progress':1,'failures':1", "'lastErrorKey':'book:4'");
+        assertThat(http.send("c1", "GET", "/ui/api/indexes?db=9").text()).isEqualTo("{\"indexes\":[]}");
+
+        assertThat(quorate("search", "books", "@year:[1960 1966]", "--sort", "year", "--db", "1")
+                        .lines())
+                .containsExactly(
+                        "KEY     title    year", "book:2  Solaris  1961", "book:1  Dune     1965", "Results: 2 of 2.");
+        assertThat(quorate("indexes", "--db", "1").output())
+                .containsPattern("books +JSON +book:\\* +3 .* 1 +ready")
+                .contains("Last error of books, at book:4: ");
+        assertThat(quorate("search", "none", "*", "--db", "1").exitCode()).isEqualTo(4);
+    }
+
+    @Test
+    void aVectorOfEachTypeIsGivenAsAnArrayOfNumbers() throws IOException {
+        try (RedisConnection redis = database(2, "JSON.SET near $ {\"v\":[1,2]}", "JSON.SET far $ {\"v\":[9,9]}")) {
+            for (String type : List.of("FLOAT32", "FLOAT64", "FLOAT16", "BFLOAT16", "INT8", "UINT8")) {
+                redis.call(("FT.CREATE " + type
+                                + " ON JSON SCHEMA $.v AS v VECTOR FLAT 6 DIM 2 DISTANCE_METRIC L2 TYPE " + type)
+                        .split(" ", -1));
+                assertThat(search(
+                                2,
+                                "'index':'%s','vectorType':'%1$s','query':'*=>[KNN 1 @v $v AS d]','params':{'v':[1,5]},'fields':['d']"
+                                        .formatted(type)))
+                        .endsWith("[{'key':'near',SCORE,'fields':{'d':'9'}}]}");
+            }
+        }
+        assertThat(quorate(
+                                "search",
+                                "FLOAT32",
+                                "*=>[KNN 1 @v $v AS d]",
+                                "--vector",
+                                "v=[9,8.5]",
+                                "--field",
+                                "d",
+                                "--db",
+                                "2",
+                                "-o",
+                                "json")
+                        .output())
+                .contains("\"key\":\"far\"", "\"fields\":{\"d\":\"0.25\"}");
+    }
+
+    @Test
+    void aHashIsAnObjectAndAnInvalidSearchSaysWhy() throws IOException {
+        database(3, "FT.CREATE h SCHEMA tag TAG", "HSET a tag x raw \0\1 $ 1,\"injected\":2")
+                .close();
+        String all = "'index':'h','query':'*',";
+        assertThat(search(3, all + "'limit':1"))
+                .contains("'tag':'x'", "'$':'1,\\'injected\\':2'", "'fieldsBase64':{'raw':'AAE='}")
+                .doesNotContain("document");
+        Map.ofEntries(
+                        Map.entry("'index':'h'", "query must be a string"),
+                        Map.entry("'index':'h','query':'@tag:{'", "Syntax error"),
+                        Map.entry("'index':'h','query':'\\ud800'", "Unicode"),
+                        Map.entry(all, "malformed"),
+                        Map.entry(all + "'order':1", "Unknown member"),
+                        Map.entry(all + "'limit':-1", "limit must be"),
+                        Map.entry(all + "'limit':2000000000", "exceeds maximum"),
+                        Map.entry(all + "'descending':true", "requires sort"),
+                        Map.entry(all + "'fields':[1]", "Each field"),
+                        Map.entry(all + "'params':{'v':[[1]]}", "array of numbers"),
+                        Map.entry(all + "'params':{'v':[128]},'vectorType':'INT8'", "cannot hold"))
+                .forEach((members, why) ->
+                        assertThat(search(3, members)).startsWith("400 ").contains(why));
+        assertThat(search(3, "'index':'none','query':'*'")).startsWith("404 ");
+        assertThat(search(4, all + "'limit':1")).startsWith("404 ");
+        assertThat(search(0, all + "'limit':1")).startsWith("400 ").contains("spans all partitions");
+        assertThat(http.send("w1", "GET", "/indexes").text()).contains("spans all partitions");
     }
 
     private Quorate.Ended quorate(String... arguments) {

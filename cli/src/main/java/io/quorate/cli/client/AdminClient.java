@@ -121,7 +121,8 @@ public final class AdminClient implements AutoCloseable {
         return read(method, target, json, response);
     }
 
-    private Http.Reply.Response toController(String method, String target, Optional<String> json)
+    /** Sends a request with an optional JSON body, and returns a successful response as it is. */
+    public Http.Reply.Response toController(String method, String target, Optional<String> json)
             throws RequestFailedException {
         return send(
                 "controller",

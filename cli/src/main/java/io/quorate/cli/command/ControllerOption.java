@@ -76,6 +76,11 @@ public final class ControllerOption {
     }
 
     public AdminClient client() throws CommandFailedException {
+        return client(REQUEST_TIMEOUT);
+    }
+
+    /** @param timeout the timeout of one request */
+    public AdminClient client(Duration timeout) throws CommandFailedException {
         List<String> controllers = addresses();
         try {
             ConnectionSecurity security = ConnectionSecurity.of(
@@ -84,7 +89,7 @@ public final class ControllerOption {
                     controllers.stream()
                             .flatMap(url -> Address.parse(url).stream())
                             .toList());
-            return new AdminClient(controllers, REQUEST_TIMEOUT, security);
+            return new AdminClient(controllers, timeout, security);
         } catch (IllegalArgumentException unusable) {
             throw CommandFailedException.usage(String.valueOf(unusable.getMessage()));
         }

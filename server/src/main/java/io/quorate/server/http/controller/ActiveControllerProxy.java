@@ -133,8 +133,8 @@ final class ActiveControllerProxy {
         headers.put(NodeHttpClient.FORWARDED, "1");
         String target = exchange.withQuery(exchange.path());
         String method = exchange.method().equals("HEAD") ? "GET" : exchange.method();
-        long timeoutMillis = exchange.path().equals(UiKvHandler.LISTING)
-                ? UiKvHandler.LISTING_TIMEOUT_MILLIS
+        long timeoutMillis = UiKvHandler.SLOW_PATHS.contains(exchange.path())
+                ? UiKvHandler.SLOW_TIMEOUT_MILLIS
                 : settings.requestTimeoutMillis() * HOPS;
         return new NodeHttpClient.Request(method, active, target, headers, body, timeoutMillis);
     }

@@ -202,6 +202,8 @@ public final class ControllerHttp {
                 getWithoutHead("/ui/api/collections/{key}", AUTHENTICATED, active(uiKv::elements)),
                 put("/ui/api/collections/{key}", AUTHENTICATED, active(uiKv::putElements)),
                 post("/ui/api/collections/{key}", AUTHENTICATED, active(uiKv::putElements)),
+                getWithoutHead("/ui/api/indexes", AUTHENTICATED, active(uiKv::indexes)),
+                post("/ui/api/search", AUTHENTICATED, active(uiKv::search)),
                 getWithoutHead("/ui/api/watch", AUTHENTICATED, this::watch));
     }
 

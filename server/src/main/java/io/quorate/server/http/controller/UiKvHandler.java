@@ -19,6 +19,7 @@ import io.quorate.server.http.message.Query;
 import io.quorate.server.http.message.RequestKeys;
 import io.quorate.server.http.outgoing.NodeHttpClient;
 import io.quorate.server.http.scan.KvPrefixHandler;
+import io.quorate.server.http.search.SearchHandler;
 import io.quorate.server.http.watch.WatchHandler;
 import io.quorate.server.text.Urls;
 import java.util.ArrayList;
@@ -30,14 +31,16 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Handles {@code /ui/api/kv}, {@code /ui/api/collections} and {@code /ui/api/watch} by forwarding the web UI's requests
+ * Handles the web UI's requests on keys and indexes, such as {@code /ui/api/kv}, by forwarding them
  * to the selected worker, or to any worker that is up. Requests go only to registered workers.
  */
 final class UiKvHandler {
-    /** Counting or deleting the keys with a prefix takes far longer than a request on one key. */
-    static final String LISTING = "/ui/api/kv";
+    private static final String LISTING = "/ui/api/kv";
 
-    static final long LISTING_TIMEOUT_MILLIS = 120_000;
+    /** Counting or deleting the keys with a prefix, and a search, can take far longer than a request on one key. */
+    static final List<String> SLOW_PATHS = List.of(LISTING, "/ui/api/search");
+
+    static final long SLOW_TIMEOUT_MILLIS = 120_000;
 
     private static final String KV_PREFIX = "/ui/api/kv/";
 
@@ -93,6 +96,19 @@ final class UiKvHandler {
         exchange.readBody(
                 settings.maxJsonBodyBytes(),
                 body -> send(exchange, exchange.withQuery(path), body, candidates(service, Optional.empty())));
+    }
+
+    void indexes(Exchange exchange) {
+        exchange.query(SearchHandler.PARAMETERS);
+        send(exchange, exchange.withQuery("/indexes"), Bytes.EMPTY, candidates(service, Optional.empty()));
+    }
+
+    void search(Exchange exchange) {
+        Routes.jsonOnly(exchange);
+        exchange.query(SearchHandler.PARAMETERS);
+        exchange.readBody(
+                SearchHandler.MAX_BODY_BYTES,
+                body -> send(exchange, exchange.withQuery("/search"), body, candidates(service, Optional.empty())));
     }
 
     void delete(Exchange exchange) {
@@ -176,8 +192,8 @@ final class UiKvHandler {
         headers.putAll(extraHeaders);
         String method = exchange.method().equals("HEAD") ? "GET" : exchange.method();
         // Longer than a worker's own timeout, so that the worker's timeout response still arrives.
-        long timeoutMillis = exchange.path().equals(LISTING)
-                ? LISTING_TIMEOUT_MILLIS
+        long timeoutMillis = SLOW_PATHS.contains(exchange.path())
+                ? SLOW_TIMEOUT_MILLIS
                 : settings.requestTimeoutMillis() + settings.requestTimeoutMillis() / 2;
         return new NodeHttpClient.Request(method, worker.address().http(), target, headers, body, timeoutMillis);
     }

@@ -9,6 +9,7 @@ import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Budget;
+import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
@@ -23,11 +24,12 @@ import io.quorate.server.http.message.ResponseJson;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import tools.jackson.core.JsonGenerator;
 
-/** Runs the requests for collections and chunked strings at the key's leader, and turns failures into responses. */
-final class CollectionExecutor {
+/** Runs the Redis commands of HTTP requests at a leader, and turns failures into responses. */
+public final class CollectionExecutor {
 
     /** The large values in flight. Each is copied a few times on its way. */
     private static final long MAX_IN_FLIGHT_BYTES = Runtime.getRuntime().maxMemory() / 6;
@@ -46,7 +48,7 @@ final class CollectionExecutor {
     private final HttpSettings settings;
     private long inFlightBytes;
 
-    CollectionExecutor(WorkerService service, HttpSettings settings) {
+    public CollectionExecutor(WorkerService service, HttpSettings settings) {
         this.service = service;
         this.settings = settings;
     }
@@ -98,7 +100,8 @@ final class CollectionExecutor {
     }
 
     /** @param maxInlineBytes the size of the largest value that is converted on the event loop */
-    <T> void convert(Exchange exchange, long bytes, long maxInlineBytes, Supplier<T> conversion, Consumer<T> next) {
+    public <T> void convert(
+            Exchange exchange, long bytes, long maxInlineBytes, Supplier<T> conversion, Consumer<T> next) {
         if (bytes <= maxInlineBytes) {
             next.accept(conversion.get());
             return;
@@ -109,10 +112,14 @@ final class CollectionExecutor {
 
     /** Responds with a JSON object whose values have about this size. */
     void respond(Exchange exchange, long bytes, Consumer<JsonGenerator> members) {
+        respond(exchange, bytes, settings.maxJsonBodyBytes(), members);
+    }
+
+    public void respond(Exchange exchange, long bytes, long maxInlineBytes, Consumer<JsonGenerator> members) {
         if (bytes > MAX_JSON_BYTES + PAGE_BYTES) {
             throw tooLargeForHeap(MAX_JSON_BYTES);
         }
-        convert(exchange, bytes, () -> ResponseJson.object(members), body -> exchange.json(200, body));
+        convert(exchange, bytes, maxInlineBytes, () -> ResponseJson.object(members), body -> exchange.json(200, body));
     }
 
     private static ProblemException tooLargeForHeap(long limit) {
@@ -138,24 +145,56 @@ final class CollectionExecutor {
                 : exchange.permissions().canRead(key))) {
             throw ProblemException.of(settings.access().deny(exchange.caller(), (writes ? "write " : "read ") + key));
         }
-        int partition = partitioning().of(key);
-        var request = new RedisBatch(
-                partition,
-                service.map().partitions(),
+        send(
+                exchange,
+                batch(key, 0, writes, atomicCommands),
+                valueBytes,
+                error -> problem(key, writes, error),
+                respond);
+    }
+
+    /** Runs a read in a database of one partition. The leader decides which keys the user may see. */
+    public void read(
+            Exchange exchange,
+            int database,
+            AtomicCommand command,
+            Function<String, ProblemException> problem,
+            Consumer<Reply> respond) {
+        send(
+                exchange,
+                batch(Databases.prefix(database), database, false, List.of(command)),
                 0,
+                problem,
+                replies -> respond.accept(replies.getFirst()));
+    }
+
+    private RedisBatch batch(Bytes key, int database, boolean writes, List<AtomicCommand> atomicCommands) {
+        return new RedisBatch(
+                partitioning().of(key),
+                service.map().partitions(),
+                database,
                 service.level() < FeatureLevel.V0_4 ? settings.maxSmallValueBytes() : settings.maxValueBytes(),
                 writes,
                 atomicCommands,
                 List.of(),
                 Optional.empty(),
                 Optional.empty());
+    }
+
+    private void send(
+            Exchange exchange,
+            RedisBatch request,
+            long valueBytes,
+            Function<String, ProblemException> problems,
+            Consumer<List<Reply>> respond) {
+        boolean writes = request.writes();
         long reserved = valueBytes > Limits.MAX_VALUE_BYTES ? reserve(valueBytes) : 0;
         service.as(exchange.caller()).run(request, settings.requestTimeoutMillis(), exchange.guarded(outcome -> {
             inFlightBytes -= reserved;
             switch (outcome) {
                 case RedisOutcome.Done done
                 when done.replies().getFirst() instanceof Reply.ErrorReply(String text) ->
-                    reject(exchange, problem(key, writes, text));
+                    reject(exchange, problems.apply(text));
                 case RedisOutcome.Done done -> respond.accept(done.replies());
                 case RedisOutcome.NotServed(Problem problem, String detail) ->
                     reject(exchange, ProblemException.of(problem, detail));

@@ -34,6 +34,7 @@ import io.quorate.server.http.monitor.DatabaseCounts;
 import io.quorate.server.http.monitor.MonitorJson;
 import io.quorate.server.http.scan.KeyPages;
 import io.quorate.server.http.scan.KvPrefixHandler;
+import io.quorate.server.http.search.SearchHandler;
 import io.quorate.server.http.watch.WatchHandler;
 import io.quorate.server.http.watch.WatchMetrics;
 import io.quorate.server.http.watch.WatchScheduler;
@@ -56,7 +57,7 @@ import tools.jackson.core.JsonGenerator;
 /** A worker's HTTP server. It calls the service on the worker's event loop and expects callbacks on that loop. */
 public final class WorkerHttp {
     private static final String PATHS =
-            "/kv, /kv/{key}, /collections/{key}, /batch, /sessions, /watch, /keys, /replicate/{key}, /scan-position,"
+            "/kv, /kv/{key}, /collections/{key}, /batch, /sessions, /watch, /indexes, /search, /keys, /replicate/{key}, /scan-position,"
                     + " /pull, /compact, /stats, /counts, /activity, /map, /health, /livez, /readyz, /rolloutz, /trafficz, /metrics, /openapi.json";
 
     private final WorkerService service;
@@ -64,6 +65,7 @@ public final class WorkerHttp {
     private final KvHandler kv;
     private final KvPrefixHandler prefixes;
     private final CollectionHandler collections;
+    private final SearchHandler search;
     private final BatchHandler batch;
     private final SessionHandler session;
     private final WatchMetrics watchMetrics = new WatchMetrics();
@@ -96,6 +98,7 @@ public final class WorkerHttp {
         this.kv = new KvHandler(service, settings);
         this.prefixes = new KvPrefixHandler(service, settings);
         this.collections = new CollectionHandler(service, settings);
+        this.search = new SearchHandler(service, settings);
         this.batch = new BatchHandler(service, settings);
         this.session = new SessionHandler(service, settings);
         this.watch = new WatchHandler(service, settings, new WatchScheduler(vertx, context, watchMetrics));
@@ -135,7 +138,7 @@ public final class WorkerHttp {
         return switch (path) {
             case "/map", "/health", "/livez", "/readyz", "/rolloutz", "/trafficz", "/openapi.json" -> Permission.NONE;
             case "/scan-position", "/stats", "/counts" -> Permission.NODE;
-            case "/kv", "/batch", "/sessions", "/watch", "/keys" -> Permission.AUTHENTICATED;
+            case "/kv", "/batch", "/sessions", "/watch", "/indexes", "/search", "/keys" -> Permission.AUTHENTICATED;
             case "/metrics", "/activity" -> Permission.MONITOR;
             default -> Permission.ADMIN;
         };
@@ -163,6 +166,8 @@ public final class WorkerHttp {
             case "/batch" -> Routes.post(exchange, path, batch::handle);
             case "/sessions" -> Routes.post(exchange, path, session::handle);
             case "/watch" -> watch.handle(exchange);
+            case "/indexes" -> Routes.get(exchange, search::indexes);
+            case "/search" -> Routes.post(exchange, path, search::search);
             case "/keys" -> Routes.get(exchange, this::keys);
             case "/scan-position" -> Routes.get(exchange, this::scanPosition);
             case "/pull" -> Routes.post(exchange, path, this::pull);
