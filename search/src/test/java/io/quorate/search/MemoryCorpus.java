@@ -57,7 +57,9 @@ public final class MemoryCorpus implements Corpus {
 
     /** Returns a command whose arguments are bytes, or the text of any other object. */
     public static Arguments command(Object... words) {
-        return new Arguments(Stream.of(words).map(word -> word instanceof Bytes bytes ? bytes : Bytes.utf8(word.toString())).toList());
+        return new Arguments(Stream.of(words)
+                .map(word -> word instanceof Bytes bytes ? bytes : Bytes.utf8(word.toString()))
+                .toList());
     }
 
     /** Replaces a key by a hash. */
@@ -72,14 +74,17 @@ public final class MemoryCorpus implements Corpus {
 
     /** Replaces a key by a document. */
     public Indexed json(Object key, Object text) throws CommandException {
-        Bytes canonical = io.quorate.redis.json.Parser.canonical(command(text).at(0), new io.quorate.redis.json.Meter());
+        Bytes canonical =
+                io.quorate.redis.json.Parser.canonical(command(text).at(0), new io.quorate.redis.json.Meter());
         return put(command(key).at(0), new Content.Json(canonical));
     }
 
     private Indexed put(Bytes key, Content content) {
         contents.put(key, content);
         searcher = null;
-        Indexed indexed = definition().prefixes().stream().anyMatch(key::startsWith) ? layout.extract(key, content) : new Indexed.Skipped();
+        Indexed indexed = definition().prefixes().stream().anyMatch(key::startsWith)
+                ? layout.extract(key, content)
+                : new Indexed.Skipped();
         try {
             writer.deleteDocuments(new Term(Layout.KEY, new BytesRef(key.toArray())));
             if (indexed instanceof Indexed.Fields fields) {

@@ -45,27 +45,38 @@ public final class Recordings {
     /** @param differences one line for each case that does not agree */
     public record Result(int cases, List<String> differences) {}
 
-    private static final Path FILE = Path.of(System.getProperty("quorate.search.recordings", "../../shared/search"), "answers.jsonl.gz");
+    private static final Path FILE =
+            Path.of(System.getProperty("quorate.search.recordings", "../../shared/search"), "answers.jsonl.gz");
     private static final double TOLERANCE = 1e-5;
 
     private Recordings() {}
 
     /** Runs the cases of one command. The test is skipped if the recordings are missing. */
-    public static Result replay(String name, Command command, Comparison comparison) throws IOException, CommandException {
+    public static Result replay(String name, Command command, Comparison comparison)
+            throws IOException, CommandException {
         Assumptions.assumeTrue(Files.exists(FILE), "The recorded replies are not in " + FILE);
         Map<Bytes, MemoryCorpus> indexes = new HashMap<>();
         List<String> differences = new ArrayList<>();
         int cases = 0;
-        try (var lines = new BufferedReader(new InputStreamReader(new GZIPInputStream(Files.newInputStream(FILE)), StandardCharsets.UTF_8))) {
+        try (var lines = new BufferedReader(
+                new InputStreamReader(new GZIPInputStream(Files.newInputStream(FILE)), StandardCharsets.UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 Bytes json = Parser.canonical(Bytes.utf8(line), new Meter());
-                for (JsonPath.Value setup : JsonPath.parse(Bytes.utf8("$.setup")).select(json)) {
+                for (JsonPath.Value setup :
+                        JsonPath.parse(Bytes.utf8("$.setup")).select(json)) {
                     setUp(setup, indexes);
                 }
-                Optional<Case> recorded = parse(json).filter(each -> each.command.keyword(0).equals(name));
+                Optional<Case> recorded =
+                        parse(json).filter(each -> each.command.keyword(0).equals(name));
                 if (recorded.isPresent()) {
                     cases++;
-                    check(recorded.get(), Objects.requireNonNull(indexes.get(recorded.get().command.at(1))), command, comparison).ifPresent(differences::add);
+                    check(
+                                    recorded.get(),
+                                    Objects.requireNonNull(
+                                            indexes.get(recorded.get().command.at(1))),
+                                    command,
+                                    comparison)
+                            .ifPresent(differences::add);
                 }
             }
         }
@@ -77,14 +88,16 @@ public final class Recordings {
         boolean agrees;
         try {
             actual = plain(command.run(recorded.command, corpus));
-            agrees = recorded.expected.isPresent() && comparison.agree(recorded.command, recorded.expected.get(), actual);
+            agrees = recorded.expected.isPresent()
+                    && comparison.agree(recorded.command, recorded.expected.get(), actual);
         } catch (CommandException error) {
             actual = error.reply();
             agrees = recorded.expected.isEmpty();
         }
         return agrees
                 ? Optional.empty()
-                : Optional.of(recorded.topic + " " + recorded.command + " expected " + recorded.expected.orElse("an error") + " but was " + actual);
+                : Optional.of(recorded.topic + " " + recorded.command + " expected "
+                        + recorded.expected.orElse("an error") + " but was " + actual);
     }
 
     private static void setUp(JsonPath.Value commands, Map<Bytes, MemoryCorpus> indexes) throws CommandException {
@@ -106,7 +119,8 @@ public final class Recordings {
     }
 
     private static Optional<Case> parse(Bytes json) throws CommandException {
-        List<JsonPath.Value> parts = JsonPath.parse(Bytes.utf8("$['topic','command','reply']")).select(json);
+        List<JsonPath.Value> parts =
+                JsonPath.parse(Bytes.utf8("$['topic','command','reply']")).select(json);
         return parts.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Case(
@@ -124,12 +138,17 @@ public final class Recordings {
     }
 
     private static Bytes bytes(JsonPath.Value value) throws CommandException {
-        return value.json().at(0) == '{' ? Bytes.wrap(HexFormat.of().parseHex(text(value.children().getFirst().text()))) : value.text();
+        return value.json().at(0) == '{'
+                ? Bytes.wrap(
+                        HexFormat.of().parseHex(text(value.children().getFirst().text())))
+                : value.text();
     }
 
     private static Object plain(JsonPath.Value value) throws CommandException {
         if (!value.isArray()) {
-            return value.isNull() ? Reply.NULL : value.isNumber() ? Long.valueOf(text(value.text())) : text(bytes(value));
+            return value.isNull()
+                    ? Reply.NULL
+                    : value.isNumber() ? Long.valueOf(text(value.text())) : text(bytes(value));
         }
         List<Object> items = new ArrayList<>();
         for (JsonPath.Value item : value.children()) {
@@ -160,11 +179,14 @@ public final class Recordings {
     /** Compares two values in the form of {@link #plain}, and numbers in strings with a tolerance. */
     public static boolean isClose(Object expected, Object actual) {
         if (expected instanceof List<?> left && actual instanceof List<?> right) {
-            return left.size() == right.size() && IntStream.range(0, left.size()).allMatch(at -> isClose(left.get(at), right.get(at)));
+            return left.size() == right.size()
+                    && IntStream.range(0, left.size()).allMatch(at -> isClose(left.get(at), right.get(at)));
         }
         if (!expected.equals(actual) && expected instanceof String left && actual instanceof String right) {
             double number = OptionReader.number(Bytes.utf8(left));
-            return Math.abs(number - OptionReader.number(Bytes.utf8(right))) <= TOLERANCE * Math.max(1, Math.abs(number)) && Double.isFinite(number);
+            return Math.abs(number - OptionReader.number(Bytes.utf8(right)))
+                            <= TOLERANCE * Math.max(1, Math.abs(number))
+                    && Double.isFinite(number);
         }
         return expected.equals(actual);
     }
@@ -173,7 +195,8 @@ public final class Recordings {
     public static boolean isCloseInAnyOrder(List<?> expected, List<?> actual) {
         List<Object> left = new ArrayList<>(actual);
         for (Object wanted : expected) {
-            Optional<Object> found = left.stream().filter(each -> isClose(wanted, each)).findFirst();
+            Optional<Object> found =
+                    left.stream().filter(each -> isClose(wanted, each)).findFirst();
             if (found.isEmpty()) {
                 return false;
             }

@@ -25,7 +25,13 @@ public sealed interface FieldType {
      * @param connections {@code M}, the neighbors of a node in the graph
      */
     record Vector(
-            Algorithm algorithm, Element element, int dimensions, Metric metric, int connections, int efConstruction, int efRuntime)
+            Algorithm algorithm,
+            Element element,
+            int dimensions,
+            Metric metric,
+            int connections,
+            int efConstruction,
+            int efRuntime)
             implements FieldType {
 
         public static final int MAX_DIMENSIONS = 32_768;
@@ -39,12 +45,24 @@ public sealed interface FieldType {
         /** Redis has 10, which misses many neighbors. */
         private static final int DEFAULT_EF_RUNTIME = 100;
 
-        public enum Algorithm { FLAT, HNSW }
+        public enum Algorithm {
+            FLAT,
+            HNSW
+        }
 
-        public enum Metric { L2, IP, COSINE }
+        public enum Metric {
+            L2,
+            IP,
+            COSINE
+        }
 
         public enum Element {
-            FLOAT32(4), FLOAT64(8), FLOAT16(2), BFLOAT16(2), INT8(1), UINT8(1);
+            FLOAT32(4),
+            FLOAT64(8),
+            FLOAT16(2),
+            BFLOAT16(2),
+            INT8(1),
+            UINT8(1);
 
             public final int bytes;
 
@@ -78,7 +96,9 @@ public sealed interface FieldType {
                     efConstruction = options.integer(index + "efConstruction", 1, MAX_EF_CONSTRUCTION);
                 } else if (isGraph && options.accept("EF_RUNTIME")) {
                     efRuntime = options.integer(index + "efRuntime", 1, MAX_EF_RUNTIME);
-                } else if (options.accept("INITIAL_CAP") || options.accept("BLOCK_SIZE") || (isGraph && options.accept("EPSILON"))) {
+                } else if (options.accept("INITIAL_CAP")
+                        || options.accept("BLOCK_SIZE")
+                        || (isGraph && options.accept("EPSILON"))) {
                     // Nothing is allocated in advance, and a range query is exact.
                     options.number(index + "parameter");
                 } else {
@@ -91,7 +111,9 @@ public sealed interface FieldType {
                         + " index without specifying "
                         + (element == null ? "TYPE" : dimensions == 0 ? "DIM" : "DISTANCE_METRIC") + " argument");
             }
-            return new Vector(algorithm, element, (int) dimensions, metric, (int) connections, (int) efConstruction, (int) efRuntime);
+            return new Vector(
+                    algorithm, element, (int) dimensions, metric, (int) connections, (int) efConstruction, (int)
+                            efRuntime);
         }
     }
 
@@ -111,11 +133,31 @@ public sealed interface FieldType {
             case Text(double weight) -> words("WEIGHT", Scores.format(weight));
             case Tag(Bytes separator) -> separator.isEmpty() ? List.of() : List.of(Bytes.utf8("SEPARATOR"), separator);
             case Numeric _, Geo _ -> List.of();
-            case Vector(var algorithm, var element, int dimensions, var metric, int connections, int construction, int runtime) ->
+            case Vector(
+                    var algorithm,
+                    var element,
+                    int dimensions,
+                    var metric,
+                    int connections,
+                    int construction,
+                    int runtime) ->
                 algorithm == Vector.Algorithm.FLAT
                         ? words(algorithm, 6, "TYPE", element, "DIM", dimensions, "DISTANCE_METRIC", metric)
-                        : words(algorithm, 12, "TYPE", element, "DIM", dimensions, "DISTANCE_METRIC", metric,
-                                "M", connections, "EF_CONSTRUCTION", construction, "EF_RUNTIME", runtime);
+                        : words(
+                                algorithm,
+                                12,
+                                "TYPE",
+                                element,
+                                "DIM",
+                                dimensions,
+                                "DISTANCE_METRIC",
+                                metric,
+                                "M",
+                                connections,
+                                "EF_CONSTRUCTION",
+                                construction,
+                                "EF_RUNTIME",
+                                runtime);
         };
     }
 

@@ -35,7 +35,13 @@ public record IndexDefinition(
         List<SchemaField> fields) {
 
     /** Options with which Redis saves memory by giving up features. They are reported, and the features stay available. */
-    public enum Hint { NOFREQS, NOFIELDS, NOOFFSETS, NOHL, MAXTEXTFIELDS }
+    public enum Hint {
+        NOFREQS,
+        NOFIELDS,
+        NOOFFSETS,
+        NOHL,
+        MAXTEXTFIELDS
+    }
 
     /** The limits of Redis. */
     public static final int MAX_FIELDS = 1_024;
@@ -82,8 +88,17 @@ public record IndexDefinition(
         }
         prefixes = prefixes.isEmpty() ? List.of(Bytes.EMPTY) : List.copyOf(prefixes);
         return new IndexDefinition(
-                        create.at(1), isJson, prefixes, filter, language, languageField, score, scoreField, stopWords,
-                        Collections.unmodifiableSet(hints), List.of())
+                        create.at(1),
+                        isJson,
+                        prefixes,
+                        filter,
+                        language,
+                        languageField,
+                        score,
+                        scoreField,
+                        stopWords,
+                        Collections.unmodifiableSet(hints),
+                        List.of())
                 .withFields(options);
     }
 
@@ -106,7 +121,9 @@ public record IndexDefinition(
             }
         } else {
             throw new CommandException(
-                    options.hasNext() ? "Unknown argument `" + Errors.abbreviate(options.next("")) + "`" : "No schema found");
+                    options.hasNext()
+                            ? "Unknown argument `" + Errors.abbreviate(options.next("")) + "`"
+                            : "No schema found");
         }
     }
 
@@ -142,13 +159,26 @@ public record IndexDefinition(
             all.add(added);
         }
         IndexDefinition extended = new IndexDefinition(
-                name, isJson, prefixes, filter, language, languageField, score, scoreField, stopWords, hints, List.copyOf(all));
+                name,
+                isJson,
+                prefixes,
+                filter,
+                language,
+                languageField,
+                score,
+                scoreField,
+                stopWords,
+                hints,
+                List.copyOf(all));
         extended.check();
         return extended;
     }
 
     private void check() throws CommandException {
-        if (fields.stream().filter(field -> field.type() instanceof FieldType.Text).count() > MAX_TEXT_FIELDS) {
+        if (fields.stream()
+                        .filter(field -> field.type() instanceof FieldType.Text)
+                        .count()
+                > MAX_TEXT_FIELDS) {
             throw new CommandException("Schema is limited to " + MAX_TEXT_FIELDS + " TEXT fields");
         }
         if (!(score >= 0 && score <= 1)) {

@@ -63,18 +63,36 @@ public final class IndexInfo {
                 .put("indexing", Reply.flag(statistics.isIndexing()))
                 .put("percent_indexed", decimal(statistics.fractionIndexed()))
                 .putAll("number_of_uses cleaning", Reply.ZERO)
-                .put("gc_stats", new IndexInfo()
-                        .putAll("bytes_collected total_ms_run total_cycles average_cycle_time_ms last_run_time_ms", ZERO)
-                        .putAll("gc_numeric_trees_missed gc_blocks_denied", ZERO)
-                        .toMap())
-                .put("cursor_stats", Reply.map("global_idle global_total index_capacity index_total",
-                        cursors, cursors, new Reply.Int(CURSOR_CAPACITY), cursors));
+                .put(
+                        "gc_stats",
+                        new IndexInfo()
+                                .putAll(
+                                        "bytes_collected total_ms_run total_cycles average_cycle_time_ms last_run_time_ms",
+                                        ZERO)
+                                .putAll("gc_numeric_trees_missed gc_blocks_denied", ZERO)
+                                .toMap())
+                .put(
+                        "cursor_stats",
+                        Reply.map(
+                                "global_idle global_total index_capacity index_total",
+                                cursors,
+                                cursors,
+                                new Reply.Int(CURSOR_CAPACITY),
+                                cursors));
         index.stopWords().ifPresent(words -> info.put("stopwords_list", Reply.array(words, Reply.Bulk::new)));
-        return info.put("dialect_stats", new IndexInfo().putAll("dialect_1 dialect_2 dialect_3 dialect_4", Reply.ZERO).toMap())
+        return info.put(
+                        "dialect_stats",
+                        new IndexInfo()
+                                .putAll("dialect_1 dialect_2 dialect_3 dialect_4", Reply.ZERO)
+                                .toMap())
                 .put("Index Errors", errors(statistics.failures(), statistics.lastError(), statistics.lastErrorKey()))
-                .put("field statistics", Reply.array(index.fields(), field -> names(field)
-                        .put("Index Errors", errors(0, Optional.empty(), Optional.empty()))
-                        .toMap()))
+                .put(
+                        "field statistics",
+                        Reply.array(
+                                index.fields(),
+                                field -> names(field)
+                                        .put("Index Errors", errors(0, Optional.empty(), Optional.empty()))
+                                        .toMap()))
                 .put("pending_keys", new Reply.Int(statistics.pendingKeys()))
                 .put("size_bytes", new Reply.Int(statistics.sizeBytes()))
                 .toMap();
@@ -93,8 +111,12 @@ public final class IndexInfo {
                 .putAll("tag_overhead_sz_mb text_overhead_sz_mb", ZERO)
                 .put("total_index_memory_sz_mb", megabytes)
                 .put("geoshapes_sz_mb", ZERO)
-                .put("records_per_doc_avg", decimal(statistics.records() / Math.max(1.0, (double) statistics.documents())))
-                .put("bytes_per_record_avg", decimal(statistics.sizeBytes() / Math.max(1.0, (double) statistics.records())))
+                .put(
+                        "records_per_doc_avg",
+                        decimal(statistics.records() / Math.max(1.0, (double) statistics.documents())))
+                .put(
+                        "bytes_per_record_avg",
+                        decimal(statistics.sizeBytes() / Math.max(1.0, (double) statistics.records())))
                 .putAll("offsets_per_term_avg offset_bits_per_record_avg", ZERO);
     }
 
@@ -135,10 +157,12 @@ public final class IndexInfo {
                 }
             }
         }
-        List<Reply> flags = field.flags().stream().map(flag -> Reply.bulk(flag.name())).toList();
+        List<Reply> flags =
+                field.flags().stream().map(flag -> Reply.bulk(flag.name())).toList();
         return isResp3
                 ? info.put("flags", new Reply.Array(flags)).toMap()
-                : new Reply.Array(Stream.concat(Reply.flattened(info.entries).stream(), flags.stream()).toList());
+                : new Reply.Array(Stream.concat(Reply.flattened(info.entries).stream(), flags.stream())
+                        .toList());
     }
 
     private static Reply errors(long failures, Optional<String> last, Optional<Bytes> key) {

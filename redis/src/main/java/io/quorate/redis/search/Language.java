@@ -8,8 +8,33 @@ import java.util.Optional;
 
 /** The languages that have a stemmer. */
 public enum Language {
-    ARABIC, ARMENIAN, BASQUE, CATALAN, DANISH, DUTCH, ENGLISH, FINNISH, FRENCH, GERMAN, GREEK, HINDI, HUNGARIAN, INDONESIAN,
-    IRISH, ITALIAN, LITHUANIAN, NEPALI, NORWEGIAN, PORTUGUESE, ROMANIAN, RUSSIAN, SERBIAN, SPANISH, SWEDISH, TAMIL, TURKISH,
+    ARABIC,
+    ARMENIAN,
+    BASQUE,
+    CATALAN,
+    DANISH,
+    DUTCH,
+    ENGLISH,
+    FINNISH,
+    FRENCH,
+    GERMAN,
+    GREEK,
+    HINDI,
+    HUNGARIAN,
+    INDONESIAN,
+    IRISH,
+    ITALIAN,
+    LITHUANIAN,
+    NEPALI,
+    NORWEGIAN,
+    PORTUGUESE,
+    ROMANIAN,
+    RUSSIAN,
+    SERBIAN,
+    SPANISH,
+    SWEDISH,
+    TAMIL,
+    TURKISH,
     YIDDISH;
 
     public static Optional<Language> named(Bytes name) {

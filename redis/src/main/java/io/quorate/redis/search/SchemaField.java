@@ -21,7 +21,14 @@ public record SchemaField(Bytes identifier, Bytes name, FieldType type, Set<Flag
 
     /** In the order of {@code FT.INFO}. */
     public enum Flag {
-        CASESENSITIVE, SORTABLE, UNF, NOSTEM, NOINDEX, WITHSUFFIXTRIE, INDEXEMPTY, INDEXMISSING
+        CASESENSITIVE,
+        SORTABLE,
+        UNF,
+        NOSTEM,
+        NOINDEX,
+        WITHSUFFIXTRIE,
+        INDEXEMPTY,
+        INDEXMISSING
     }
 
     /** The flags that follow the options of the type, in the order that Redis requires. */
@@ -62,7 +69,8 @@ public record SchemaField(Bytes identifier, Bytes name, FieldType type, Set<Flag
                 }
             }
         }
-        if (flags.contains(Flag.SORTABLE) && (type instanceof FieldType.Numeric || flags.contains(Flag.CASESENSITIVE))) {
+        if (flags.contains(Flag.SORTABLE)
+                && (type instanceof FieldType.Numeric || flags.contains(Flag.CASESENSITIVE))) {
             flags.add(Flag.UNF);
         }
         if (flags.contains(Flag.NOINDEX) && flags.contains(Flag.INDEXMISSING)) {
@@ -89,7 +97,9 @@ public record SchemaField(Bytes identifier, Bytes name, FieldType type, Set<Flag
             return FieldType.Vector.read(options);
         }
         throw new CommandException(
-                options.hasNext() ? "Invalid field type for field `" + name + "`" : "Field `" + name + "` does not have a type");
+                options.hasNext()
+                        ? "Invalid field type for field `" + name + "`"
+                        : "Field `" + name + "` does not have a type");
     }
 
     private static double weight(OptionReader options) throws CommandException {

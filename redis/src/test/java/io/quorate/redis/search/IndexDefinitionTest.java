@@ -12,18 +12,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.apache.lucene.index.Fields;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class IndexDefinitionTest {
 
-    private static final String FULL = "FT.CREATE idx on json PREFIX 2 a: b: FILTER @n>1 LANGUAGE German LANGUAGE_FIELD $.l SCORE 0.5"
-            + " SCORE_FIELD $.s NOHL STOPWORDS 1 der INDEXALL ENABLE SCHEMA $.t AS t TEXT SORTABLE UNF WEIGHT 2.5 NOSTEM INDEXEMPTY"
-            + " $.g[*] AS g TAG CASESENSITIVE SEPARATOR ; INDEXMISSING $.h TAG $.n AS n NUMERIC NOINDEX SORTABLE $.p AS p GEO"
-            + " $.v AS v VECTOR HNSW 10 DIM 32768 TYPE bfloat16 DISTANCE_METRIC ip M 8 EPSILON 0.1"
-            + " $.w AS w VECTOR FLAT 8 TYPE INT8 DIM 2 DISTANCE_METRIC L2 BLOCK_SIZE 10";
+    private static final String FULL =
+            "FT.CREATE idx on json PREFIX 2 a: b: FILTER @n>1 LANGUAGE German LANGUAGE_FIELD $.l SCORE 0.5"
+                    + " SCORE_FIELD $.s NOHL STOPWORDS 1 der INDEXALL ENABLE SCHEMA $.t AS t TEXT SORTABLE UNF WEIGHT 2.5 NOSTEM INDEXEMPTY"
+                    + " $.g[*] AS g TAG CASESENSITIVE SEPARATOR ; INDEXMISSING $.h TAG $.n AS n NUMERIC NOINDEX SORTABLE $.p AS p GEO"
+                    + " $.v AS v VECTOR HNSW 10 DIM 32768 TYPE bfloat16 DISTANCE_METRIC ip M 8 EPSILON 0.1"
+                    + " $.w AS w VECTOR FLAT 8 TYPE INT8 DIM 2 DISTANCE_METRIC L2 BLOCK_SIZE 10";
 
     private static Arguments command(String words) {
         return new Arguments(Stream.of(words.split(" ", -1)).map(Bytes::utf8).toList());
@@ -32,12 +32,13 @@ class IndexDefinitionTest {
     @Test
     void theStoredFormKeepsEveryOption() throws CommandException {
         IndexDefinition definition = IndexDefinition.parse(command(FULL));
-        assertThat(definition.toCommand()).isEqualTo(command(
-                "FT.CREATE idx ON JSON PREFIX 2 a: b: FILTER @n>1 LANGUAGE german LANGUAGE_FIELD $.l SCORE 0.5 SCORE_FIELD $.s NOHL"
-                + " STOPWORDS 1 der SCHEMA $.t AS t TEXT WEIGHT 2.5 NOSTEM INDEXEMPTY SORTABLE UNF"
-                + " $.g[*] AS g TAG SEPARATOR ; CASESENSITIVE INDEXMISSING $.h TAG $.n AS n NUMERIC SORTABLE UNF NOINDEX $.p AS p GEO"
-                + " $.v AS v VECTOR HNSW 12 TYPE BFLOAT16 DIM 32768 DISTANCE_METRIC IP M 8 EF_CONSTRUCTION 200 EF_RUNTIME 100"
-                + " $.w AS w VECTOR FLAT 6 TYPE INT8 DIM 2 DISTANCE_METRIC L2"));
+        assertThat(definition.toCommand())
+                .isEqualTo(command(
+                        "FT.CREATE idx ON JSON PREFIX 2 a: b: FILTER @n>1 LANGUAGE german LANGUAGE_FIELD $.l SCORE 0.5 SCORE_FIELD $.s NOHL"
+                                + " STOPWORDS 1 der SCHEMA $.t AS t TEXT WEIGHT 2.5 NOSTEM INDEXEMPTY SORTABLE UNF"
+                                + " $.g[*] AS g TAG SEPARATOR ; CASESENSITIVE INDEXMISSING $.h TAG $.n AS n NUMERIC SORTABLE UNF NOINDEX $.p AS p GEO"
+                                + " $.v AS v VECTOR HNSW 12 TYPE BFLOAT16 DIM 32768 DISTANCE_METRIC IP M 8 EF_CONSTRUCTION 200 EF_RUNTIME 100"
+                                + " $.w AS w VECTOR FLAT 6 TYPE INT8 DIM 2 DISTANCE_METRIC L2"));
         assertThat(IndexDefinition.parse(definition.toCommand())).isEqualTo(definition);
     }
 
@@ -67,7 +68,8 @@ class IndexDefinitionTest {
         IndexDefinition first = IndexDefinition.parse(command("FT.CREATE idx SCHEMA a TEXT"));
         assertThat(first.alter(command("FT.ALTER idx SCHEMA ADD b TAG")))
                 .isEqualTo(IndexDefinition.parse(command("FT.CREATE idx SCHEMA a TEXT b TAG")));
-        assertThatThrownBy(() -> first.alter(command("FT.ALTER idx SCHEMA ADD a TAG"))).hasMessage("Duplicate field in schema - a");
+        assertThatThrownBy(() -> first.alter(command("FT.ALTER idx SCHEMA ADD a TAG")))
+                .hasMessage("Duplicate field in schema - a");
     }
 
     @ParameterizedTest
@@ -96,14 +98,21 @@ class IndexDefinitionTest {
     @Test
     void infoHasThePositionsThatClientsRead() throws CommandException {
         IndexDefinition definition = IndexDefinition.parse(command("FT.CREATE idx SCHEMA a TAG SORTABLE"));
-        var statistics = new IndexInfo.Statistics(7, 8, 9, 10, 11, true, 0.5, 2, Optional.empty(), Optional.empty(), 0, 3);
+        var statistics =
+                new IndexInfo.Statistics(7, 8, 9, 10, 11, true, 0.5, 2, Optional.empty(), Optional.empty(), 0, 3);
         Reply.Versioned info = (Reply.Versioned) IndexInfo.reply(definition, statistics);
         List<Reply> flat = Reply.flattened(((Reply.MapReply) info.resp2()).items());
         assertThat(flat.get(1)).isEqualTo(Reply.bulk("idx"));
-        assertThat(flat.get(7)).isEqualTo(Reply.array(
-                Reply.array(command("identifier a attribute a type TAG SEPARATOR , SORTABLE").argv(), Reply.Bulk::new)));
+        assertThat(flat.get(7))
+                .isEqualTo(Reply.array(Reply.array(
+                        command("identifier a attribute a type TAG SEPARATOR , SORTABLE")
+                                .argv(),
+                        Reply.Bulk::new)));
         assertThat(flat.subList(8, 10)).containsExactly(Reply.bulk("num_docs"), new Reply.Int(7));
-        assertThat(flat).containsSequence(Reply.bulk("indexing"), Reply.ONE, Reply.bulk("percent_indexed"), new Reply.DoubleReply("0.5"));
-        assertThat(flat).endsWith(Reply.bulk("pending_keys"), new Reply.Int(3), Reply.bulk("size_bytes"), new Reply.Int(11));
+        assertThat(flat)
+                .containsSequence(
+                        Reply.bulk("indexing"), Reply.ONE, Reply.bulk("percent_indexed"), new Reply.DoubleReply("0.5"));
+        assertThat(flat)
+                .endsWith(Reply.bulk("pending_keys"), new Reply.Int(3), Reply.bulk("size_bytes"), new Reply.Int(11));
     }
 }

@@ -64,6 +64,7 @@ public record Column(SchemaField field, Source source, String name, String sortN
     }
 
     CommandException invalid(String reason) {
-        return new CommandException(reason + " for " + type().keyword() + " field `" + Errors.abbreviate(field.name()) + "`");
+        return new CommandException(
+                reason + " for " + type().keyword() + " field `" + Errors.abbreviate(field.name()) + "`");
     }
 }

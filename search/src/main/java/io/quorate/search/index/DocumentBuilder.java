@@ -62,7 +62,9 @@ final class DocumentBuilder {
         } else if (field.has(SchemaField.Flag.SORTABLE)) {
             Bytes key = field.has(SchemaField.Flag.UNF) ? values.getFirst() : Words.lowerCase(values.getFirst());
             fields.add(new BinaryDocValuesField(
-                    column.sortName(), new BytesRef(key.view(0, Math.min(key.length(), MAX_SORT_KEY_BYTES)).toArray())));
+                    column.sortName(),
+                    new BytesRef(key.view(0, Math.min(key.length(), MAX_SORT_KEY_BYTES))
+                            .toArray())));
         }
         if (isIndexed) {
             switch (field.type()) {
@@ -132,7 +134,8 @@ final class DocumentBuilder {
 
     private void addTag(Column column, Bytes tag) {
         if (!tag.isEmpty() || column.field().has(SchemaField.Flag.INDEXEMPTY)) {
-            fields.add(new StringField(column.name(), new BytesRef(column.tag(tag).toArray()), Field.Store.NO));
+            fields.add(
+                    new StringField(column.name(), new BytesRef(column.tag(tag).toArray()), Field.Store.NO));
         }
     }
 
@@ -161,7 +164,8 @@ final class DocumentBuilder {
                 split++;
             }
             double longitude = OptionReader.number(value.view(0, split));
-            double latitude = OptionReader.number(trim(value.view(Math.min(split + 1, value.length()), value.length())));
+            double latitude =
+                    OptionReader.number(trim(value.view(Math.min(split + 1, value.length()), value.length())));
             if (!(Math.abs(longitude) <= 180 && Math.abs(latitude) <= MAX_LATITUDE)) {
                 throw column.invalid("Invalid geo string: '" + Errors.abbreviate(value) + "'");
             }
@@ -170,7 +174,8 @@ final class DocumentBuilder {
     }
 
     private void addVector(Column column, FieldType.Vector type, List<Bytes> values) throws CommandException {
-        float[] vector = column.source().isPath() ? Vectors.ofNumbers(type, values) : Vectors.ofBlob(type, values.getFirst());
+        float[] vector =
+                column.source().isPath() ? Vectors.ofNumbers(type, values) : Vectors.ofBlob(type, values.getFirst());
         if (vector.length != type.dimensions()) {
             throw column.invalid("Invalid vector length");
         }

@@ -29,7 +29,8 @@ final class GraphMergePolicy extends LogDocMergePolicy {
     private static final long MAX_SEGMENT_BYTES = 2L << 30;
 
     @Override
-    public @Nullable MergeSpecification findMerges(MergeTrigger trigger, SegmentInfos infos, MergeContext context) throws IOException {
+    public @Nullable MergeSpecification findMerges(MergeTrigger trigger, SegmentInfos infos, MergeContext context)
+            throws IOException {
         List<SegmentCommitInfo> segments = infos.asList();
         List<SegmentCommitInfo> chosen = context.getMergingSegments().isEmpty() ? large(segments, context) : List.of();
         if (chosen.isEmpty()) {
@@ -45,15 +46,19 @@ final class GraphMergePolicy extends LogDocMergePolicy {
 
     /** A search does not wait for a graph. */
     @Override
-    public @Nullable MergeSpecification findFullFlushMerges(MergeTrigger trigger, SegmentInfos infos, MergeContext context) {
+    public @Nullable MergeSpecification findFullFlushMerges(
+            MergeTrigger trigger, SegmentInfos infos, MergeContext context) {
         return null;
     }
 
-    private static List<SegmentCommitInfo> large(List<SegmentCommitInfo> segments, MergeContext context) throws IOException {
+    private static List<SegmentCommitInfo> large(List<SegmentCommitInfo> segments, MergeContext context)
+            throws IOException {
         int first = segments.size();
         long later = 0;
-        for (int index = segments.size() - 1; index >= 0 && segments.get(index).sizeInBytes() <= MAX_SEGMENT_BYTES; index--) {
-            long live = segments.get(index).info.maxDoc() - context.numDeletesToMerge(segments.get(index));
+        for (int index = segments.size() - 1;
+                index >= 0 && segments.get(index).sizeInBytes() <= MAX_SEGMENT_BYTES;
+                index--) {
+            long live = (long) segments.get(index).info.maxDoc() - context.numDeletesToMerge(segments.get(index));
             first = later >= SMALL_DOCUMENTS && live <= RATIO * later ? index : first;
             later += live;
         }
@@ -61,7 +66,8 @@ final class GraphMergePolicy extends LogDocMergePolicy {
             return segments.subList(first, segments.size());
         }
         for (SegmentCommitInfo segment : segments) {
-            boolean lacksGraph = IndexWriter.SOURCE_FLUSH.equals(segment.info.getDiagnostics().get(IndexWriter.SOURCE));
+            boolean lacksGraph = IndexWriter.SOURCE_FLUSH.equals(
+                    segment.info.getDiagnostics().get(IndexWriter.SOURCE));
             int documents = segment.info.maxDoc();
             if (documents >= SMALL_DOCUMENTS && (lacksGraph || context.numDeletesToMerge(segment) > documents / 2)) {
                 return List.of(segment);
@@ -74,7 +80,8 @@ final class GraphMergePolicy extends LogDocMergePolicy {
     private static List<SegmentCommitInfo> small(List<SegmentCommitInfo> segments, MergeContext context) {
         List<SegmentCommitInfo> run = new ArrayList<>();
         for (SegmentCommitInfo segment : segments) {
-            if (segment.info.maxDoc() < SMALL_DOCUMENTS && !context.getMergingSegments().contains(segment)) {
+            if (segment.info.maxDoc() < SMALL_DOCUMENTS
+                    && !context.getMergingSegments().contains(segment)) {
                 run.add(segment);
             } else if (run.size() < MAX_SMALL_SEGMENTS) {
                 run.clear();

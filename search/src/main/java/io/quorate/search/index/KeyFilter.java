@@ -24,16 +24,20 @@ final class KeyFilter {
     private final Map<Bytes, Property> properties = new HashMap<>();
 
     static Optional<KeyFilter> of(IndexDefinition index) throws CommandException {
-        return index.filter().isEmpty() ? Optional.empty() : Optional.of(new KeyFilter(index.filter().get(), index));
+        return index.filter().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new KeyFilter(index.filter().get(), index));
     }
 
     private KeyFilter(Bytes text, IndexDefinition index) throws CommandException {
         expression = Expression.parse(text);
         for (Bytes name : expression.properties()) {
             Optional<SchemaField> field = index.field(name);
-            properties.put(name, new Property(
-                    Source.of(field.map(SchemaField::identifier).orElse(name), index.isJson()),
-                    field.isPresent() && field.get().type() instanceof FieldType.Numeric));
+            properties.put(
+                    name,
+                    new Property(
+                            Source.of(field.map(SchemaField::identifier).orElse(name), index.isJson()),
+                            field.isPresent() && field.get().type() instanceof FieldType.Numeric));
         }
     }
 
@@ -42,7 +46,9 @@ final class KeyFilter {
         Map<Bytes, Value> row = new HashMap<>();
         try {
             for (Map.Entry<Bytes, Property> property : properties.entrySet()) {
-                Bytes text = property.getKey().equals(KEY) ? key : property.getValue().source.first(content);
+                Bytes text = property.getKey().equals(KEY)
+                        ? key
+                        : property.getValue().source.first(content);
                 if (text != null) {
                     double number = property.getValue().isNumeric ? OptionReader.number(text) : Double.NaN;
                     row.put(property.getKey(), Double.isNaN(number) ? new Value.Text(text) : new Value.Numeric(number));

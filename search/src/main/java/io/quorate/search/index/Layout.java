@@ -63,10 +63,11 @@ public final class Layout {
     private static final Similarity SIMILARITY = new Similarity() {
         @Override
         public long computeNorm(FieldInvertState state) {
-            return (long) state.getLength() << FREQUENCY_BITS | Math.min(state.getMaxTermFrequency(), (1 << FREQUENCY_BITS) - 1);
+            return (long) state.getLength() << FREQUENCY_BITS
+                    | Math.min(state.getMaxTermFrequency(), (1 << FREQUENCY_BITS) - 1);
         }
 
-        /** Queries compute their own scores. */
+        // Queries compute their own scores.
         @Override
         public SimScorer scorer(float boost, CollectionStatistics collection, TermStatistics... terms) {
             return new BM25Similarity().scorer(boost, collection, terms);
@@ -78,10 +79,11 @@ public final class Layout {
     private final List<Column> textColumns = new ArrayList<>();
     private final Words words;
     private final Optional<KeyFilter> filter;
+    private final Optional<Indexed> filterError;
     private final Optional<Source> languageSource;
     private final Optional<Source> scoreSource;
 
-    /** @throws IllegalArgumentException unless the definition has passed {@link #check} */
+    /** If the definition does not pass {@link #check}, every key fails with that error. */
     public Layout(IndexDefinition definition) {
         this.definition = definition;
         for (SchemaField field : definition.fields()) {
@@ -92,11 +94,15 @@ public final class Layout {
                 textColumns.add(column);
             }
         }
+        Optional<KeyFilter> parsed = Optional.empty();
+        Optional<Indexed> error = Optional.empty();
         try {
-            filter = KeyFilter.of(definition);
+            parsed = KeyFilter.of(definition);
         } catch (CommandException malformed) {
-            throw new IllegalArgumentException(malformed);
+            error = Optional.of(new Indexed.Failed("Invalid FILTER: " + malformed.reply().text()));
         }
+        filter = parsed;
+        filterError = error;
         words = new Words(definition.stopWords());
         languageSource = definition.languageField().map(field -> Source.of(field, definition.isJson()));
         scoreSource = definition.scoreField().map(field -> Source.of(field, definition.isJson()));
@@ -141,18 +147,24 @@ public final class Layout {
                 hasGraphs |= vector.algorithm() == FieldType.Vector.Algorithm.HNSW;
             }
         }
-        return config.setSimilarity(SIMILARITY).setMergePolicy(hasGraphs ? new GraphMergePolicy() : new LogByteSizeMergePolicy()).setCodec(new Lucene104Codec() {
-            @Override
-            public KnnVectorsFormat getKnnVectorsFormatForField(String field) {
-                return formats.getOrDefault(field, super.getKnnVectorsFormatForField(field));
-            }
-        });
+        return config.setSimilarity(SIMILARITY)
+                .setMergePolicy(hasGraphs ? new GraphMergePolicy() : new LogByteSizeMergePolicy())
+                .setCodec(new Lucene104Codec() {
+                    @Override
+                    public KnnVectorsFormat getKnnVectorsFormatForField(String field) {
+                        return formats.getOrDefault(field, super.getKnnVectorsFormatForField(field));
+                    }
+                });
     }
 
     /** Maps a key that has one of the prefixes. Text is not analyzed until the fields are added to an index. */
     public Indexed extract(Bytes key, Content content) {
-        if (content instanceof Content.Json != definition.isJson() || (filter.isPresent() && !filter.get().passes(key, content))) {
+        if (content instanceof Content.Json != definition.isJson()
+                || (filter.isPresent() && !filter.get().passes(key, content))) {
             return new Indexed.Skipped();
+        }
+        if (filterError.isPresent()) {
+            return filterError.get();
         }
         try {
             DocumentBuilder document = new DocumentBuilder(key);
@@ -160,11 +172,14 @@ public final class Layout {
                 document.add(column, column.values(content));
             }
             Bytes score = scoreSource.isEmpty() ? null : scoreSource.get().first(content);
-            Bytes language = languageSource.isEmpty() ? null : languageSource.get().first(content);
+            Bytes language =
+                    languageSource.isEmpty() ? null : languageSource.get().first(content);
             if (score != null) {
                 document.addScore(OptionReader.number(score));
             }
-            return document.build(words, Optional.ofNullable(language).flatMap(Language::named).orElse(definition.language()));
+            return document.build(
+                    words,
+                    Optional.ofNullable(language).flatMap(Language::named).orElse(definition.language()));
         } catch (CommandException invalid) {
             return new Indexed.Failed(invalid.reply().text());
         }

@@ -41,7 +41,9 @@ public final class Source {
             case Content.Hash hash -> hash.fields().get(identifier);
             case Content.Json document -> {
                 List<JsonPath.Value> values = select(document);
-                yield values.isEmpty() || values.getFirst().isNull() ? null : values.getFirst().text();
+                yield values.isEmpty() || values.getFirst().isNull()
+                        ? null
+                        : values.getFirst().text();
             }
         };
     }

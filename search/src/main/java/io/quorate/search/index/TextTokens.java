@@ -53,13 +53,18 @@ final class TextTokens extends TokenStream {
     }
 
     static IndexableField stems(List<Text> texts, Words words, Language language) {
-        List<Text> stemmed = texts.stream().filter(text -> !text.column.field().has(SchemaField.Flag.NOSTEM)).toList();
+        List<Text> stemmed = texts.stream()
+                .filter(text -> !text.column.field().has(SchemaField.Flag.NOSTEM))
+                .toList();
         return new Field(Layout.STEMS, new TextTokens(stemmed, words, new Stemmer(language)), STEMS);
     }
 
     /** Whether one field has positions for these values. A word and its separator take at least two bytes. */
     static boolean fits(List<Bytes> values) {
-        return values.stream().mapToLong(value -> value.length() / 2 + 1 + VALUE_GAP).sum() <= MAX_POSITIONS;
+        return values.stream()
+                        .mapToLong(value -> value.length() / 2 + 1 + VALUE_GAP)
+                        .sum()
+                <= MAX_POSITIONS;
     }
 
     private static IndexableFieldType type(boolean hasNorms) {
@@ -89,7 +94,9 @@ final class TextTokens extends TokenStream {
             }
             offset = word.end();
             int position = text.column.textNumber() << Layout.POSITION_BITS | positionInField++;
-            Bytes token = stemmer == null || word.term().length() < Stemmer.MIN_INDEXED_BYTES ? word.term() : stemmer.stem(word.term());
+            Bytes token = stemmer == null || word.term().length() < Stemmer.MIN_INDEXED_BYTES
+                    ? word.term()
+                    : stemmer.stem(word.term());
             if (stemmer == null || !token.equals(word.term())) {
                 clearAttributes();
                 term.setBytesRef(new BytesRef(token.toArray()));

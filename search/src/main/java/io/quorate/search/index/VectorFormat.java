@@ -29,7 +29,8 @@ final class VectorFormat extends KnnVectorsFormat {
         merged = type.algorithm() == Vector.Algorithm.FLAT
                 ? WITHOUT_GRAPH
                 : new Lucene99HnswVectorsFormat(
-                        Math.max(2, type.connections()), Math.min(type.efConstruction(), Lucene99HnswVectorsFormat.MAXIMUM_BEAM_WIDTH));
+                        Math.max(2, type.connections()),
+                        Math.min(type.efConstruction(), Lucene99HnswVectorsFormat.MAXIMUM_BEAM_WIDTH));
     }
 
     @Override

@@ -38,7 +38,8 @@ public final class Vectors {
     static float[] ofNumbers(Vector type, List<Bytes> numbers) {
         float[] vector = new float[numbers.size()];
         for (int index = 0; index < vector.length; index++) {
-            float number = (float) Double.parseDouble(new String(numbers.get(index).toArray(), StandardCharsets.ISO_8859_1));
+            float number =
+                    (float) Double.parseDouble(new String(numbers.get(index).toArray(), StandardCharsets.ISO_8859_1));
             int bits = Float.floatToIntBits(number);
             vector[index] = switch (type.element()) {
                 case FLOAT32, FLOAT64 -> number;
@@ -73,7 +74,9 @@ public final class Vectors {
 
     /** Returns the distance between two {@linkplain #prepare prepared} vectors. */
     public static float distance(Vector type, float[] first, float[] second) {
-        return type.metric() == Vector.Metric.L2 ? VectorUtil.squareDistance(first, second) : 1 - VectorUtil.dotProduct(first, second);
+        return type.metric() == Vector.Metric.L2
+                ? VectorUtil.squareDistance(first, second)
+                : 1 - VectorUtil.dotProduct(first, second);
     }
 
     static VectorSimilarityFunction similarity(Vector type) {

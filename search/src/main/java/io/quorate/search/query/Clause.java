@@ -38,7 +38,8 @@ sealed interface Clause {
      * @param slop the number of other words that may stand between those of an intersection, or -1 for any
      * @param isInOrder whether the words of an intersection must occur in the order given
      */
-    record Attributed(Clause operand, double weight, Optional<Integer> slop, Optional<Boolean> isInOrder) implements Clause {}
+    record Attributed(Clause operand, double weight, Optional<Integer> slop, Optional<Boolean> isInOrder)
+            implements Clause {}
 
     record Text(TermPattern pattern, boolean isStemmed) implements Clause {}
 
@@ -53,7 +54,8 @@ sealed interface Clause {
 
     record Circle(Column column, double longitude, double latitude, double meters) implements Clause {
 
-        static Circle of(Column column, double longitude, double latitude, double radius, Bytes unit) throws CommandException {
+        static Circle of(Column column, double longitude, double latitude, double radius, Bytes unit)
+                throws CommandException {
             double metersPerUnit = switch (Arguments.keyword(unit)) {
                 case "M" -> 1;
                 case "KM" -> 1_000;
@@ -85,11 +87,13 @@ sealed interface Clause {
             this.type = type;
             this.vector = Vectors.ofBlob(type, blob);
             if (vector.length != type.dimensions()) {
-                throw new CommandException("Error parsing vector similarity query: query vector blob size (" + blob.length()
-                        + ") does not match index's expected size (" + type.dimensions() * type.element().bytes + ").");
+                throw new CommandException("Error parsing vector similarity query: query vector blob size ("
+                        + blob.length() + ") does not match index's expected size ("
+                        + type.dimensions() * type.element().bytes + ").");
             }
             if (!Vectors.prepare(type, vector)) {
-                throw new CommandException("Error parsing vector similarity query: the vector is infinite or undefined");
+                throw new CommandException(
+                        "Error parsing vector similarity query: the vector is infinite or undefined");
             }
         }
 

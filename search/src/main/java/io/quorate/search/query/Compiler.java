@@ -94,7 +94,10 @@ final class Compiler {
     Query compile(Clause clause) throws IOException, CommandException {
         BitSet fields = new BitSet();
         for (Column column : layout.textColumns()) {
-            fields.set(column.textNumber(), options.fields.isEmpty() || options.fields.get().contains(column.field().name()));
+            fields.set(
+                    column.textNumber(),
+                    options.fields.isEmpty()
+                            || options.fields.get().contains(column.field().name()));
         }
         Scope scope = new Scope(fields, options.slop, options.isInOrder);
         Compiled compiled = compile(clause, scope);
@@ -125,7 +128,10 @@ final class Compiler {
     }
 
     static Query filter(Query query, Query filter) {
-        return new BooleanQuery.Builder().add(query, Occur.MUST).add(filter, Occur.FILTER).build();
+        return new BooleanQuery.Builder()
+                .add(query, Occur.MUST)
+                .add(filter, Occur.FILTER)
+                .build();
     }
 
     private Compiled compile(Clause clause, Scope scope) throws IOException, CommandException {
@@ -144,10 +150,15 @@ final class Compiler {
             }
             case Clause.Attributed attributed -> attributed(attributed, scope);
             case Clause.Text text -> text(text, scope.fields);
-            case Clause.Tags(Column column, var patterns) -> new Compiled(new ConstantScoreQuery(terms(column.name(), patterns)));
-            case Clause.Keys(var keys) -> condition(terms(Layout.KEY, keys.stream().<TermPattern>map(TermPattern.Exact::new).toList()));
+            case Clause.Tags(Column column, var patterns) ->
+                new Compiled(new ConstantScoreQuery(terms(column.name(), patterns)));
+            case Clause.Keys(var keys) ->
+                condition(terms(
+                        Layout.KEY,
+                        keys.stream().<TermPattern>map(TermPattern.Exact::new).toList()));
             case Clause.Missing(Column column) -> condition(new TermQuery(new Term(Layout.MISSING, column.name())));
-            case Clause.Range(Column column, double min, double max) -> condition(DoubleField.newRangeQuery(column.name(), min, max));
+            case Clause.Range(Column column, double min, double max) ->
+                condition(DoubleField.newRangeQuery(column.name(), min, max));
             case Clause.Circle(Column column, double longitude, double latitude, double meters) ->
                 condition(LatLonPoint.newDistanceQuery(
                         column.name(), latitude, longitude, Math.min(meters, MAX_METERS) * LUCENE_METERS_PER_METER));
@@ -181,7 +192,8 @@ final class Compiler {
                 continue;
             }
             boolean isOptional = operand instanceof Clause.Preferred;
-            Compiled compiled = compile(operand instanceof Clause.Preferred(Clause preferred) ? preferred : operand, inner(scope));
+            Compiled compiled =
+                    compile(operand instanceof Clause.Preferred(Clause preferred) ? preferred : operand, inner(scope));
             builder.add(compiled.query, isOptional ? Occur.SHOULD : Occur.MUST);
             all.addAll(compiled.words);
             isRanked |= isOptional;
@@ -191,16 +203,23 @@ final class Compiler {
             }
         }
         Query query = (hasRequired ? builder : builder.add(MatchAllDocsQuery.INSTANCE, Occur.FILTER)).build();
-        return new Compiled(required.size() > 1 && (scope.slop >= 0 || scope.isInOrder) ? near(query, required, scope) : query, all);
+        return new Compiled(
+                required.size() > 1 && (scope.slop >= 0 || scope.isInOrder) ? near(query, required, scope) : query,
+                all);
     }
 
     private Query near(Query intersection, List<List<Occurrence>> operands, Scope scope) throws IOException {
-        limits.hold(Limits.POSTINGS_BYTES * operands.stream().mapToLong(List::size).sum());
+        limits.hold(
+                Limits.POSTINGS_BYTES * operands.stream().mapToLong(List::size).sum());
         int slop = scope.slop < 0 ? Integer.MAX_VALUE : scope.slop;
-        return filter(intersection, new SegmentQuery(limits, (segment, _) -> new SegmentQuery.Hits(
-                DocIdSetIterator.all(segment.reader().maxDoc()),
-                new Proximity(segment.reader(), operands, slop, scope.isInOrder, limits),
-                _ -> 0)));
+        return filter(
+                intersection,
+                new SegmentQuery(
+                        limits,
+                        (segment, _) -> new SegmentQuery.Hits(
+                                DocIdSetIterator.all(segment.reader().maxDoc()),
+                                new Proximity(segment.reader(), operands, slop, scope.isInOrder, limits),
+                                _ -> 0)));
     }
 
     private Compiled union(List<Clause> operands, Scope scope) throws IOException, CommandException {
@@ -234,7 +253,11 @@ final class Compiler {
             throw CommandException.limit("ERR the nested weights of the query multiply to more than " + MAX_BOOST);
         }
         Compiled compiled = compile(
-                clause.operand(), new Scope(scope.fields, clause.slop().orElse(scope.slop), clause.isInOrder().orElse(scope.isInOrder)));
+                clause.operand(),
+                new Scope(
+                        scope.fields,
+                        clause.slop().orElse(scope.slop),
+                        clause.isInOrder().orElse(scope.isInOrder)));
         boost = outer;
         return new Compiled(new BoostQuery(compiled.query, (float) clause.weight()), compiled.words);
     }
@@ -270,7 +293,9 @@ final class Compiler {
     /** Adds the words that have the same stem, and the stem itself as a word. */
     private void addStem(Bytes word, BitSet fields, List<Occurrence> found) {
         BitSet stemmed = new BitSet();
-        fields.stream().filter(number -> !layout.textColumns().get(number).field().has(SchemaField.Flag.NOSTEM)).forEach(stemmed::set);
+        fields.stream()
+                .filter(number -> !layout.textColumns().get(number).field().has(SchemaField.Flag.NOSTEM))
+                .forEach(stemmed::set);
         if (stemmed.isEmpty()) {
             return;
         }

@@ -79,7 +79,8 @@ final class Excerpts {
             if ((marks || cuts) && fields.get(name) instanceof Reply.Bulk(Bytes text)) {
                 List<Words.Word> words = new ArrayList<>();
                 BitSet found = find(matches, column, text, words);
-                matches.limits.hold(text.length() + (long) found.cardinality() * (openTag.length() + closeTag.length())
+                matches.limits.hold(text.length()
+                        + (long) found.cardinality() * (openTag.length() + closeTag.length())
                         + (cuts ? (long) fragments * separator.length() : 0));
                 ByteArrayOutputStream out = new ByteArrayOutputStream();
                 if (cuts && !words.isEmpty()) {
@@ -99,14 +100,18 @@ final class Excerpts {
     /** Adds all words of a text to a list, and returns the indexes of those that the query looks for. */
     private BitSet find(Matches matches, Column column, Bytes text, List<Words.Word> words) throws IOException {
         if (wanted == null) {
-            wanted = matches.compiler.words().stream().map(TextQueries.Occurrence::term).collect(Collectors.toSet());
+            wanted = matches.compiler.words().stream()
+                    .map(TextQueries.Occurrence::term)
+                    .collect(Collectors.toSet());
         }
         Stemmer stemmer = column.field().has(SchemaField.Flag.NOSTEM) ? null : new Stemmer(matches.compiler.language());
         BitSet found = new BitSet();
         for (Words.Word word = Words.nextOfAll(text, 0); word != null; word = Words.nextOfAll(text, word.end())) {
             matches.limits.step();
-            found.set(words.size(), isWanted(wanted, Layout.WORDS, word.term())
-                    || (stemmer != null && isWanted(wanted, Layout.STEMS, stemmer.stem(word.term()))));
+            found.set(
+                    words.size(),
+                    isWanted(wanted, Layout.WORDS, word.term())
+                            || (stemmer != null && isWanted(wanted, Layout.STEMS, stemmer.stem(word.term()))));
             words.add(word);
         }
         return found;
@@ -123,7 +128,13 @@ final class Excerpts {
         for (int count = 0; count < fragments && center >= 0; count++, center = found.nextSetBit(end)) {
             int start = Math.max(end, center - fragmentWords / 2);
             end = Math.min(words.size(), start + fragmentWords);
-            copy(text, words.get(start).start(), words.get(end - 1).end(), words.subList(start, end), marked.get(start, end), out);
+            copy(
+                    text,
+                    words.get(start).start(),
+                    words.get(end - 1).end(),
+                    words.subList(start, end),
+                    marked.get(start, end),
+                    out);
             out.writeBytes(found.isEmpty() ? new byte[0] : separator.toArray());
         }
     }

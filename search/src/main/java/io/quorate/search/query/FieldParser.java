@@ -66,7 +66,8 @@ final class FieldParser {
                     throw emptyIsNotIndexed();
                 }
                 column.ifPresent(found -> patterns.add(new TermPattern.Exact(found.tag(tag))));
-            } else if (Stream.of(Kind.PREFIX, Kind.SUFFIX, Kind.INFIX, Kind.WILDCARD).anyMatch(tokens::isNext)) {
+            } else if (Stream.of(Kind.PREFIX, Kind.SUFFIX, Kind.INFIX, Kind.WILDCARD)
+                    .anyMatch(tokens::isNext)) {
                 patterns.add(tokens.pattern(tokens.next(), isCaseSensitive));
             } else {
                 throw tokens.syntaxError();
@@ -125,7 +126,8 @@ final class FieldParser {
         return column.isEmpty() ? Clause.NONE : Clause.Circle.of(column.get(), first, second, radius, unit);
     }
 
-    private Clause range(Token name, double min, boolean excludesMin, double max, boolean excludesMax) throws CommandException {
+    private Clause range(Token name, double min, boolean excludesMin, double max, boolean excludesMax)
+            throws CommandException {
         return range(tokens.column(name, "NUMERIC"), min, excludesMin, max, excludesMax);
     }
 
@@ -133,7 +135,8 @@ final class FieldParser {
         if (column.isEmpty() || min > max || (min == max && (excludesMin || excludesMax))) {
             return Clause.NONE;
         }
-        return new Clause.Range(column.get(), excludesMin ? Math.nextUp(min) : min, excludesMax ? Math.nextDown(max) : max);
+        return new Clause.Range(
+                column.get(), excludesMin ? Math.nextUp(min) : min, excludesMax ? Math.nextDown(max) : max);
     }
 
     private Clause vectorRange(Token name) throws CommandException {
@@ -142,8 +145,8 @@ final class FieldParser {
         Clause.Target target = target(name);
         tokens.expect(Kind.CLOSE_BRACKET);
         if (radius < 0) {
-            throw new CommandException("Error parsing vector similarity query: negative radius (" + Scores.format(radius)
-                    + ") given in a range query");
+            throw new CommandException("Error parsing vector similarity query: negative radius ("
+                    + Scores.format(radius) + ") given in a range query");
         }
         return new Clause.VectorRange(target, radius, Optional.empty());
     }
@@ -160,7 +163,10 @@ final class FieldParser {
         if (epsilon != null) {
             number(Map.entry("EPSILON", epsilon), 0, Double.MAX_VALUE);
         }
-        return new Clause.VectorRange(range.target(), range.radius(), Optional.ofNullable(attributes.remove(YIELD)).or(range::name));
+        return new Clause.VectorRange(
+                range.target(),
+                range.radius(),
+                Optional.ofNullable(attributes.remove(YIELD)).or(range::name));
     }
 
     /** Reads {@code [KNN count @field $vector …]} and its attributes. */
@@ -185,7 +191,8 @@ final class FieldParser {
             attributes.addAll(tokens.attributes().entrySet());
         }
         int candidates = target.type.efRuntime();
-        Bytes name = Bytes.utf8("__" + new String(target.column.field().name().toArray(), StandardCharsets.UTF_8) + "_score");
+        Bytes name = Bytes.utf8(
+                "__" + new String(target.column.field().name().toArray(), StandardCharsets.UTF_8) + "_score");
         for (Map.Entry<String, Bytes> attribute : attributes) {
             switch (attribute.getKey()) {
                 case YIELD -> name = attribute.getValue();
@@ -201,7 +208,8 @@ final class FieldParser {
         }
         // Comparing the target with every match is what this policy asks for.
         boolean isExact = attributes.stream()
-                .anyMatch(each -> each.getKey().equals("HYBRID_POLICY") && Arguments.keyword(each.getValue()).equals("ADHOC_BF"));
+                .anyMatch(each -> each.getKey().equals("HYBRID_POLICY")
+                        && Arguments.keyword(each.getValue()).equals("ADHOC_BF"));
         return new Nearest(target, (int) count, isExact ? Integer.MAX_VALUE : candidates, name);
     }
 
@@ -214,7 +222,8 @@ final class FieldParser {
     }
 
     static CommandException invalid(Map.Entry<String, Bytes> attribute) {
-        return new CommandException("Invalid value (" + Errors.abbreviate(attribute.getValue()) + ") for `" + nameOf(attribute) + "`");
+        return new CommandException(
+                "Invalid value (" + Errors.abbreviate(attribute.getValue()) + ") for `" + nameOf(attribute) + "`");
     }
 
     static CommandException unknown(Map.Entry<String, Bytes> attribute) {

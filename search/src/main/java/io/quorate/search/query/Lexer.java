@@ -12,8 +12,19 @@ final class Lexer {
     private static final int MAX_TOKENS = 500_000;
     private static final String SYMBOLS = "|(){}[]:;-~*%";
     private static final List<Kind> SYMBOL_KINDS = List.of(
-            Kind.OR, Kind.OPEN, Kind.CLOSE, Kind.OPEN_BRACE, Kind.CLOSE_BRACE, Kind.OPEN_BRACKET, Kind.CLOSE_BRACKET,
-            Kind.COLON, Kind.SEMICOLON, Kind.MINUS, Kind.TILDE, Kind.STAR, Kind.PERCENT);
+            Kind.OR,
+            Kind.OPEN,
+            Kind.CLOSE,
+            Kind.OPEN_BRACE,
+            Kind.CLOSE_BRACE,
+            Kind.OPEN_BRACKET,
+            Kind.CLOSE_BRACKET,
+            Kind.COLON,
+            Kind.SEMICOLON,
+            Kind.MINUS,
+            Kind.TILDE,
+            Kind.STAR,
+            Kind.PERCENT);
 
     private final Bytes query;
     private final boolean isFirstDialect;
@@ -36,7 +47,8 @@ final class Lexer {
                 throw CommandException.limit("ERR the query has more than " + MAX_TOKENS + " tokens");
             }
         }
-        Bytes last = lexer.tokens.isEmpty() ? Bytes.EMPTY : lexer.tokens.getLast().text();
+        Bytes last =
+                lexer.tokens.isEmpty() ? Bytes.EMPTY : lexer.tokens.getLast().text();
         lexer.tokens.add(new Token(Kind.END, last, query.length(), false));
         return lexer.tokens;
     }
@@ -58,7 +70,8 @@ final class Lexer {
         int wildcardEnd = first == 'w' && !isFirstDialect ? quotedEnd(start + 1) : 0;
         if (wildcardEnd > start + 3 && at(start + 1) == '\'') {
             boolean isParameter = at(start + 2) == '$';
-            tokens.add(new Token(Kind.WILDCARD, query.view(start + (isParameter ? 3 : 2), wildcardEnd - 1), start, isParameter));
+            tokens.add(new Token(
+                    Kind.WILDCARD, query.view(start + (isParameter ? 3 : 2), wildcardEnd - 1), start, isParameter));
             return wildcardEnd;
         }
         int operandStart = first == '*' ? start + 1 : start;
@@ -97,9 +110,14 @@ final class Lexer {
         boolean isParameter = at(from) == '$';
         boolean isQuoted = at(from) == '"' || at(from) == '\'';
         boolean isPrefix = at(to) == '*';
-        Kind plain = isParameter ? Kind.PARAMETER : isQuoted ? Kind.QUOTED : numberEnd(from) == to ? Kind.NUMBER : Kind.TERM;
+        Kind plain =
+                isParameter ? Kind.PARAMETER : isQuoted ? Kind.QUOTED : numberEnd(from) == to ? Kind.NUMBER : Kind.TERM;
         Kind kind = from > start ? (isPrefix ? Kind.INFIX : Kind.SUFFIX) : (isPrefix ? Kind.PREFIX : plain);
-        tokens.add(new Token(kind, query.view(from + (isParameter || isQuoted ? 1 : 0), to - (isQuoted ? 1 : 0)), start, isParameter));
+        tokens.add(new Token(
+                kind,
+                query.view(from + (isParameter || isQuoted ? 1 : 0), to - (isQuoted ? 1 : 0)),
+                start,
+                isParameter));
         return isPrefix ? to + 1 : to;
     }
 

@@ -56,7 +56,8 @@ final class Limits {
     }
 
     void checkDeadline() throws Aborted {
-        if (corpus.isExpired() || (timeoutMillis > 0 && (System.nanoTime() - startNanos) / 1_000_000 >= timeoutMillis)) {
+        if (corpus.isExpired()
+                || (timeoutMillis > 0 && (System.nanoTime() - startNanos) / 1_000_000 >= timeoutMillis)) {
             throw new Aborted(new CommandException("Timeout limit was reached"));
         }
     }

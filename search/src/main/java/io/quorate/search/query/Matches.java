@@ -60,7 +60,9 @@ public final class Matches {
         keys = perDocument(segment -> PerDocument.bytes(segment, Layout.KEY));
         QueryParser.Parsed parsed = QueryParser.parse(text, options, layout, corpus);
         Query compiled = compiler.compile(parsed.clause());
-        query = corpus.readable().map(readable -> Compiler.filter(compiled, onlyKeys(readable))).orElse(compiled);
+        query = corpus.readable()
+                .map(readable -> Compiler.filter(compiled, onlyKeys(readable)))
+                .orElse(compiled);
         FieldParser.Nearest nearest = parsed.nearest().orElse(null);
         if (nearest != null) {
             addDistance(nearest.name(), nearest.target(), Double.POSITIVE_INFINITY);
@@ -68,7 +70,9 @@ public final class Matches {
         for (Clause.VectorRange range : compiler.namedRanges) {
             addDistance(range.name().orElseThrow(), range.target(), range.radius());
         }
-        neighbors = nearest == null ? Optional.empty() : Optional.of(VectorSearch.nearest(searcher, nearest, query, limits));
+        neighbors = nearest == null
+                ? Optional.empty()
+                : Optional.of(VectorSearch.nearest(searcher, nearest, query, limits));
     }
 
     /** Parses a query. It also finds the nearest neighbors, if it asks for them. */
@@ -117,7 +121,8 @@ public final class Matches {
 
     /** Whether matches can differ in their scores. */
     boolean isRanked() {
-        return (compiler.isRanked() && scoring != Scoring.DOCSCORE) || layout.definition().scoreField().isPresent();
+        return (compiler.isRanked() && scoring != Scoring.DOCSCORE)
+                || layout.definition().scoreField().isPresent();
     }
 
     /** Visits the documents in the order of {@link #forEach}, and returns their number if that is needed. */
@@ -140,22 +145,28 @@ public final class Matches {
         double standard = layout.definition().score();
         PerDocument<Double> own = perDocument(segment -> {
             NumericDocValues values = DocValues.getNumeric(segment, Layout.SCORE);
-            return doc -> values.advanceExact(doc) ? Double.valueOf(Float.intBitsToFloat((int) values.longValue())) : null;
+            return doc ->
+                    values.advanceExact(doc) ? Double.valueOf(Float.intBitsToFloat((int) values.longValue())) : null;
         });
-        return (doc, score) -> visitor.visit(doc, scoring.combine(score, Objects.requireNonNullElse(own.of(doc), standard)));
+        return (doc, score) ->
+                visitor.visit(doc, scoring.combine(score, Objects.requireNonNullElse(own.of(doc), standard)));
     }
 
     private Map<Integer, Double> scoresOf(List<VectorSearch.Neighbor> found) throws IOException {
         Query chosen = new SegmentQuery(limits, (segment, _) -> {
             FixedBitSet docs = new FixedBitSet(segment.reader().maxDoc());
-            found.stream().mapToInt(each -> each.doc() - segment.docBase).filter(doc -> doc >= 0 && doc < docs.length()).forEach(docs::set);
+            found.stream()
+                    .mapToInt(each -> each.doc() - segment.docBase)
+                    .filter(doc -> doc >= 0 && doc < docs.length())
+                    .forEach(docs::set);
             return new SegmentQuery.Hits(new BitSetIterator(docs, found.size()), null, _ -> 0);
         });
         Map<Integer, Double> scores = new HashMap<>();
         new Scan(limits, true, false, (doc, score) -> {
-            scores.put(doc, score);
-            return true;
-        }).run(searcher, Compiler.filter(query, chosen));
+                    scores.put(doc, score);
+                    return true;
+                })
+                .run(searcher, Compiler.filter(query, chosen));
         return scores;
     }
 

@@ -43,14 +43,19 @@ final class Projection {
         this.matches = matches;
         boolean isJson = matches.layout.definition().isJson();
         List<Bytes> distances = matches.distanceNames();
-        List<Item> chosen = items.orElseGet(() -> Stream.of(distances, sortField.stream().toList(), isJson ? List.of(ROOT) : List.<Bytes>of())
-                .flatMap(List::stream)
-                .map(name -> new Item(name, name))
-                .toList());
+        List<Item> chosen = items.orElseGet(
+                () -> Stream.of(distances, sortField.stream().toList(), isJson ? List.of(ROOT) : List.<Bytes>of())
+                        .flatMap(List::stream)
+                        .map(name -> new Item(name, name))
+                        .toList());
         for (Item item : chosen) {
             boolean isStored = !distances.contains(item.source) && !item.source.equals(KEY);
-            Optional<Source> reader = matches.layout.column(item.source).map(Column::source).or(() ->
-                    isStored && (!isJson || item.source.startsWith(ROOT)) ? Optional.of(Source.of(item.source, isJson)) : Optional.empty());
+            Optional<Source> reader = matches.layout
+                    .column(item.source)
+                    .map(Column::source)
+                    .or(() -> isStored && (!isJson || item.source.startsWith(ROOT))
+                            ? Optional.of(Source.of(item.source, isJson))
+                            : Optional.empty());
             outputs.add(new Output(item.source, item.name, reader));
         }
         returnsHash = items.isEmpty() && !isJson;
@@ -60,8 +65,12 @@ final class Projection {
 
     /** Whether the whole hash is returned, and has the field under its name in the schema, but not as a sort key. */
     boolean returnsAsText(Bytes name) {
-        return returnsHash && matches.layout.column(name).map(Column::field)
-                .filter(field -> field.identifier().equals(name) && !field.has(SchemaField.Flag.SORTABLE)).isPresent();
+        return returnsHash
+                && matches.layout
+                        .column(name)
+                        .map(Column::field)
+                        .filter(field -> field.identifier().equals(name) && !field.has(SchemaField.Flag.SORTABLE))
+                        .isPresent();
     }
 
     /** Returns the fields by name. A field that the key lacks is left out. */
@@ -73,8 +82,8 @@ final class Projection {
             Reply value = null;
             if (output.reader.isPresent()) {
                 value = content == null ? null : read(output.reader.get(), content);
-            } else if (match.distances().get(output.source) instanceof Double distance) {
-                value = new Value.Numeric(distance).toReply();
+            } else if (match.distances().containsKey(output.source)) {
+                value = new Value.Numeric(match.distances().get(output.source)).toReply();
             } else if (output.source.equals(KEY)) {
                 value = new Reply.Bulk(match.key());
             }
@@ -86,7 +95,9 @@ final class Projection {
             long bytes = 0;
             for (Map.Entry<Bytes, Bytes> field : all.entrySet()) {
                 fields.putIfAbsent(field.getKey(), new Reply.Bulk(field.getValue()));
-                bytes += 2L * Limits.ITEM_BYTES + field.getKey().length() + field.getValue().length();
+                bytes += 2L * Limits.ITEM_BYTES
+                        + field.getKey().length()
+                        + field.getValue().length();
             }
             matches.limits.hold(bytes);
         }
@@ -96,7 +107,8 @@ final class Projection {
     /** A part of a document is copied, so that the reply does not keep the whole in memory. */
     private @Nullable Reply read(Source source, Content content) throws IOException, CommandException {
         if (!(content instanceof Content.Json document)) {
-            return source.first(content) instanceof Bytes value ? new Reply.Bulk(value) : null;
+            Bytes value = source.first(content);
+            return value == null ? null : new Reply.Bulk(value);
         }
         List<JsonPath.Value> values = source.select(document);
         if (values.isEmpty()) {
@@ -111,11 +123,13 @@ final class Projection {
         }
         Bytes text = first.text();
         int fraction = text.length() - ZERO_FRACTION.length();
-        return new Reply.Bulk((first.isNumber() && text.hasAt(fraction, ZERO_FRACTION) ? text.view(0, fraction) : text).compact());
+        return new Reply.Bulk(
+                (first.isNumber() && text.hasAt(fraction, ZERO_FRACTION) ? text.view(0, fraction) : text).compact());
     }
 
     private Reply array(List<JsonPath.Value> values) throws IOException {
-        matches.limits.hold(values.stream().mapToLong(value -> value.json().length()).sum());
+        matches.limits.hold(
+                values.stream().mapToLong(value -> value.json().length()).sum());
         ByteArrayOutputStream array = new ByteArrayOutputStream();
         for (JsonPath.Value value : values) {
             array.write(array.size() == 0 ? '[' : ',');

@@ -47,7 +47,8 @@ final class QueryParser {
     static Parsed parse(Bytes query, QueryOptions options, Layout layout, Corpus corpus) throws CommandException {
         Tokens tokens = new Tokens(query, options, layout, corpus);
         QueryParser parser = new QueryParser(tokens, layout.words(), options.keepsStopWords);
-        Clause clause = tokens.isNext(Kind.END) ? Clause.NONE : parser.acceptStar() ? new Clause.All() : parser.expression(0);
+        Clause clause =
+                tokens.isNext(Kind.END) ? Clause.NONE : parser.acceptStar() ? new Clause.All() : parser.expression(0);
         Optional<FieldParser.Nearest> nearest = Optional.empty();
         if (!tokens.isFirstDialect && tokens.accept(Kind.ARROW)) {
             nearest = Optional.of(parser.fields.nearest());
@@ -133,7 +134,9 @@ final class QueryParser {
 
     private static Clause combine(List<Clause> operands, Function<List<Clause>, Clause> operator) {
         operands.removeIf(Clause.Omitted.class::isInstance);
-        return operands.isEmpty() ? Clause.OMITTED : operands.size() == 1 ? operands.getFirst() : operator.apply(operands);
+        return operands.isEmpty()
+                ? Clause.OMITTED
+                : operands.size() == 1 ? operands.getFirst() : operator.apply(operands);
     }
 
     private static Clause apply(Clause operand, Function<Clause, Clause> operator) {
@@ -158,8 +161,18 @@ final class QueryParser {
                 tokens.expect(Kind.CLOSE);
                 yield inner;
             }
-            case OR, ARROW, COLON, SEMICOLON, COMPARISON, STAR, CLOSE, OPEN_BRACE, CLOSE_BRACE, OPEN_BRACKET, CLOSE_BRACKET, END ->
-                throw token.error("Syntax error");
+            case OR,
+                    ARROW,
+                    COLON,
+                    SEMICOLON,
+                    COMPARISON,
+                    STAR,
+                    CLOSE,
+                    OPEN_BRACE,
+                    CLOSE_BRACE,
+                    OPEN_BRACKET,
+                    CLOSE_BRACKET,
+                    END -> throw token.error("Syntax error");
         };
     }
 
@@ -170,7 +183,9 @@ final class QueryParser {
     }
 
     private Clause word(Bytes term, boolean isStemmed) {
-        return !keepsStopWords && words.isStopWord(term) ? Clause.OMITTED : new Clause.Text(new TermPattern.Exact(term), isStemmed);
+        return !keepsStopWords && words.isStopWord(term)
+                ? Clause.OMITTED
+                : new Clause.Text(new TermPattern.Exact(term), isStemmed);
     }
 
     /** In dialect 1, adjacent terms are one operand. */
@@ -191,7 +206,8 @@ final class QueryParser {
             Compiler.checkClauses(operands.size());
             operands.add(word(word.term(), false));
         }
-        return combine(operands, all -> new Clause.Attributed(new Clause.And(all), 1, Optional.of(0), Optional.of(true)));
+        return combine(
+                operands, all -> new Clause.Attributed(new Clause.And(all), 1, Optional.of(0), Optional.of(true)));
     }
 
     private Clause fuzzy() throws CommandException {
@@ -203,7 +219,8 @@ final class QueryParser {
         for (int index = 0; index < distance; index++) {
             tokens.expect(Kind.PERCENT);
         }
-        return new Clause.Text(new TermPattern.Fuzzy(new String(term.toArray(), StandardCharsets.UTF_8), distance), false);
+        return new Clause.Text(
+                new TermPattern.Fuzzy(new String(term.toArray(), StandardCharsets.UTF_8), distance), false);
     }
 
     private Clause field(Token name) throws CommandException {

@@ -36,7 +36,8 @@ final class Ranking {
         @Nullable Value of(int doc) throws IOException, CommandException;
     }
 
-    private static final Comparator<Hit> BY_SCORE = Comparator.comparingDouble(Hit::score).reversed().thenComparingLong(Hit::arrival);
+    private static final Comparator<Hit> BY_SCORE =
+            Comparator.comparingDouble(Hit::score).reversed().thenComparingLong(Hit::arrival);
 
     private final Matches matches;
     private final int count;
@@ -67,15 +68,20 @@ final class Ranking {
     Top byField(Bytes name, boolean isDescending, boolean needsScores) throws IOException, CommandException {
         SortKeys keys = sortKeys(name);
         int sign = isDescending ? -1 : 1;
-        return count == 0 ? byScore(false) : top(needsScores, keys, (first, second) -> {
-            int order = Boolean.compare(first.sortKey instanceof Value.Null, second.sortKey instanceof Value.Null);
-            if (order == 0) {
-                order = sign * (first.sortKey instanceof Value.Numeric(double left) && second.sortKey instanceof Value.Numeric(double right)
-                        ? Double.compare(left, right)
-                        : first.sortKey.toText().compareTo(second.sortKey.toText()));
-            }
-            return order != 0 ? order : sign * Long.compare(first.arrival, second.arrival);
-        });
+        return count == 0
+                ? byScore(false)
+                : top(needsScores, keys, (first, second) -> {
+                    int order =
+                            Boolean.compare(first.sortKey instanceof Value.Null, second.sortKey instanceof Value.Null);
+                    if (order == 0) {
+                        order = sign
+                                * (first.sortKey instanceof Value.Numeric(double left)
+                                                && second.sortKey instanceof Value.Numeric(double right)
+                                        ? Double.compare(left, right)
+                                        : first.sortKey.toText().compareTo(second.sortKey.toText()));
+                    }
+                    return order != 0 ? order : sign * Long.compare(first.arrival, second.arrival);
+                });
     }
 
     private Top top(boolean needsScores, SortKeys keys, Comparator<Hit> order) throws IOException, CommandException {
@@ -103,21 +109,31 @@ final class Ranking {
     private SortKeys sortKeys(Bytes name) throws CommandException {
         Optional<PerDocument<Double>> distance = matches.distance(name);
         if (distance.isPresent()) {
-            return doc -> distance.get().of(doc) instanceof Double found ? new Value.Numeric(found) : null;
+            return doc -> {
+Double found = distance.get().of(doc);
+return found == null ? null : new Value.Numeric(found);
+};
         }
-        Column column = matches.layout.column(name).orElseThrow(
-                () -> new CommandException("Property `" + Errors.abbreviate(name) + "` not loaded nor in schema"));
+        Column column = matches.layout
+                .column(name)
+                .orElseThrow(() ->
+                        new CommandException("Property `" + Errors.abbreviate(name) + "` not loaded nor in schema"));
         boolean isSortable = column.field().has(SchemaField.Flag.SORTABLE);
         boolean isNumeric = column.type() instanceof FieldType.Numeric;
         if (isNumeric && (isSortable || !column.field().has(SchemaField.Flag.NOINDEX))) {
             return matches.<Value>perDocument(segment -> {
                 SortedNumericDocValues values = DocValues.getSortedNumeric(segment, column.name());
-                return doc -> values.advanceExact(doc) ? new Value.Numeric(NumericUtils.sortableLongToDouble(values.nextValue())) : null;
+                return doc -> values.advanceExact(doc)
+                        ? new Value.Numeric(NumericUtils.sortableLongToDouble(values.nextValue()))
+                        : null;
             })::of;
         }
         if (isSortable) {
             PerDocument<Bytes> keys = matches.perDocument(segment -> PerDocument.bytes(segment, column.sortName()));
-            return doc -> keys.of(doc) instanceof Bytes key ? new Value.Text(key) : null;
+            return doc -> {
+Bytes key = keys.of(doc);
+return key == null ? null : new Value.Text(key);
+};
         }
         return doc -> {
             Optional<Content> content = matches.corpus.load(matches.key(doc));

@@ -48,7 +48,8 @@ final class Scan implements LeafCollector {
     /** Returns the number of matches. */
     long run(IndexSearcher searcher, Query query) throws IOException {
         Query rewritten = searcher.rewrite(needsScores ? query : new ConstantScoreQuery(query));
-        Weight weight = searcher.createWeight(rewritten, needsScores ? ScoreMode.COMPLETE : ScoreMode.COMPLETE_NO_SCORES, 1);
+        Weight weight =
+                searcher.createWeight(rewritten, needsScores ? ScoreMode.COMPLETE : ScoreMode.COMPLETE_NO_SCORES, 1);
         limits.checkDeadline();
         for (LeafReaderContext segment : searcher.getIndexReader().leaves()) {
             if (isVisiting || needsTotal) {
@@ -67,9 +68,12 @@ final class Scan implements LeafCollector {
         for (int next = 0; matches != null && next < maxDoc && known < 0 && (isVisiting || needsTotal); ) {
             limits.checkDeadline();
             boolean wasVisiting = isVisiting;
-            next = matches.score(this, segment.reader().getLiveDocs(), next, (int) Math.min((long) next + WINDOW, maxDoc));
+            next = matches.score(
+                    this, segment.reader().getLiveDocs(), next, (int) Math.min((long) next + WINDOW, maxDoc));
             // Lucene can often count a large segment without reading its matches.
-            known = wasVisiting && !isVisiting && needsTotal && next < maxDoc && total - before > WINDOW / 64 ? weight.count(segment) : -1;
+            known = wasVisiting && !isVisiting && needsTotal && next < maxDoc && total - before > WINDOW / 64
+                    ? weight.count(segment)
+                    : -1;
         }
         total = known < 0 ? total : before + known;
     }

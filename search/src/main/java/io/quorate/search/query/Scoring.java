@@ -9,7 +9,12 @@ import io.quorate.search.index.Layout;
 
 /** The scoring functions of Redis. None has its penalty for the distance between words. */
 enum Scoring {
-    BM25STD, BM25, TFIDF, TFIDF_DOCNORM, DISMAX, DOCSCORE;
+    BM25STD,
+    BM25,
+    TFIDF,
+    TFIDF_DOCNORM,
+    DISMAX,
+    DOCSCORE;
 
     private static final double K1 = 1.2;
     private static final double B = 0.75;
@@ -29,7 +34,8 @@ enum Scoring {
     double rarity(long documentsWithWord, long documents) {
         return switch (this) {
             case BM25STD -> Math.log(1 + (documents - documentsWithWord + 0.5) / (documentsWithWord + 0.5));
-            case BM25, TFIDF, TFIDF_DOCNORM -> Math.getExponent(1 + (double) documents / Math.max(1, documentsWithWord));
+            case BM25, TFIDF, TFIDF_DOCNORM ->
+                Math.getExponent(1 + (double) documents / Math.max(1, documentsWithWord));
             case DISMAX, DOCSCORE -> 1;
         };
     }

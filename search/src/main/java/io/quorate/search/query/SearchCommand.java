@@ -61,7 +61,8 @@ public final class SearchCommand {
         while (options.hasNext()) {
             if (!search.accept(options) && !search.queryOptions.accept(options) && !search.excerpts.accept(options)) {
                 options.refuse("WITHPAYLOADS", "PAYLOAD", "EXPLAINSCORE", "EXPANDER", "FORMAT", "WITHCURSOR");
-                throw new CommandException("Unknown argument `" + Errors.abbreviate(options.next("")) + "` for FT.SEARCH");
+                throw new CommandException(
+                        "Unknown argument `" + Errors.abbreviate(options.next("")) + "` for FT.SEARCH");
             }
         }
         Matches matches = Matches.of(arguments.at(2), search.queryOptions, corpus);
@@ -73,7 +74,8 @@ public final class SearchCommand {
             offset = (int) options.integer("LIMIT", 0, Integer.MAX_VALUE);
             count = (int) options.integer("LIMIT", 0, Integer.MAX_VALUE);
             if ((long) offset + count > MAX_RESULTS) {
-                throw new CommandException((count > MAX_RESULTS ? "LIMIT" : "OFFSET") + " exceeds maximum of " + MAX_RESULTS);
+                throw new CommandException(
+                        (count > MAX_RESULTS ? "LIMIT" : "OFFSET") + " exceeds maximum of " + MAX_RESULTS);
             }
         } else if (options.accept("SORTBY")) {
             if (sortField.isPresent()) {
@@ -95,7 +97,11 @@ public final class SearchCommand {
         } else if (options.accept("GEOFILTER")) {
             String name = "GEOFILTER";
             queryOptions.filters.add(Clause.Circle.of(
-                    column(options, name, "GEO"), options.number(name), options.number(name), options.number(name), options.next(name)));
+                    column(options, name, "GEO"),
+                    options.number(name),
+                    options.number(name),
+                    options.number(name),
+                    options.next(name)));
         } else {
             // The total is always exact.
             return options.accept("WITHCOUNT") || options.accept("WITHOUTCOUNT");
@@ -117,13 +123,19 @@ public final class SearchCommand {
         Bytes name = options.next(option);
         return corpus.layout()
                 .column(name)
-                .filter(column -> column.type().keyword().equals(type) && !column.field().has(SchemaField.Flag.NOINDEX))
-                .orElseThrow(() -> OptionReader.bad(option, "Unknown " + type + " field `" + Errors.abbreviate(name) + "`"));
+                .filter(column ->
+                        column.type().keyword().equals(type) && !column.field().has(SchemaField.Flag.NOINDEX))
+                .orElseThrow(
+                        () -> OptionReader.bad(option, "Unknown " + type + " field `" + Errors.abbreviate(name) + "`"));
     }
 
     private void addRange(Column column, Bytes min, Bytes max) throws CommandException {
         queryOptions.filters.add(FieldParser.range(
-                Optional.of(column), bound(min, "lower"), min.startsWith(EXCLUSIVE), bound(max, "upper"), max.startsWith(EXCLUSIVE)));
+                Optional.of(column),
+                bound(min, "lower"),
+                min.startsWith(EXCLUSIVE),
+                bound(max, "upper"),
+                max.startsWith(EXCLUSIVE)));
     }
 
     private static double bound(Bytes given, String end) throws CommandException {
@@ -136,12 +148,15 @@ public final class SearchCommand {
 
     private Reply reply(Matches matches) throws IOException, CommandException {
         Ranking ranking = new Ranking(matches, count == 0 ? 0 : offset + count);
-        Ranking.Top top = sortField.isPresent() ? ranking.byField(sortField.get(), isDescending, returnsScores) : ranking.byScore(returnsScores);
+        Ranking.Top top = sortField.isPresent()
+                ? ranking.byField(sortField.get(), isDescending, returnsScores)
+                : ranking.byScore(returnsScores);
         Projection projection = new Projection(matches, returned, sortField, queryOptions.dialect());
         Reply total = new Reply.Int(top.total());
         List<Reply> flat = new ArrayList<>(List.of(total));
         List<Reply> maps = new ArrayList<>();
-        for (Ranking.Hit hit : top.hits().subList(Math.min(offset, top.hits().size()), top.hits().size())) {
+        for (Ranking.Hit hit : top.hits()
+                .subList(Math.min(offset, top.hits().size()), top.hits().size())) {
             matches.limits.step();
             List<Map.Entry<Reply, Reply>> parts = parts(matches, hit, projection);
             parts.forEach(part -> flat.add(part.getValue()));
@@ -150,11 +165,18 @@ public final class SearchCommand {
         }
         return new Reply.Versioned(
                 new Reply.Array(flat),
-                Reply.map("attributes format results total_results warning", NO_ITEMS, Reply.bulk("STRING"), new Reply.Array(maps), total, NO_ITEMS));
+                Reply.map(
+                        "attributes format results total_results warning",
+                        NO_ITEMS,
+                        Reply.bulk("STRING"),
+                        new Reply.Array(maps),
+                        total,
+                        NO_ITEMS));
     }
 
     /** RESP3 has these as a map, and RESP2 has only their values. */
-    private List<Map.Entry<Reply, Reply>> parts(Matches matches, Ranking.Hit hit, Projection projection) throws IOException, CommandException {
+    private List<Map.Entry<Reply, Reply>> parts(Matches matches, Ranking.Hit hit, Projection projection)
+            throws IOException, CommandException {
         Matches.Match match = matches.match(hit.doc(), hit.score());
         matches.limits.hold(4L * Limits.ITEM_BYTES + match.key().length());
         List<Map.Entry<Reply, Reply>> parts = new ArrayList<>();
@@ -164,7 +186,8 @@ public final class SearchCommand {
         }
         if (returnsSortKeys) {
             // In Redis, loading a hash replaces a number by the text that it came from.
-            boolean isText = returnsContent && sortField.filter(projection::returnsAsText).isPresent();
+            boolean isText = returnsContent
+                    && sortField.filter(projection::returnsAsText).isPresent();
             parts.add(Map.entry(SORT_KEY, sortKey(hit.sortKey(), isText)));
         }
         if (returnsContent) {
@@ -181,7 +204,10 @@ public final class SearchCommand {
         return switch (key) {
             case Value.Numeric(double number) -> Reply.bulk((isText ? "$" : "#") + Scores.format(number));
             case Value.Text(Bytes text) ->
-                new Reply.Bulk(Bytes.wrap(ByteBuffer.allocate(1 + text.length()).put((byte) '$').put(text.asBuffer()).array()));
+                new Reply.Bulk(Bytes.wrap(ByteBuffer.allocate(1 + text.length())
+                        .put((byte) '$')
+                        .put(text.asBuffer())
+                        .array()));
             case Value.Null _, Value.Array _ -> Reply.NULL;
         };
     }

@@ -75,18 +75,20 @@ final class SegmentQuery extends Query {
             this.hits = hits;
             this.boost = boost;
             Check check = hits.check;
-            phases = check == null ? null : new TwoPhaseIterator(hits.candidates) {
-                @Override
-                public boolean matches() throws IOException {
-                    limits.step();
-                    return check.passes(approximation.docID());
-                }
+            phases = check == null
+                    ? null
+                    : new TwoPhaseIterator(hits.candidates) {
+                        @Override
+                        public boolean matches() throws IOException {
+                            limits.step();
+                            return check.passes(approximation.docID());
+                        }
 
-                @Override
-                public float matchCost() {
-                    return CHECK_COST;
-                }
-            };
+                        @Override
+                        public float matchCost() {
+                            return CHECK_COST;
+                        }
+                    };
         }
 
         @Override

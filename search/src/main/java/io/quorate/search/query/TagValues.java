@@ -40,7 +40,8 @@ public final class TagValues {
         if (arguments.count() != 3) {
             throw Errors.arity("FT.TAGVALS");
         }
-        Column column = corpus.layout().column(arguments.at(2)).orElseThrow(() -> new CommandException("No such field"));
+        Column column =
+                corpus.layout().column(arguments.at(2)).orElseThrow(() -> new CommandException("No such field"));
         if (!(column.type() instanceof FieldType.Tag)) {
             throw new CommandException("Not a tag field");
         }
@@ -49,7 +50,8 @@ public final class TagValues {
             for (LeafReaderContext segment : corpus.searcher().getIndexReader().leaves()) {
                 values.add(segment.reader(), column);
             }
-            return new Reply.SetReply(values.tags.stream().<Reply>map(Reply.Bulk::new).toList());
+            return new Reply.SetReply(
+                    values.tags.stream().<Reply>map(Reply.Bulk::new).toList());
         });
     }
 
@@ -73,7 +75,8 @@ public final class TagValues {
         PerDocument.Reader<Bytes> keys = readable == null ? _ -> null : PerDocument.bytes(segment, Layout.KEY);
         for (int doc = docs.nextDoc(); doc != DocIdSetIterator.NO_MORE_DOCS; doc = docs.nextDoc()) {
             limits.step();
-            if ((live == null || live.get(doc)) && (readable == null || readable.test(Objects.requireNonNull(keys.read(doc))))) {
+            if ((live == null || live.get(doc))
+                    && (readable == null || readable.test(Objects.requireNonNull(keys.read(doc))))) {
                 return true;
             }
         }

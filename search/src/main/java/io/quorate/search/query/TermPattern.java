@@ -95,13 +95,16 @@ sealed interface TermPattern {
         private static final int MAX_AUTOMATON_CHARACTERS = 32;
 
         private TermsEnum candidates(Terms terms) throws IOException {
-            return distance <= LevenshteinAutomata.MAXIMUM_SUPPORTED_DISTANCE && term.length() <= MAX_AUTOMATON_CHARACTERS
+            return distance <= LevenshteinAutomata.MAXIMUM_SUPPORTED_DISTANCE
+                            && term.length() <= MAX_AUTOMATON_CHARACTERS
                     ? FuzzyQuery.getFuzzyAutomaton(term, distance, 0, false).getTermsEnum(terms)
                     : terms.iterator();
         }
 
         private boolean matches(int[] wanted, BytesRef candidate) {
-            int[] found = new String(candidate.bytes, candidate.offset, candidate.length, StandardCharsets.UTF_8).codePoints().toArray();
+            int[] found = new String(candidate.bytes, candidate.offset, candidate.length, StandardCharsets.UTF_8)
+                    .codePoints()
+                    .toArray();
             if (Math.abs(found.length - wanted.length) > distance) {
                 return false;
             }

@@ -37,7 +37,9 @@ final class TextQueries {
         this.scoring = scoring;
         this.limits = limits;
         weights = new double[layout.textColumns().size()];
-        Arrays.setAll(weights, number -> ((FieldType.Text) layout.textColumns().get(number).type()).weight());
+        Arrays.setAll(
+                weights,
+                number -> ((FieldType.Text) layout.textColumns().get(number).type()).weight());
         hasWeights = Arrays.stream(weights).anyMatch(weight -> weight != 1);
     }
 
@@ -46,14 +48,20 @@ final class TextQueries {
         List<WordOpener> openers = words.stream().map(WordOpener::new).toList();
         if (words.size() <= MAX_OPEN_WORDS) {
             limits.hold((long) Limits.POSTINGS_BYTES * words.size());
-            return openers.stream().<Query>map(opener -> new SegmentQuery(limits, opener)).toList();
+            return openers.stream()
+                    .<Query>map(opener -> new SegmentQuery(limits, opener))
+                    .toList();
         }
-        int largest = reader.leaves().stream().mapToInt(segment -> segment.reader().maxDoc()).max().orElse(0);
+        int largest = reader.leaves().stream()
+                .mapToInt(segment -> segment.reader().maxDoc())
+                .max()
+                .orElse(0);
         limits.hold((Float.BYTES + 1L) * largest);
         return List.of(new SegmentQuery(limits, (segment, needsScores) -> readAll(openers, segment, needsScores)));
     }
 
-    private SegmentQuery.Hits readAll(List<WordOpener> words, LeafReaderContext segment, boolean needsScores) throws IOException {
+    private SegmentQuery.Hits readAll(List<WordOpener> words, LeafReaderContext segment, boolean needsScores)
+            throws IOException {
         FixedBitSet docs = new FixedBitSet(segment.reader().maxDoc());
         float[] scores = new float[needsScores ? docs.length() : 0];
         for (WordOpener word : words) {
@@ -72,7 +80,8 @@ final class TextQueries {
                 }
             }
         }
-        return new SegmentQuery.Hits(new BitSetIterator(docs, docs.cardinality()), null, doc -> needsScores ? scores[doc] : 0);
+        return new SegmentQuery.Hits(
+                new BitSetIterator(docs, docs.cardinality()), null, doc -> needsScores ? scores[doc] : 0);
     }
 
     private final class WordOpener implements SegmentQuery.Opener {
@@ -88,7 +97,11 @@ final class TextQueries {
         public SegmentQuery.@Nullable Hits open(LeafReaderContext segment, boolean needsScores) throws IOException {
             boolean needsPositions = word.fields.cardinality() < weights.length || (needsScores && hasWeights);
             PostingsEnum postings = segment.reader()
-                    .postings(word.term, needsPositions ? PostingsEnum.POSITIONS : needsScores ? PostingsEnum.FREQS : PostingsEnum.NONE);
+                    .postings(
+                            word.term,
+                            needsPositions
+                                    ? PostingsEnum.POSITIONS
+                                    : needsScores ? PostingsEnum.FREQS : PostingsEnum.NONE);
             if (postings == null) {
                 return null;
             }
@@ -103,9 +116,16 @@ final class TextQueries {
                 frequency[0] = weightedFrequency(postings);
                 return frequency[0] >= 0;
             };
-            return new SegmentQuery.Hits(postings, needsPositions ? check : null, doc -> norms == null || !norms.advanceExact(doc)
-                    ? 0
-                    : rarity * scoring.relevance(needsPositions ? frequency[0] : postings.freq(), norms.longValue(), averageLength));
+            return new SegmentQuery.Hits(
+                    postings,
+                    needsPositions ? check : null,
+                    doc -> norms == null || !norms.advanceExact(doc)
+                            ? 0
+                            : rarity
+                                    * scoring.relevance(
+                                            needsPositions ? frequency[0] : postings.freq(),
+                                            norms.longValue(),
+                                            averageLength));
         }
 
         /** Returns -1 if the word is in none of the fields. */

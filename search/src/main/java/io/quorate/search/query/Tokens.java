@@ -110,8 +110,8 @@ final class Tokens {
         double number = OptionReader.number(value(token));
         if (Double.isNaN(number)) {
             throw token.isParameter()
-                    ? new CommandException("Invalid numeric value (" + Errors.abbreviate(value(token)) + ") for parameter `"
-                            + Errors.abbreviate(token.text()) + "`")
+                    ? new CommandException("Invalid numeric value (" + Errors.abbreviate(value(token))
+                            + ") for parameter `" + Errors.abbreviate(token.text()) + "`")
                     : token.error("Syntax error");
         }
         return sign * number + 0.0;
@@ -125,7 +125,8 @@ final class Tokens {
      */
     Optional<Column> column(Token name, String type) throws CommandException {
         Optional<Column> column = layout.column(Lexer.unescape(name.text()));
-        Optional<Column> typed = column.filter(found -> type.isEmpty() || found.type().keyword().equals(type));
+        Optional<Column> typed =
+                column.filter(found -> type.isEmpty() || found.type().keyword().equals(type));
         if (typed.isEmpty() && !isFirstDialect) {
             throw name.error(column.isEmpty() ? "Unknown field" : "Expected a " + type + " field");
         }
@@ -159,7 +160,8 @@ final class Tokens {
 
     static Bytes checkLength(Bytes pattern) throws CommandException {
         if (pattern.length() > TermPattern.MAX_BYTES) {
-            throw CommandException.limit("ERR a pattern in the query is longer than " + TermPattern.MAX_BYTES + " bytes");
+            throw CommandException.limit(
+                    "ERR a pattern in the query is longer than " + TermPattern.MAX_BYTES + " bytes");
         }
         return pattern;
     }

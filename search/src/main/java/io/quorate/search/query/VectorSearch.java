@@ -30,7 +30,8 @@ final class VectorSearch {
 
     record Neighbor(int doc, float distance) {}
 
-    private static final Comparator<Neighbor> NEAREST_FIRST = Comparator.comparingDouble(Neighbor::distance).thenComparingInt(Neighbor::doc);
+    private static final Comparator<Neighbor> NEAREST_FIRST =
+            Comparator.comparingDouble(Neighbor::distance).thenComparingInt(Neighbor::doc);
 
     /** A search of a graph compares at least this many vectors for each candidate, so fewer are compared directly. */
     private static final int VISITS_PER_CANDIDATE = 8;
@@ -49,18 +50,22 @@ final class VectorSearch {
     /** Matches exactly the vectors within the radius. It compares each one that the rest of the query matches. */
     static Query within(Clause.VectorRange range, Limits limits) {
         return new SegmentQuery(limits, (segment, _) -> {
-            FloatVectorValues vectors = segment.reader().getFloatVectorValues(range.target().column.name());
+            FloatVectorValues vectors =
+                    segment.reader().getFloatVectorValues(range.target().column.name());
             if (vectors == null) {
                 return null;
             }
             KnnVectorValues.DocIndexIterator docs = vectors.iterator();
             return new SegmentQuery.Hits(
-                    docs, _ -> range.target().distanceTo(vectors.vectorValue(docs.index())) <= (float) range.radius(), _ -> 0);
+                    docs,
+                    _ -> range.target().distanceTo(vectors.vectorValue(docs.index())) <= (float) range.radius(),
+                    _ -> 0);
         });
     }
 
     /** Reads the distance of each document that has a vector within the radius. */
-    static PerDocument.Reader<Double> distances(LeafReader segment, Clause.Target target, double radius) throws IOException {
+    static PerDocument.Reader<Double> distances(LeafReader segment, Clause.Target target, double radius)
+            throws IOException {
         FloatVectorValues vectors = segment.getFloatVectorValues(target.column.name());
         if (vectors == null) {
             return _ -> null;
@@ -76,7 +81,8 @@ final class VectorSearch {
     }
 
     /** Returns the nearest of the documents that match the filter, nearest first. */
-    static List<Neighbor> nearest(IndexSearcher searcher, FieldParser.Nearest nearest, Query filter, Limits limits) throws IOException {
+    static List<Neighbor> nearest(IndexSearcher searcher, FieldParser.Nearest nearest, Query filter, Limits limits)
+            throws IOException {
         IndexReader index = searcher.getIndexReader();
         if (nearest.count() == 0) {
             return List.of();
@@ -87,9 +93,15 @@ final class VectorSearch {
         for (LeafReaderContext segment : index.leaves()) {
             limits.checkDeadline();
             if (matches == null) {
-                search.search(segment, segment.reader().getLiveDocs(), segment.reader().numDocs());
+                search.search(
+                        segment,
+                        segment.reader().getLiveDocs(),
+                        segment.reader().numDocs());
             } else {
-                search.search(segment, matches.get(segment.ord), matches.get(segment.ord).cardinality());
+                search.search(
+                        segment,
+                        matches.get(segment.ord),
+                        matches.get(segment.ord).cardinality());
             }
         }
         return search.best.stream().sorted(NEAREST_FIRST).toList();
@@ -98,12 +110,15 @@ final class VectorSearch {
     private static List<FixedBitSet> matches(IndexSearcher searcher, Query filter, Limits limits) throws IOException {
         List<LeafReaderContext> segments = searcher.getIndexReader().leaves();
         limits.hold(searcher.getIndexReader().maxDoc() / Byte.SIZE);
-        List<FixedBitSet> matches = segments.stream().map(segment -> new FixedBitSet(segment.reader().maxDoc())).toList();
+        List<FixedBitSet> matches = segments.stream()
+                .map(segment -> new FixedBitSet(segment.reader().maxDoc()))
+                .toList();
         new Scan(limits, false, false, (doc, _) -> {
-            int segment = ReaderUtil.subIndex(doc, segments);
-            matches.get(segment).set(doc - segments.get(segment).docBase);
-            return true;
-        }).run(searcher, filter);
+                    int segment = ReaderUtil.subIndex(doc, segments);
+                    matches.get(segment).set(doc - segments.get(segment).docBase);
+                    return true;
+                })
+                .run(searcher, filter);
         return matches;
     }
 
@@ -114,7 +129,8 @@ final class VectorSearch {
             return;
         }
         int candidates = Math.max(nearest.count(), nearest.candidates());
-        int[] found = target.type.algorithm() == FieldType.Vector.Algorithm.HNSW && acceptedCount > (long) VISITS_PER_CANDIDATE * candidates
+        int[] found = target.type.algorithm() == FieldType.Vector.Algorithm.HNSW
+                        && acceptedCount > (long) VISITS_PER_CANDIDATE * candidates
                 ? searchGraph(segment.reader(), accepted, acceptedCount, candidates)
                 : null;
         KnnVectorValues.DocIndexIterator docs = vectors.iterator();
@@ -136,14 +152,20 @@ final class VectorSearch {
     }
 
     /** Returns the documents in ascending order; null if the graph has too few, or costs more than comparing all. */
-    private int @Nullable [] searchGraph(LeafReader segment, @Nullable Bits accepted, int acceptedCount, int candidates) throws IOException {
+    private int @Nullable [] searchGraph(LeafReader segment, @Nullable Bits accepted, int acceptedCount, int candidates)
+            throws IOException {
         limits.hold((long) Long.BYTES * candidates);
         TopKnnCollector collector = new TopKnnCollector(candidates, acceptedCount + 1, KnnSearchStrategy.Hnsw.DEFAULT);
-        segment.searchNearestVectors(target.column.name(), target.vector, collector, AcceptDocs.fromLiveDocs(accepted, segment.maxDoc()));
+        segment.searchNearestVectors(
+                target.column.name(), target.vector, collector, AcceptDocs.fromLiveDocs(accepted, segment.maxDoc()));
         if (collector.earlyTerminated() || collector.numCollected() < nearest.count()) {
             return null;
         }
-        return Stream.of(collector.topDocs().scoreDocs).limit(nearest.count()).mapToInt(hit -> hit.doc).sorted().toArray();
+        return Stream.of(collector.topDocs().scoreDocs)
+                .limit(nearest.count())
+                .mapToInt(hit -> hit.doc)
+                .sorted()
+                .toArray();
     }
 
     private void offer(int doc, float[] vector) throws IOException {

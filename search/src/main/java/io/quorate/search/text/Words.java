@@ -37,7 +37,9 @@ public final class Words {
 
     /** @param stopWords empty for the default list */
     public Words(Optional<List<Bytes>> stopWords) {
-        this.stopWords = stopWords.orElse(DEFAULT_STOP_WORDS).stream().map(Words::lowerCase).collect(Collectors.toSet());
+        this.stopWords = stopWords.orElse(DEFAULT_STOP_WORDS).stream()
+                .map(Words::lowerCase)
+                .collect(Collectors.toSet());
     }
 
     public boolean isStopWord(Bytes lowerCase) {

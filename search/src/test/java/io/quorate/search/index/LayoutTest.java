@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.CommandException;
+import io.quorate.redis.search.Content;
 import io.quorate.redis.search.IndexDefinition;
 import io.quorate.search.MemoryCorpus;
 import io.quorate.search.Recordings;
@@ -12,6 +13,7 @@ import io.quorate.search.query.SearchCommand;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;
@@ -31,14 +33,16 @@ class LayoutTest {
     }
 
     private static List<?> search(Corpus corpus, String query, Object... options) throws CommandException {
-        Object[] words = Stream.concat(Stream.of("FT.SEARCH", "idx", query, "DIALECT", 2), Stream.of(options)).toArray();
+        Object[] words = Stream.concat(Stream.of("FT.SEARCH", "idx", query, "DIALECT", 2), Stream.of(options))
+                .toArray();
         return (List<?>) Recordings.plain(SearchCommand.run(MemoryCorpus.command(words), corpus));
     }
 
     @Test
     void aFingerprintDependsOnlyOnIndexedValues() throws CommandException {
         MemoryCorpus corpus = MemoryCorpus.of("SCORE_FIELD s LANGUAGE_FIELD l SCHEMA a TEXT b TEXT c TAG NOINDEX");
-        assertThat(fingerprint(corpus.hash("k", "a", "x", "c", 1, "other", 1))).isEqualTo(fingerprint(corpus.hash("k", "a", "x", "c", 2)));
+        assertThat(fingerprint(corpus.hash("k", "a", "x", "c", 1, "other", 1)))
+                .isEqualTo(fingerprint(corpus.hash("k", "a", "x", "c", 2)));
         assertThat(Stream.of(
                                 corpus.hash("k", "a", "x"),
                                 corpus.hash("k", "b", "x"),
@@ -59,8 +63,10 @@ class LayoutTest {
                         corpus.hash("d", "number", 10),
                         corpus.json("e", "{}")))
                 .containsOnly(new Indexed.Skipped());
-        IndexDefinition malformed = IndexDefinition.parse(MemoryCorpus.command("FT.CREATE", "i", "FILTER", "(", "SCHEMA", "a", "TAG"));
+        IndexDefinition malformed =
+                IndexDefinition.parse(MemoryCorpus.command("FT.CREATE", "i", "FILTER", "(", "SCHEMA", "a", "TAG"));
         assertThatThrownBy(() -> Layout.check(malformed)).isInstanceOf(CommandException.class);
+        assertThat(new Layout(malformed).extract(Bytes.EMPTY, new Content.Hash(new LinkedHashMap<>()))).isInstanceOf(Indexed.Failed.class);
     }
 
     @ParameterizedTest
@@ -92,13 +98,29 @@ class LayoutTest {
 
     @ParameterizedTest
     @CsvSource({
-        "FLOAT32, L2, 0000803f00000040, 8", "FLOAT64, IP, 000000000000f03f0000000000000040, -10", "FLOAT16, L2, 003c0040, 8",
-        "BFLOAT16, L2, 803f0040, 8", "INT8, L2, ff02, 20", "UINT8, IP, ff00, -764", "FLOAT32, COSINE, 0000000000000000, 1"
+        "FLOAT32, L2, 0000803f00000040, 8",
+        "FLOAT64, IP, 000000000000f03f0000000000000040, -10",
+        "FLOAT16, L2, 003c0040, 8",
+        "BFLOAT16, L2, 803f0040, 8",
+        "INT8, L2, ff02, 20",
+        "UINT8, IP, ff00, -764",
+        "FLOAT32, COSINE, 0000000000000000, 1"
     })
-    void eachElementTypeHasTheDistancesOfRedis(String type, String metric, String blob, String distance) throws CommandException {
-        MemoryCorpus corpus = MemoryCorpus.of("ON JSON SCHEMA $.v AS v VECTOR FLAT 6 TYPE " + type + " DIM 2 DISTANCE_METRIC " + metric);
+    void eachElementTypeHasTheDistancesOfRedis(String type, String metric, String blob, String distance)
+            throws CommandException {
+        MemoryCorpus corpus = MemoryCorpus.of(
+                "ON JSON SCHEMA $.v AS v VECTOR FLAT 6 TYPE " + type + " DIM 2 DISTANCE_METRIC " + metric);
         corpus.json("k", "{\"v\":[3,4]}");
-        assertThat(search(corpus, "*=>[KNN 1 @v $b AS d]", "RETURN", 1, "d", "PARAMS", 2, "b", Bytes.wrap(HexFormat.of().parseHex(blob))))
+        assertThat(search(
+                        corpus,
+                        "*=>[KNN 1 @v $b AS d]",
+                        "RETURN",
+                        1,
+                        "d",
+                        "PARAMS",
+                        2,
+                        "b",
+                        Bytes.wrap(HexFormat.of().parseHex(blob))))
                 .hasToString("[1, k, [d, " + distance + "]]");
     }
 
@@ -109,15 +131,18 @@ class LayoutTest {
         corpus.searcher();
         corpus.hash("b", "v", "b".repeat(32_768));
         corpus.merge();
-        assertThat(search(corpus, "*=>[KNN 1 @v $b]", "NOCONTENT", "PARAMS", 2, "b", "c".repeat(32_768))).hasToString("[1, b]");
+        assertThat(search(corpus, "*=>[KNN 1 @v $b]", "NOCONTENT", "PARAMS", 2, "b", "c".repeat(32_768)))
+                .hasToString("[1, b]");
     }
 
     @ParameterizedTest
     @CsvSource({"HNSW, true", "FLAT, false"})
     void onlyMergesBuildGraphsWhichFindTheNearest(String algorithm, boolean hasGraph) throws Exception {
-        MemoryCorpus corpus = MemoryCorpus.of("SCHEMA v VECTOR " + algorithm + " 6 TYPE INT8 DIM 4 DISTANCE_METRIC L2 n NUMERIC");
+        MemoryCorpus corpus =
+                MemoryCorpus.of("SCHEMA v VECTOR " + algorithm + " 6 TYPE INT8 DIM 4 DISTANCE_METRIC L2 n NUMERIC");
         Random random = new Random(0);
-        Supplier<Bytes> vectors = () -> Bytes.wrap(ByteBuffer.allocate(4).putInt(random.nextInt()).array());
+        Supplier<Bytes> vectors =
+                () -> Bytes.wrap(ByteBuffer.allocate(4).putInt(random.nextInt()).array());
         for (int key = 0; key < 2_000; key++) {
             corpus.hash(key, "v", vectors.get(), "n", key % 100);
             if (key == 990) {
@@ -145,7 +170,9 @@ class LayoutTest {
         for (LeafReaderContext segment : corpus.searcher().getIndexReader().leaves()) {
             if (segment.reader().getFloatVectorValues("f0") != null) {
                 var fields = (PerFieldKnnVectorsFormat.FieldsReader) ((CodecReader) segment.reader()).getVectorReader();
-                nodes += ((Lucene99HnswVectorsReader) fields.getFieldReader("f0")).getGraph("f0").size();
+                nodes += ((Lucene99HnswVectorsReader) fields.getFieldReader("f0"))
+                        .getGraph("f0")
+                        .size();
             }
         }
         return nodes;

@@ -13,16 +13,16 @@ class RandomQueryTest {
 
     private static final List<String> QUERY_PARTS = List.of(
             ("fox#the#jumping#é#\\#\\-#1#-2.5e3#1e999#inf#*#fo*#*o*#%#%%%fox%%%#%fix%#w'*?'#'#\"#\"quick fox\"#\"\"#(#)#|#|#-#~#:#;#{#}#[#]#=>"
-                    + "#$x#$n#$bad#@title:#@body|code:#@n#>=#!=#@n:[#@n:[(1 inf]#@n:[(inf -$n]#@tags:{#@tags:{red|*e*}#ismissing(@tags)"
-                    + "#@place:[180 -90 inf km]#@place:[0 0 1e-300 m]#@v:[VECTOR_RANGE $n $x]#=>{$yield_distance_as: d}#=>{$weight: 1e9}"
-                    + "#=>{$weight: 0}#=>{$weight: 1e-60}#=>{$slop: 1; $inorder: true}#=>[KNN $n @v $x]#=>[KNN 1e30 @v $x AS d EF_RUNTIME 1]#(fox dog)#(fox|-dog)")
+                            + "#$x#$n#$bad#@title:#@body|code:#@n#>=#!=#@n:[#@n:[(1 inf]#@n:[(inf -$n]#@tags:{#@tags:{red|*e*}#ismissing(@tags)"
+                            + "#@place:[180 -90 inf km]#@place:[0 0 1e-300 m]#@v:[VECTOR_RANGE $n $x]#=>{$yield_distance_as: d}#=>{$weight: 1e9}"
+                            + "#=>{$weight: 0}#=>{$weight: 1e-60}#=>{$slop: 1; $inorder: true}#=>[KNN $n @v $x]#=>[KNN 1e30 @v $x AS d EF_RUNTIME 1]#(fox dog)#(fox|-dog)")
                     .split("#", -1));
 
     private static final List<String> OPTIONS = List.of(
             ("LIMIT 0 0#LIMIT 3 1#LIMIT#-1#9999999999#SORTBY n#SORTBY d DESC#SORTBY v#SORTBY title#SORTBY place#WITHSORTKEYS#WITHSCORES#WITHSCORES"
-                    + "#RETURN 3 d AS $#RETURN 2 n AS#RETURN 0#SLOP 0#SLOP 2147483647#INORDER#VERBATIM#NOSTOPWORDS#INKEYS 0#INKEYS 1 a#INFIELDS 1 n"
-                    + "#FILTER n ( 1#FILTER n (inf inf#GEOFILTER place 0 0 inf m#HIGHLIGHT#SUMMARIZE LEN 1#SCORER DISMAX#SCORER TFIDF#SCORER BM25"
-                    + "#LANGUAGE greek#DIALECT 1#DIALECT 4#TIMEOUT 1e18")
+                            + "#RETURN 3 d AS $#RETURN 2 n AS#RETURN 0#SLOP 0#SLOP 2147483647#INORDER#VERBATIM#NOSTOPWORDS#INKEYS 0#INKEYS 1 a#INFIELDS 1 n"
+                            + "#FILTER n ( 1#FILTER n (inf inf#GEOFILTER place 0 0 inf m#HIGHLIGHT#SUMMARIZE LEN 1#SCORER DISMAX#SCORER TFIDF#SCORER BM25"
+                            + "#LANGUAGE greek#DIALECT 1#DIALECT 4#TIMEOUT 1e18")
                     .split("#", -1));
 
     @Test

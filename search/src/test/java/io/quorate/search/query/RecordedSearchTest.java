@@ -19,7 +19,9 @@ class RecordedSearchTest {
 
     private static boolean agree(Arguments command, Object expected, Object actual) {
         boolean isSorted = command.argv().stream().map(Arguments::keyword).anyMatch("SORTBY"::equals);
-        return isSorted ? Recordings.isClose(rows(expected), rows(actual)) : Recordings.isCloseInAnyOrder(rows(expected), rows(actual));
+        return isSorted
+                ? Recordings.isClose(rows(expected), rows(actual))
+                : Recordings.isCloseInAnyOrder(rows(expected), rows(actual));
     }
 
     /** Returns the total, and then each match with its fields ordered by name. */

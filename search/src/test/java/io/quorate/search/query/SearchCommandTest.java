@@ -24,14 +24,43 @@ class SearchCommandTest {
     /** Two segments, one of which has a deleted document. */
     static MemoryCorpus books() {
         try {
-            MemoryCorpus books = MemoryCorpus.of("SCHEMA title TEXT WEIGHT 5 SORTABLE body TEXT INDEXEMPTY code TEXT NOSTEM"
-                    + " tags TAG INDEXMISSING INDEXEMPTY exact TAG CASESENSITIVE n NUMERIC place GEO"
-                    + " v VECTOR HNSW 6 TYPE INT8 DIM 2 DISTANCE_METRIC L2");
+            MemoryCorpus books =
+                    MemoryCorpus.of("SCHEMA title TEXT WEIGHT 5 SORTABLE body TEXT INDEXEMPTY code TEXT NOSTEM"
+                            + " tags TAG INDEXMISSING INDEXEMPTY exact TAG CASESENSITIVE n NUMERIC place GEO"
+                            + " v VECTOR HNSW 6 TYPE INT8 DIM 2 DISTANCE_METRIC L2");
             books.hash("c", "title", "replaced", "tags", "gone");
-            books.hash("a", "title", "Quick brown fox", "body", "jumps over the lazy dog", "tags", "Red, dark blue", "n", 1,
-                    "exact", "Ab", "place", "13.4,52.5", "v", "AA");
-            books.hash("b", "title", "brown dogs", "body", "a fox is quick, very quick", "tags", "red,a-b@c.d", "n", 2.5,
-                    "exact", "ab", "place", "2.35 48.85", "v", "AC");
+            books.hash(
+                    "a",
+                    "title",
+                    "Quick brown fox",
+                    "body",
+                    "jumps over the lazy dog",
+                    "tags",
+                    "Red, dark blue",
+                    "n",
+                    1,
+                    "exact",
+                    "Ab",
+                    "place",
+                    "13.4,52.5",
+                    "v",
+                    "AA");
+            books.hash(
+                    "b",
+                    "title",
+                    "brown dogs",
+                    "body",
+                    "a fox is quick, very quick",
+                    "tags",
+                    "red,a-b@c.d",
+                    "n",
+                    2.5,
+                    "exact",
+                    "ab",
+                    "place",
+                    "2.35 48.85",
+                    "v",
+                    "AC");
             books.searcher();
             books.hash("c", "title", "Émile e\\-mail", "body", "", "code", "jumping", "tags", "", "n", -3, "v", "AD");
             books.hash("d", "body", "jumping foxes");
@@ -163,7 +192,9 @@ class SearchCommandTest {
             *                     # WITHPAYLOADS             # WITHPAYLOADS is not supported
             """)
     void anErrorSaysWhatIsWrong(String query, String options, String message) {
-        assertThatThrownBy(() -> search(corpus, query, options)).isInstanceOf(CommandException.class).hasMessageContaining(message);
+        assertThatThrownBy(() -> search(corpus, query, options))
+                .isInstanceOf(CommandException.class)
+                .hasMessageContaining(message);
     }
 
     @Test
@@ -172,7 +203,8 @@ class SearchCommandTest {
         two.hash("a", "t", "cat cat dog", "s", 0.5);
         two.hash("b", "t", "dog");
         double expected = 0.5 * Math.log(2) * 2 * 2.2 / (2 + 1.2 * (0.25 + 0.75 * 3 / 2));
-        assertThat(Double.parseDouble((String) search(two, "cat", "WITHSCORES").get(2))).isBetween(expected - 1e-6, expected + 1e-6);
+        assertThat(Double.parseDouble((String) search(two, "cat", "WITHSCORES").get(2)))
+                .isBetween(expected - 1e-6, expected + 1e-6);
     }
 
     @Test
@@ -181,14 +213,16 @@ class SearchCommandTest {
         assertThat(keys("*", "DIALECT 2")).isEqualTo("bcd");
         assertThat(search(corpus, "@tags:{red}", "LIMIT 0 0")).hasToString("[1]");
         assertThat(keys("*=>[KNN 1 @v $x]", "DIALECT 2 PARAMS 2 x AA")).isEqualTo("b");
-        assertThat(Recordings.plain(TagValues.run(MemoryCorpus.command("FT.TAGVALS", "idx", "tags"), corpus))).hasToString("[, a-b@c.d, red]");
+        assertThat(Recordings.plain(TagValues.run(MemoryCorpus.command("FT.TAGVALS", "idx", "tags"), corpus)))
+                .hasToString("[, a-b@c.d, red]");
     }
 
     @Test
     void anExpiredQueryHasNoPartialResult() {
         corpus.isExpired = true;
         assertThatThrownBy(() -> keys("*", "DIALECT 2")).hasMessage("Timeout limit was reached");
-        assertThatThrownBy(() -> keys("*=>[KNN 1 @v $x]", "DIALECT 2 PARAMS 2 x AA")).hasMessage("Timeout limit was reached");
+        assertThatThrownBy(() -> keys("*=>[KNN 1 @v $x]", "DIALECT 2 PARAMS 2 x AA"))
+                .hasMessage("Timeout limit was reached");
     }
 
     @Test
@@ -196,8 +230,10 @@ class SearchCommandTest {
         for (String dialect : List.of("DIALECT 1", "DIALECT 2")) {
             assertThat(keys("la* ".repeat(2_000), dialect)).isEqualTo("a");
             assertThat(keys("@tags:{" + "x|".repeat(20_000) + "red}", dialect)).isEqualTo("ab");
-            assertThat(keys("(fox (cat | ".repeat(60) + "lazy" + "))".repeat(60), dialect)).isEqualTo("a");
-            for (String query : List.of("(".repeat(9_999) + "a", "-".repeat(9_999) + "a", "fox" + "=>{}".repeat(9_999))) {
+            assertThat(keys("(fox (cat | ".repeat(60) + "lazy" + "))".repeat(60), dialect))
+                    .isEqualTo("a");
+            for (String query :
+                    List.of("(".repeat(9_999) + "a", "-".repeat(9_999) + "a", "fox" + "=>{}".repeat(9_999))) {
                 assertThatThrownBy(() -> keys(query, dialect)).hasMessageContaining("nested more than");
             }
         }
@@ -210,7 +246,8 @@ class SearchCommandTest {
             many.hash(key, key % 2 == 0 ? "t" : "u", "word" + key);
         }
         assertThat(search(many, "@t:wo*", "LIMIT 0 1 NOCONTENT")).hasToString("[500, 0]");
-        assertThatThrownBy(() -> search(many, "wo* ".repeat(101), "NOCONTENT")).hasMessageContaining("expands to more than");
+        assertThatThrownBy(() -> search(many, "wo* ".repeat(101), "NOCONTENT"))
+                .hasMessageContaining("expands to more than");
     }
 
     @Test
@@ -226,13 +263,18 @@ class SearchCommandTest {
 
     @Test
     void pathsOfADocumentCanHaveSeveralValues() throws CommandException {
-        MemoryCorpus documents = MemoryCorpus.of("ON JSON SCHEMA $.t AS t TEXT $.g[*] AS g TAG $.n AS n NUMERIC $.p AS p GEO");
-        documents.json("a", "{\"t\":[\"one two\",null,\"three\"],\"g\":[true,\"x,y\"],\"n\":[1,9],\"p\":[\"1,1\",\"9,9\"],\"o\":{\"k\":2.0}}");
-        for (String query : List.of("\"one two\" three", "@g:{true} @g:{x\\,y}", "@n:[9 9] -@n:[2 8]", "@p:[9 9 1 m]")) {
+        MemoryCorpus documents =
+                MemoryCorpus.of("ON JSON SCHEMA $.t AS t TEXT $.g[*] AS g TAG $.n AS n NUMERIC $.p AS p GEO");
+        documents.json(
+                "a",
+                "{\"t\":[\"one two\",null,\"three\"],\"g\":[true,\"x,y\"],\"n\":[1,9],\"p\":[\"1,1\",\"9,9\"],\"o\":{\"k\":2.0}}");
+        for (String query :
+                List.of("\"one two\" three", "@g:{true} @g:{x\\,y}", "@n:[9 9] -@n:[2 8]", "@p:[9 9 1 m]")) {
             assertThat(search(documents, query, "NOCONTENT DIALECT 2")).hasToString("[1, a]");
         }
         assertThat(search(documents, "\"two three\"", "NOCONTENT")).hasToString("[0]");
-        assertThat(search(documents, "*", "RETURN 5 g $.o $.o.k AS k")).hasToString("[1, a, [g, 1, $.o, {\"k\":2.0}, k, 2]]");
+        assertThat(search(documents, "*", "RETURN 5 g $.o $.o.k AS k"))
+                .hasToString("[1, a, [g, 1, $.o, {\"k\":2.0}, k, 2]]");
         assertThat(search(documents, "*", "RETURN 1 g DIALECT 3")).hasToString("[1, a, [g, [true,\"x,y\"]]]");
     }
 
@@ -240,6 +282,7 @@ class SearchCommandTest {
     void resp3HasMaps() throws CommandException {
         Reply reply = SearchCommand.run(MemoryCorpus.command("FT.SEARCH", "idx", "lazy", "RETURN", 1, "n"), corpus);
         assertThat(Recordings.plain(((Reply.Versioned) reply).resp3()))
-                .hasToString("[attributes, [], format, STRING, results, [[id, a, extra_attributes, [n, 1], values, []]], total_results, 1, warning, []]");
+                .hasToString(
+                        "[attributes, [], format, STRING, results, [[id, a, extra_attributes, [n, 1], values, []]], total_results, 1, warning, []]");
     }
 }
