@@ -99,7 +99,8 @@ public final class Layout {
         try {
             parsed = KeyFilter.of(definition);
         } catch (CommandException malformed) {
-            error = Optional.of(new Indexed.Failed("Invalid FILTER: " + malformed.reply().text()));
+            error = Optional.of(
+                    new Indexed.Failed("Invalid FILTER: " + malformed.reply().text()));
         }
         filter = parsed;
         filterError = error;

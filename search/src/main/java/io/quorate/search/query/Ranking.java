@@ -110,9 +110,9 @@ final class Ranking {
         Optional<PerDocument<Double>> distance = matches.distance(name);
         if (distance.isPresent()) {
             return doc -> {
-Double found = distance.get().of(doc);
-return found == null ? null : new Value.Numeric(found);
-};
+                Double found = distance.get().of(doc);
+                return found == null ? null : new Value.Numeric(found);
+            };
         }
         Column column = matches.layout
                 .column(name)
@@ -131,9 +131,9 @@ return found == null ? null : new Value.Numeric(found);
         if (isSortable) {
             PerDocument<Bytes> keys = matches.perDocument(segment -> PerDocument.bytes(segment, column.sortName()));
             return doc -> {
-Bytes key = keys.of(doc);
-return key == null ? null : new Value.Text(key);
-};
+                Bytes key = keys.of(doc);
+                return key == null ? null : new Value.Text(key);
+            };
         }
         return doc -> {
             Optional<Content> content = matches.corpus.load(matches.key(doc));

@@ -66,7 +66,8 @@ class LayoutTest {
         IndexDefinition malformed =
                 IndexDefinition.parse(MemoryCorpus.command("FT.CREATE", "i", "FILTER", "(", "SCHEMA", "a", "TAG"));
         assertThatThrownBy(() -> Layout.check(malformed)).isInstanceOf(CommandException.class);
-        assertThat(new Layout(malformed).extract(Bytes.EMPTY, new Content.Hash(new LinkedHashMap<>()))).isInstanceOf(Indexed.Failed.class);
+        assertThat(new Layout(malformed).extract(Bytes.EMPTY, new Content.Hash(new LinkedHashMap<>())))
+                .isInstanceOf(Indexed.Failed.class);
     }
 
     @ParameterizedTest
