@@ -14,6 +14,7 @@
       <useProjectArtifact>false</useProjectArtifact>
       <includes>
         <include>org.hdrhistogram:*</include>
+        <include>org.postgresql:*</include>
       </includes>
     </dependencySet>
   </dependencySets>

@@ -10,6 +10,7 @@ import io.quorate.benchmarks.command.MixCommand;
 import io.quorate.benchmarks.command.PeersCommand;
 import io.quorate.benchmarks.command.RecoveryCommand;
 import io.quorate.benchmarks.command.ScaleCommand;
+import io.quorate.benchmarks.command.SearchCommand;
 import io.quorate.benchmarks.command.SizeCommand;
 import io.quorate.benchmarks.command.StartupCommand;
 import io.quorate.benchmarks.command.SteadyCommand;
@@ -31,6 +32,7 @@ import redis.clients.jedis.exceptions.JedisException;
             MixCommand.class,
             CommandsCommand.class,
             JsonCommand.class,
+            SearchCommand.class,
             PeersCommand.class,
             CostsCommand.class,
             LargeCommand.class,

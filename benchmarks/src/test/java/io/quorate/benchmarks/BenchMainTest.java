@@ -54,6 +54,8 @@ class BenchMainTest {
         assertThat(run("large", "--size", "10")).isEqualTo(2);
         assertThat(run("mix", "--minutes", "2")).isEqualTo(2);
         assertThat(run("mix", "--serve", "3", "--event", "drain")).isEqualTo(2);
+        assertThat(run("search", "--documents", "15")).isEqualTo(2);
+        assertThat(run("search", "--dimensions", "4096")).isEqualTo(2);
         assertThat(run("startup", "--rounds", "0")).isEqualTo(2);
         assertThat(run("jobs", "--faults", "0")).isEqualTo(2);
         assertThat(printed.toString()).contains("--keys must be at least 1.", "no-such-build does not.");

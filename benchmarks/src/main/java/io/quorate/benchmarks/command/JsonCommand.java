@@ -51,7 +51,7 @@ public final class JsonCommand extends ClusterCommand {
         List<String> setDocument = List.of("JSON.SET", "$", document);
         try (Workspace workspace = workspace(KEYS, bytes);
                 Store quorate = ServeStore.start(workspace, 1);
-                Store kvrocks = KvrocksStore.start(workspace)) {
+                Store kvrocks = KvrocksStore.start(workspace, true)) {
             progress(quorate.version() + "; " + kvrocks.version() + "; " + Machine.text(workspace.directory()));
             generator(quorate, set).fill(FILL);
             List.of(quorate, kvrocks)

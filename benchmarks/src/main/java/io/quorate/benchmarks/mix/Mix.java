@@ -18,7 +18,7 @@ public enum Mix {
     /** Sessions with a TTL, a rate limiter, a queue, a capped stream and a leaderboard. */
     SESSIONS(0) {
         @Override
-        void load(Jedis redis, int scale) {
+        public void load(Jedis redis, int scale) {
             SplittableRandom random = new SplittableRandom(0);
             LargeData.pipelined(
                     redis,
@@ -28,7 +28,7 @@ public enum Mix {
         }
 
         @Override
-        Consumer<Jedis> next(SplittableRandom random, int scale) {
+        public Consumer<Jedis> next(SplittableRandom random, int scale) {
             String session = "session:" + skewed(random, SESSION_KEYS * scale);
             String member = Content.member(random.nextInt(SESSION_KEYS * scale / 3 * 2));
             String limiter = "limit:" + random.nextInt(LIMITER_KEYS);
@@ -53,13 +53,13 @@ public enum Mix {
     /** Profiles in hashes, sets of followers, counters and a cache of pages, beside a BullMQ queue. */
     JOBS(50) {
         @Override
-        void load(Jedis redis, int scale) {
+        public void load(Jedis redis, int scale) {
             SplittableRandom random = new SplittableRandom(0);
             LargeData.pipelined(redis, PROFILES * scale, (pipeline, n) -> pipeline.hset("user:" + n, profile(random)));
         }
 
         @Override
-        Consumer<Jedis> next(SplittableRandom random, int scale) {
+        public Consumer<Jedis> next(SplittableRandom random, int scale) {
             int user = skewed(random, PROFILES * scale);
             String hash = "user:" + user;
             String field = "field" + random.nextInt(FIELDS);
@@ -110,10 +110,10 @@ public enum Mix {
     }
 
     /** Writes the initial data, in multiples of its usual size. */
-    abstract void load(Jedis redis, int scale);
+    public abstract void load(Jedis redis, int scale);
 
     /** Chooses a command. It throws {@link IllegalStateException} if data is missing. */
-    abstract Consumer<Jedis> next(SplittableRandom random, int scale);
+    public abstract Consumer<Jedis> next(SplittableRandom random, int scale);
 
     /** Half of the results are in the first eighth of the range, and a fifth in its first hundredth. */
     static int skewed(SplittableRandom random, int bound) {

@@ -21,7 +21,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * Connections to the first server that send commands on a fixed schedule. Latency counts from when a command was due. If
  * its server closes it, a connection moves to the next server, as behind a load balancer, and repeats its command.
  */
-final class PacedClients implements AutoCloseable {
+public final class PacedClients implements AutoCloseable {
     private static final int CONNECTIONS = 32;
     private static final int PER_SECOND = 2_000;
     private static final long INTERVAL_NANOS = 1_000_000_000L / PER_SECOND;
@@ -40,7 +40,7 @@ final class PacedClients implements AutoCloseable {
     private final List<Thread> threads;
     private volatile boolean isClosed;
 
-    PacedClients(Store store, int servers, Function<SplittableRandom, Consumer<Jedis>> commands) {
+    public PacedClients(Store store, int servers, Function<SplittableRandom, Consumer<Jedis>> commands) {
         this.store = store;
         this.servers = servers;
         this.commands = commands;
@@ -50,12 +50,12 @@ final class PacedClients implements AutoCloseable {
     }
 
     /** Returns the latencies since the previous call. */
-    Histogram takeNanos() {
+    public Histogram takeNanos() {
         return nanos.getIntervalHistogram();
     }
 
     /** Returns the errors since the previous call. */
-    List<String> takeErrors() {
+    public List<String> takeErrors() {
         return Stream.generate(errors::poll).takeWhile(error -> error != null).toList();
     }
 

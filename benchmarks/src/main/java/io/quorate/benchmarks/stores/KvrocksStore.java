@@ -11,14 +11,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** One Kvrocks server that syncs every write. */
+/** One Kvrocks server. */
 public final class KvrocksStore {
     private static final Program KVROCKS = new Program("Kvrocks", "kvrocks", "kvrocks");
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
 
     private KvrocksStore() {}
 
-    public static Store start(Workspace workspace) {
+    public static Store start(Workspace workspace, boolean syncsWrites) {
         Path program = KVROCKS.found()
                 .orElseThrow(() -> new IllegalStateException("kvrocks is not on the PATH. conda-forge has it."));
         int port = workspace.ports().take(1);
@@ -33,7 +33,7 @@ public final class KvrocksStore {
                         "--dir",
                         "data",
                         "--rocksdb.write_options.sync",
-                        "yes"));
+                        syncsWrites ? "yes" : "no"));
         process.await(READY_TIMEOUT, () -> RedisStore.probe(port, "PING").equals("+PONG"));
         Routing routing = Routing.any(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
         return new ExternalStore(

@@ -28,35 +28,63 @@ public final class ServeStore {
 
     private ServeStore() {}
 
+    /** @param port the HTTP port */
+    public record Node(String id, int port, ChildProcess process) {
+        /** Returns the cluster for clients that connect to this node. */
+        public Store store(Workspace workspace, List<Node> cluster) {
+            Routing routing =
+                    Routing.any(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port + REDIS_OFFSET)));
+            return new ExternalStore(
+                    "%s, %d nodes of 'serve'; clients at %s, and database 1 led by %s"
+                            .formatted(
+                                    QuorateStore.commit(),
+                                    cluster.size(),
+                                    id,
+                                    leader(cluster).id()),
+                    cluster.stream().map(Node::process).toList(),
+                    LoadGenerator.over(
+                            routing, _ -> new RedisCodec(workspace.content(), Wait.NOTHING), workspace.keys()));
+        }
+
+        private String url() {
+            return "http://127.0.0.1:" + port;
+        }
+    }
+
+    public static Store start(Workspace workspace, int count) {
+        List<Node> nodes = startNodes(workspace, count);
+        return nodes.getFirst().store(workspace, nodes);
+    }
+
     /** Returns once every partition has as many replicas as it will get. */
-    public static Store start(Workspace workspace, int nodes) {
-        List<ChildProcess> processes = new ArrayList<>();
-        int firstPort = takePorts(workspace);
-        String first = "http://127.0.0.1:" + firstPort;
-        for (int node = 1; node <= nodes; node++) {
+    public static List<Node> startNodes(Workspace workspace, int count) {
+        List<Node> nodes = new ArrayList<>();
+        for (int number = 1; number <= count; number++) {
+            String id = "n" + number;
+            int port = takePorts(workspace);
             List<String> command = new ArrayList<>(List.of(
-                    QuorateStore.script().toString(),
-                    "serve",
-                    "--id=n" + node,
-                    "--data-dir=data",
-                    "--port=" + (node == 1 ? firstPort : takePorts(workspace))));
-            if (node > 1) {
-                command.add("--join=" + first);
+                    QuorateStore.script().toString(), "serve", "--id=" + id, "--data-dir=data", "--port=" + port));
+            if (number > 1) {
+                command.add("--join=" + nodes.getFirst().url());
             }
             ChildProcess process = workspace.start("quorate", command);
             process.await(READY_TIMEOUT, () -> process.output().lines().anyMatch("ready"::equals));
-            processes.add(process);
+            nodes.add(new Node(id, port, process));
         }
+        Node first = nodes.getFirst();
         try (Http http = new Http()) {
-            processes.getFirst().await(READY_TIMEOUT, () -> isReplicated(http, first, Math.min(nodes, MAX_REPLICAS)));
+            first.process().await(READY_TIMEOUT, () -> isReplicated(http, first.url(), Math.min(count, MAX_REPLICAS)));
         }
-        Routing routing =
-                Routing.any(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), firstPort + REDIS_OFFSET)));
-        return new ExternalStore(
-                "%s, %d nodes of 'serve'; clients at n1, and database 1 led by %s"
-                        .formatted(QuorateStore.commit(), nodes, LeaderMap.leader(first, Databases.prefix(1))),
-                processes,
-                LoadGenerator.over(routing, _ -> new RedisCodec(workspace.content(), Wait.NOTHING), workspace.keys()));
+        return nodes;
+    }
+
+    /** Returns the leader of database 1. */
+    public static Node leader(List<Node> nodes) {
+        String id = LeaderMap.leader(nodes.getFirst().url(), Databases.prefix(1));
+        return nodes.stream()
+                .filter(node -> node.id().equals(id))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("Database 1 has no leader."));
     }
 
     /** Reserves the ports of one node, and returns the first. */

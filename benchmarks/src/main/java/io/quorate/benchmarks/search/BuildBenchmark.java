@@ -1,0 +1,59 @@
+package io.quorate.benchmarks.search;
+
+import io.quorate.benchmarks.load.LoadResult;
+import io.quorate.benchmarks.mix.Mix;
+import io.quorate.benchmarks.mix.PacedClients;
+import io.quorate.benchmarks.stores.ServeStore;
+import io.quorate.benchmarks.stores.Store;
+import io.quorate.benchmarks.stores.Workspace;
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import redis.clients.jedis.Jedis;
+
+/** The latency of {@code bench mix} before, during and after the build of an index in the same database. */
+public final class BuildBenchmark {
+    private static final int WARM_UP_ROUNDS = 6;
+    private static final int ROUNDS = 3;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+    private BuildBenchmark() {}
+
+    public static void run(Workspace workspace, SearchPlan plan) {
+        Documents documents = new Documents(plan.documents());
+        try (Store store = ServeStore.start(workspace, 1);
+                Jedis redis = store.connect()) {
+            documents.load(redis);
+            Mix.SESSIONS.load(redis, 1);
+            Waiting.untilIdle(store::processes);
+            try (PacedClients clients = new PacedClients(store, 1, random -> Mix.SESSIONS.next(random, 1))) {
+                Runnable pause = () -> Waiting.pause(plan.round().multipliedBy(ROUNDS));
+                measure(
+                        plan,
+                        clients,
+                        "warm-up",
+                        () -> Waiting.pause(plan.round().multipliedBy(WARM_UP_ROUNDS)));
+                measure(plan, clients, "no index", pause);
+                measure(plan, clients, "build", () -> {
+                    Documents.createIndex(redis);
+                    Waiting.until("the build", POLL_INTERVAL, () -> !Documents.isIndexing(redis));
+                    documents.searchTag(redis, new SplittableRandom(0));
+                });
+                measure(plan, clients, "afterwards", pause);
+            }
+        }
+    }
+
+    /** Reports the latency of the clients while a phase runs, and fails if they have had errors. */
+    private static void measure(SearchPlan plan, PacedClients clients, String name, Runnable phase) {
+        double seconds = Waiting.seconds(phase);
+        LoadResult.Latency micros = LoadResult.Latency.of(clients.takeNanos());
+        plan.report(
+                "%-10s %5.1f s   p50 %5.1f   p99 %6.1f   max %6.1f ms",
+                name, seconds, micros.p50() / 1_000, micros.p99() / 1_000, micros.max() / 1_000);
+        List<String> errors = clients.takeErrors();
+        if (!errors.isEmpty()) {
+            throw new IllegalStateException("%,d errors, the first: %s".formatted(errors.size(), errors.getFirst()));
+        }
+    }
+}
