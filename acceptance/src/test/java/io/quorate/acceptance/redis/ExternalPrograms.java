@@ -22,8 +22,9 @@ public final class ExternalPrograms {
 
     private ExternalPrograms() {}
 
-    public static void run(String file, List<String> urls) throws IOException, InterruptedException {
-        execute(program(file, urls), RUN_TIMEOUT);
+    /** Returns the program's output. */
+    public static String run(String file, List<String> urls) throws IOException, InterruptedException {
+        return execute(program(file, urls), RUN_TIMEOUT);
     }
 
     public static ProcessBuilder program(String file, List<String> arguments) throws IOException, InterruptedException {
@@ -34,7 +35,8 @@ public final class ExternalPrograms {
         program.command().addAll(arguments);
         program.environment().put("PYTHONDONTWRITEBYTECODE", "1");
         if (interpreter.equals("node")) {
-            program.environment().put("NODE_PATH", nodeModules().toString());
+            Path manifest = SOURCES.resolve(file).resolveSibling("package.json");
+            program.environment().put("NODE_PATH", nodeModules(manifest).toString());
         }
         return program;
     }
@@ -47,8 +49,7 @@ public final class ExternalPrograms {
     }
 
     /** Installs the npm packages into the user's cache, once for each content of {@code package.json}. */
-    private static synchronized Path nodeModules() throws IOException, InterruptedException {
-        Path manifest = SOURCES.resolve("package.json");
+    private static synchronized Path nodeModules(Path manifest) throws IOException, InterruptedException {
         String cache = System.getenv().getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache");
         Path installed = Path.of(cache, "quorate", "npm-" + UUID.nameUUIDFromBytes(Files.readAllBytes(manifest)));
         if (!Files.exists(installed)) {

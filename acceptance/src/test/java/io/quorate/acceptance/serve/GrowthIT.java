@@ -1,15 +1,12 @@
 package io.quorate.acceptance.serve;
 
+import static io.quorate.acceptance.serve.ClusterStatus.awaitCluster;
+import static io.quorate.acceptance.serve.ClusterStatus.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quorate.acceptance.cluster.Quorate;
 import io.quorate.acceptance.cluster.ServedNode;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.search.SearchProtocol.SearchCommand;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Nodes of {@code quorate serve} grow into a cluster, replace each other, and are recovered. */
 class GrowthIT {
@@ -32,17 +28,12 @@ class GrowthIT {
     private static final Duration WRITE_PAUSE = Duration.ofMillis(10);
     private static final String COUNTER = "counter";
 
-    private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .proxy(HttpClient.Builder.NO_PROXY)
-            .build();
     private final List<ServedNode> nodes = new ArrayList<>();
     private long acknowledged;
 
     @AfterEach
     void killNodes() {
         nodes.forEach(ServedNode::kill);
-        http.close();
     }
 
     private ServedNode serve(String... flags) {
@@ -142,46 +133,8 @@ class GrowthIT {
         }
     }
 
-    /** Waits until the cluster is healthy and has these settings and nodes, of which the voters have an asterisk. */
     private static boolean hasIndex(ServedNode node) {
         return Stream.ofNullable(node.directory().resolve("worker/.quorate/search").toFile().list()).anyMatch(partitions -> partitions.length > 0);
-    }
-
-    private void awaitCluster(ServedNode asked, String expected) {
-        await().atMost(LIMIT)
-                .pollInterval(POLL)
-                .untilAsserted(() -> assertThat(describe(asked)).isEqualTo(expected));
-    }
-
-    private String describe(ServedNode asked) throws InterruptedException {
-        JsonNode summary = get(asked, "/partitions").path("summary");
-        if (summary.path("underReplicated").asInt(1)
-                        + summary.path("leaderless").asInt(1)
-                        + summary.path("behind").asInt(1)
-                > 0) {
-            return "unhealthy: " + summary;
-        }
-        StringBuilder text =
-                new StringBuilder(summary.path("replicas") + " replicas, quorum " + summary.path("writeQuorum") + ":");
-        for (JsonNode worker : get(asked, "/workers").path("workers")) {
-            text.append(' ')
-                    .append(worker.path("id").asString())
-                    .append(worker.path("voter").asBoolean(false) ? "*" : "");
-        }
-        return text.toString();
-    }
-
-    /** Returns a missing node while the port is closed. */
-    private JsonNode get(ServedNode node, String path) throws InterruptedException {
-        try {
-            HttpRequest request =
-                    HttpRequest.newBuilder(URI.create(node.address() + path)).build();
-            return JsonMapper.shared()
-                    .readTree(http.send(request, HttpResponse.BodyHandlers.ofString())
-                            .body());
-        } catch (IOException starting) {
-            return JsonMapper.shared().missingNode();
-        }
     }
 
     private static String run(String... arguments) {
