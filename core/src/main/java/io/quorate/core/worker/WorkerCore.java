@@ -27,6 +27,7 @@ import io.quorate.core.replica.Replicas;
 import io.quorate.core.replica.context.Effect;
 import io.quorate.core.replica.context.LongTask;
 import io.quorate.core.replica.context.MutableContext;
+import io.quorate.core.replica.index.IndexUpdate;
 import io.quorate.core.replica.index.ReplicaIndexes;
 import io.quorate.core.replica.lead.Leader;
 import io.quorate.core.replica.resource.DiskSpace;
@@ -375,6 +376,9 @@ public final class WorkerCore {
     /** The task of an {@link Effect.RunTask} ended. */
     public void taskEnded(int partition, LongTask task, Now now) {
         context.at(now);
+        if (task instanceof IndexUpdate update) {
+            update.ended(replicas.find(partition).isPresent());
+        }
         replicas.find(partition).ifPresent(replica -> replica.taskEnded(task));
     }
 
@@ -494,7 +498,9 @@ public final class WorkerCore {
 
     public ReplicaIndexes.Lag indexLag(Now now) {
         context.at(now);
-        return replicas.all().stream().map(replica -> replica.indexes().lag()).reduce(ReplicaIndexes.Lag.NONE, ReplicaIndexes.Lag::plus);
+        return replicas.all().stream()
+                .map(replica -> replica.indexes().lag())
+                .reduce(ReplicaIndexes.Lag.NONE, ReplicaIndexes.Lag::plus);
     }
 
     public List<PartitionReport.Role> roles() {

@@ -29,6 +29,7 @@ public final class IndexUpdate implements LongTask {
     private final MemoryRange unflushed;
     private final long timeMillis;
     private SearchEngine.@Nullable View view;
+    private boolean isAbandoned;
 
     /** The flush of the memtables must be submitted directly after this task. */
     IndexUpdate(SearchEngine engine, Replica replica, SearchEngine.Changes changes, long startedNanos) {
@@ -42,6 +43,25 @@ public final class IndexUpdate implements LongTask {
 
     int changedKeys() {
         return changes.keys().size();
+    }
+
+    /** Its replica is dropped while it runs. */
+    void abandon() {
+        isAbandoned = true;
+    }
+
+    /**
+     * Discards what an abandoned update has built. Call it when the task has ended.
+     *
+     * @param hasReplica whether the worker has a replica of the partition again, which then owns the indexes
+     */
+    public void ended(boolean hasReplica) {
+        if (isAbandoned) {
+            view().ifPresent(SearchEngine.View::close);
+        }
+        if (!hasReplica) {
+            engine.drop(partition);
+        }
     }
 
     /** Empty until the update has ended, and if the store was unreadable. */
@@ -80,7 +100,11 @@ public final class IndexUpdate implements LongTask {
 
             @Override
             public long countKeys(int database) {
-                return host.counts().stream().flatMap(List::stream).filter(counts -> counts.database() == database).mapToLong(KeyCounts::keys).sum();
+                return host.counts().stream()
+                        .flatMap(List::stream)
+                        .filter(counts -> counts.database() == database)
+                        .mapToLong(KeyCounts::keys)
+                        .sum();
             }
 
             @Override
@@ -88,7 +112,8 @@ public final class IndexUpdate implements LongTask {
                 ScannedPage page = unflushed.page(
                         new ScanRequest(partition, prefix, from, LISTED_KEYS, ScanRequest.MAX_BYTES, ScanDetail.KEYS),
                         host::scan);
-                return new PartitionView.Page(page.records().stream().map(KeyedRecord::key).toList(), page.next());
+                return new PartitionView.Page(
+                        page.records().stream().map(KeyedRecord::key).toList(), page.next());
             }
         };
     }

@@ -13,6 +13,7 @@ import io.quorate.core.replica.context.LongTask;
 import io.quorate.core.replica.context.WorkerContext;
 import io.quorate.core.replica.resource.Backpressure;
 import io.quorate.core.replica.resource.DiskSpace;
+import io.quorate.core.replica.rules.Rule;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.wire.PlainChanges;
 import java.util.LinkedHashMap;
@@ -70,6 +71,10 @@ public final class ReplicaIndexes {
     private long dataBytes;
     private boolean isIncomplete;
     private boolean isRedefined;
+
+    /** The store may have definitions that the engine has never seen, as after a restore, so the first update reads all. */
+    private boolean hasUpdated;
+
     private SearchEngine.Work work = SearchEngine.Work.NONE;
 
     /** When the oldest noted change was applied, and the oldest one in the running update. */
@@ -132,8 +137,10 @@ public final class ReplicaIndexes {
             note(put.key(), put.record().bytes());
         } else if (!isActive()) {
             return;
-        } else if (change instanceof Change.Clear) {
-            compareAll();
+        } else if (change instanceof Change.Clear(KeyRanges keys)) {
+            if (!keys.complement().union(covered.complement()).equals(KeyRanges.ALL)) {
+                compareAll();
+            }
         } else if (change instanceof Change.PutPage page) {
             dataBytes += page.record().bytes();
         } else {
@@ -201,23 +208,28 @@ public final class ReplicaIndexes {
 
     /** Returns the last update if it equals the applied state until that log time. */
     public Optional<IndexUpdate> current(long logTimeMillis) {
-        return latest == null || hasChanges() || expiresBy(logTimeMillis) ? Optional.empty() : Optional.of(latest);
+        boolean isOutdated = hasChanges() && context.rules.enforces(Rule.SEARCH_SEES_CHANGES);
+        return latest == null || isOutdated || expiresBy(logTimeMillis) ? Optional.empty() : Optional.of(latest);
     }
 
     /** Whether a key or field of the last update is known to expire by that log time. */
     public boolean expiresBy(long logTimeMillis) {
-        return latest != null && latest.view().orElseThrow().expiresMillis() <= logTimeMillis;
+        return latest != null
+                && latest.view().orElseThrow().expiresMillis() <= logTimeMillis
+                && context.rules.enforces(Rule.SEARCH_SEES_EXPIRY);
     }
 
     /** Starts an update to the applied state. None may be running. */
     public void update() {
         retire();
-        var changes = new SearchEngine.Changes(changed, isIncomplete, pressure.diskSpace() == DiskSpace.SUFFICIENT);
+        var changes = new SearchEngine.Changes(
+                changed, isIncomplete || !hasUpdated, pressure.diskSpace() == DiskSpace.SUFFICIENT);
         runningChangedNanos = hasChanges() ? changedNanos : context.nanos();
         changed = new LinkedHashSet<>();
         nameBytes = 0;
         isIncomplete = false;
         isRedefined = false;
+        hasUpdated = true;
         replica.flush(() -> {
             running = new IndexUpdate(context.search().orElseThrow(), replica, changes, context.nanos());
             replica.store().submit(new Effect.RunTask(replica.partition, running));
@@ -320,6 +332,7 @@ public final class ReplicaIndexes {
         retire();
         queries.values().stream().distinct().forEach(this::release);
         if (running != null) {
+            running.abandon();
             replica.store().submit(new Effect.ReleaseTask(replica.partition, running));
         }
         context.search().ifPresent(engine -> engine.drop(replica.partition));

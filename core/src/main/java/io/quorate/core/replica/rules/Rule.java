@@ -78,6 +78,14 @@ public enum Rule {
     /** A leader that does not know all keys that have changed since a position says so. */
     CHANGED_KEYS_REPORT_GAP,
 
+    // Searches
+    /** A query uses the last update of the indexes only if no indexed key has changed since. */
+    SEARCH_SEES_CHANGES,
+    /** A query does not use indexes in which a key or field has expired by the leader's clock. */
+    SEARCH_SEES_EXPIRY,
+    /** A query waits for the locks in its database, whose holder may have applied only a part of its changes. */
+    SEARCH_AWAITS_LOCKS,
+
     // Locks of transactions
 
     /** An intent also locks the keys that its transaction only reads. They could otherwise change before the commit. */

@@ -79,7 +79,7 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
             NotificationSetting notifications,
             LongRequests longRequests,
             CopyRequests copies,
- Searches searches,
+            Searches searches,
             Waiters waiters,
             ExclusiveTurn turn,
             CommandEvaluator evaluator,
@@ -139,7 +139,7 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
         if (rejection.isPresent()) {
             return new Next.Reject(rejection.get());
         }
-        if (shared.longRequests().usesSessionOf(request)) {
+        if (shared.longRequests().usesSessionOf(request) || shared.searches().usesSessionOf(request)) {
             return new Next.Refuse(Claim.toPass(Map.of()), false);
         }
         if (shared.turn().holdsBack(this)) {
@@ -164,7 +164,11 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
         if (isReplayed && log.hasNext() && log.replies().isEmpty() && CopyRequests.includes(log.next())) {
             return shared.copies().evaluate(detached(log, KeyspaceEvents.NONE), shared.waiters());
         }
-        if (isReplayed && log.hasNext() && log.replies().isEmpty() && Searches.includes(log.next()) && shared.searches().mayHaveIndex(request.database(), view)) {
+        if (isReplayed
+                && log.hasNext()
+                && log.replies().isEmpty()
+                && Searches.includes(log.next())
+                && shared.searches().mayHaveIndex(request.database(), view)) {
             return shared.searches().next(detached(log, KeyspaceEvents.NONE));
         }
         Optional<Next> wait = Optional.empty();

@@ -22,7 +22,9 @@ import io.quorate.core.replica.lead.pipeline.Next;
 import io.quorate.core.replica.lead.pipeline.PipelineRequest;
 import io.quorate.core.replica.lead.pipeline.RequestView;
 import io.quorate.core.replica.lock.Claim;
+import io.quorate.core.replica.rules.Rule;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -64,6 +66,14 @@ public final class Searches implements LeaderComponent {
             this.arrivedNanos = arrivedNanos;
         }
 
+        Optional<Session> retriedSession() {
+            return request.input()
+                    .request()
+                    .attempt()
+                    .filter(RedisBatch.Attempt::isRetry)
+                    .map(Session::new);
+        }
+
         @Override
         public void run(Host host) {
             long bytes = 0;
@@ -82,7 +92,8 @@ public final class Searches implements LeaderComponent {
             RedisBatch batch = request.input().request();
             List<Reply> results = new ArrayList<>(1);
             for (Arguments command : atomicCommand.commands()) {
-                var query = new SearchEngine.Query(batch.database(), command, request.input().scope(), mayWait, batch.isRetry());
+                var query = new SearchEngine.Query(
+                        batch.database(), command, request.input().scope(), mayWait, batch.isRetry());
                 Optional<Reply> result = on.view().orElseThrow().query(query, on.snapshot(host), host);
                 if (result.isEmpty()) {
                     return result;
@@ -90,6 +101,12 @@ public final class Searches implements LeaderComponent {
                 results.add(result.get());
             }
             return Optional.of(atomicCommand.isTransaction() ? new Reply.Array(results) : results.getFirst());
+        }
+    }
+
+    private record Session(long gateway, int number) {
+        Session(RedisBatch.Attempt attempt) {
+            this(attempt.gateway(), attempt.session());
         }
     }
 
@@ -103,6 +120,9 @@ public final class Searches implements LeaderComponent {
     private final List<Search> group = new ArrayList<>();
     private final List<Search> queued = new ArrayList<>();
     private final Set<Search> running = new LinkedHashSet<>();
+
+    /** The sessions of the searches that are retries. */
+    private final Set<Session> retries = new HashSet<>();
 
     /** The writes that wait for the running update. */
     private final List<Runnable> writers = new ArrayList<>();
@@ -129,15 +149,28 @@ public final class Searches implements LeaderComponent {
 
     /** Whether a database may have an index. If not, a query is an ordinary command, which fails. */
     boolean mayHaveIndex(int database, RequestView view) {
-        if (database > 0 && !indexes.isActive() && view.read(Space.KEYS, Databases.stored(database, ReservedKeys.INDEXES)).isPresent()) {
+        if (database > 0
+                && !indexes.isActive()
+                && view.read(Space.KEYS, Databases.stored(database, ReservedKeys.INDEXES))
+                        .isPresent()) {
             indexes.compareAll();
         }
         return database > 0 && indexes.isActive();
     }
 
+    /**
+     * Whether a search will store its reply in the retry session of this request, which must then wait. The search would
+     * otherwise replace the record of a later write, whose retry would then run again.
+     */
+    boolean usesSessionOf(RedisBatch request) {
+        return !retries.isEmpty()
+                && request.attempt().map(Session::new).filter(retries::contains).isPresent();
+    }
+
     /** Whether a write has to {@link #await} the running update, so that the indexes do not fall behind. */
     boolean delays(ChangeSet changes) {
-        return indexes.isBehind() && changes.usedKeys().stream().anyMatch(key -> key.isChanged() && indexes.covers(key.storedKey()));
+        return indexes.isBehind()
+                && changes.usedKeys().stream().anyMatch(key -> key.isChanged() && indexes.covers(key.storedKey()));
     }
 
     void await(Runnable writer) {
@@ -160,6 +193,7 @@ public final class Searches implements LeaderComponent {
                 context.wakeBy(progressNanos);
             }
             all.add(search);
+            search.retriedSession().ifPresent(retries::add);
             queued.add(search);
             context.touch(leader.replica().partition);
         });
@@ -172,8 +206,11 @@ public final class Searches implements LeaderComponent {
         }
         long nowMillis = leader.openEntry().logTimeMillis();
         for (Search search : take(queued)) {
-            Claim claim = Claim.toList(Databases.prefix(search.request.input().request().database()));
-            if (!leader.locks().isEmpty() && leader.locks().blocks(claim)) {
+            Claim claim = Claim.toList(
+                    Databases.prefix(search.request.input().request().database()));
+            if (!leader.locks().isEmpty()
+                    && leader.locks().blocks(claim)
+                    && context.rules.enforces(Rule.SEARCH_AWAITS_LOCKS)) {
                 end(search, new Next.AwaitLocks(claim));
             } else {
                 search.timeMillis = nowMillis;
@@ -241,7 +278,9 @@ public final class Searches implements LeaderComponent {
             return;
         }
         if (!search.replies.isEmpty()) {
-            search.replies.subList(0, search.isShortened ? 1 : search.replies.size()).forEach(search.request.log()::add);
+            search.replies
+                    .subList(0, search.isShortened ? 1 : search.replies.size())
+                    .forEach(search.request.log()::add);
             end(search, search.request.finish().get());
         } else if (indexes.isReadable()) {
             queued.add(search);
@@ -252,15 +291,22 @@ public final class Searches implements LeaderComponent {
     }
 
     private void end(Search search, Next next) {
-        all.remove(search);
+        remove(search);
         PipelineRequest pending = search.request.pending();
         pending.deadlineNanos = Math.max(pending.deadlineNanos, context.nanos() + context.settings.stallNanos());
         pending.proceed(next);
     }
 
     private void giveBack(Search search) {
+        remove(search);
+        leader.replica()
+                .responder()
+                .notLeader(search.request.pending().origin, leader.replica().term());
+    }
+
+    private void remove(Search search) {
         all.remove(search);
-        leader.replica().responder().notLeader(search.request.pending().origin, leader.replica().term());
+        search.retriedSession().ifPresent(retries::remove);
     }
 
     private static <T> List<T> take(List<T> list) {
