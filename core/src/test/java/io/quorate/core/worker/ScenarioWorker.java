@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -315,7 +316,8 @@ final class ScenarioWorker {
             case Effect.Load load -> load(load);
             case Effect.Scan scan -> scan(scan);
             case Effect.Count count -> count(count);
-            case Effect.RunQuery _ -> throw new IllegalStateException("the worker has no search engine");
+            case Effect.RunQuery query ->
+                run(query.partition(), query.task(), Objects.requireNonNull(views.get(query.snapshot())));
             case Effect.ReportNow _ -> {}
             case Effect.StoreWork work -> {
                 try {
@@ -368,9 +370,7 @@ final class ScenarioWorker {
                 longRequests++;
                 ScenarioDisk view =
                         run.task().keepsSnapshot() ? views.computeIfAbsent(run.task(), _ -> disk.snapshot()) : disk;
-                run.task().run(new ScenarioHost(view, partition, !holding.contains("memory")));
-                endedTasks.add(running -> running.taskEnded(partition, run.task(), now()));
-                reportTasks();
+                run(partition, run.task(), view);
             }
             case Effect.ReleaseTask release -> views.remove(release.task());
             case Effect.OpenSnapshot opened -> {
@@ -402,6 +402,12 @@ final class ScenarioWorker {
                 act(running -> running.digested(partition, digest.comparison(), digest.index(), value, now()));
             }
         }
+    }
+
+    private void run(int partition, LongTask task, ScenarioDisk view) {
+        task.run(new ScenarioHost(view, partition, !holding.contains("memory")));
+        endedTasks.add(running -> running.taskEnded(partition, task, now()));
+        reportTasks();
     }
 
     /** Returns one chunk per key, and an empty last chunk. */

@@ -94,6 +94,7 @@ public final class Clients {
                 new QueueClients(cluster, invariants, requestIds),
                 new LargeWrites(cluster, requestIds),
                 new Documents(cluster, requestIds),
+                new SearchClients(cluster, invariants, requestIds),
                 new WatchedKeys(cluster, requestIds),
                 new Exports(cluster, invariants, requestIds),
                 new ChangeFollower(cluster, invariants, requestIds),

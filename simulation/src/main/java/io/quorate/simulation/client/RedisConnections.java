@@ -103,7 +103,10 @@ final class RedisConnections implements FeatureClient {
         this.requestIds = requestIds;
         int partitions = cluster.topology().partitions();
         for (int partition = 0; partition < partitions; partition++) {
-            effects.add(new RedisEffects(partition, invariants.committed(partition)));
+            effects.add(new RedisEffects(
+                    partition,
+                    invariants.committed(partition),
+                    RedisWorkload.databases(cluster.topology().partitioning()).getLast()));
         }
         this.workload =
                 new RedisWorkload(cluster.time, invariants, cluster.topology().partitioning());

@@ -29,12 +29,14 @@ final class RedisEffects {
 
     private final int partition;
     private final CommittedLog log;
+    private final Bytes flushed;
     private final Map<String, Position> positions = new HashMap<>();
     private final List<MessageFeed.Delivery> messages = new ArrayList<>();
     private long scanned;
     private int flushes;
 
-    RedisEffects(int partition, CommittedLog log) {
+    RedisEffects(int partition, CommittedLog log, int flushedDatabase) {
+        this.flushed = Databases.prefix(flushedDatabase);
         this.partition = partition;
         this.log = log;
     }
@@ -54,7 +56,7 @@ final class RedisEffects {
         return messages;
     }
 
-    /** Returns how often a database was flushed. */
+    /** Returns how often the database of the pipelines was flushed. */
     int flushes() {
         scan();
         return flushes;
@@ -75,7 +77,9 @@ final class RedisEffects {
                         String token = publication.message().toString();
                         found(token, item, !published.add(token));
                     }
-                    case Change.Clear clear -> flushes += clear.keys().equals(KeyRanges.ALL) ? 0 : 1;
+                    case Change.Clear clear ->
+                        flushes +=
+                                clear.keys().overlaps(flushed) && !clear.keys().equals(KeyRanges.ALL) ? 1 : 0;
                     default -> {}
                 }
             }

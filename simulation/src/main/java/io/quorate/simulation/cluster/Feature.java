@@ -29,6 +29,8 @@ public enum Feature {
     COLLECTIONS(0.25),
     /** JSON documents. */
     DOCUMENTS(0.3),
+    /** Search indexes. Without it, the workers have no search engine. */
+    SEARCH(0.2),
     /** A slow disk makes its store fall behind. Otherwise writes keep piling up in the log. */
     WRITE_THROTTLE(0.5),
     /** The workers are in two regions. */

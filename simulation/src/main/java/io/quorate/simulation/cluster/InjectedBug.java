@@ -130,6 +130,10 @@ public enum InjectedBug {
     EXPORT_DIVIDES_WRITE(Rule.EXPORT_AWAITS_LOCKS, "the snapshot of an export may have a part of a large write"),
     CHANGED_KEYS_HIDE_GAP(Rule.CHANGED_KEYS_REPORT_GAP, "a leader names only the changed keys that it still knows"),
     FAILOVER_FORGETS_READ_ONLY("a new leader does not look in its store for read-only databases"),
+    SEARCH_IGNORES_CHANGES(
+            Rule.SEARCH_SEES_CHANGES, "a query uses the last update of an index although keys have changed"),
+    SEARCH_IGNORES_EXPIRY(Rule.SEARCH_SEES_EXPIRY, "a query finds expired keys and fields until they are removed"),
+    SEARCH_DIVIDES_WRITE(Rule.SEARCH_AWAITS_LOCKS, "a query may see a part of a large write"),
     OLD_DISK_VOTES("a disk restored from a backup is allowed to vote"),
     WATERMARK_IGNORES_SEQUENCE("a stale disk from the current incarnation is accepted although its log is shorter"),
     WATERMARK_IGNORES_START("a stale disk is accepted once a crash loop has raised its incarnation"),
@@ -217,6 +221,8 @@ public enum InjectedBug {
             case EXPORT_READS_CURRENT_STATE, CHANGED_KEYS_HIDE_GAP -> List.of(Feature.EXPORT_SNAPSHOTS);
             case EXPORT_DIVIDES_WRITE -> List.of(Feature.EXPORT_SNAPSHOTS, Feature.LONG_REQUESTS);
             case FAILOVER_FORGETS_READ_ONLY -> List.of(Feature.READ_ONLY_DATABASES);
+            case SEARCH_IGNORES_CHANGES, SEARCH_IGNORES_EXPIRY -> List.of(Feature.SEARCH);
+            case SEARCH_DIVIDES_WRITE -> List.of(Feature.SEARCH, Feature.LONG_REQUESTS);
             case LEVEL_IGNORES_THE_SILENT -> List.of(Feature.UPGRADE);
             default -> List.of();
         };

@@ -190,6 +190,7 @@ public final class SimulatedCluster {
     boolean hasLargeEntries() {
         return has(Feature.COLLECTIONS)
                 || has(Feature.LONG_REQUESTS)
+                || has(Feature.SEARCH)
                 || has(Feature.REDELIVERY)
                 || has(Feature.SIZE_LIMITS)
                 || has(Feature.EXPORT_SNAPSHOTS)

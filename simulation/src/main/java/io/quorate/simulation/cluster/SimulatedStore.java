@@ -8,6 +8,7 @@ import io.quorate.core.port.Expiries;
 import io.quorate.core.replica.context.Effect;
 import io.quorate.core.replica.context.LongTask;
 import io.quorate.core.replica.evaluation.LongEvaluation;
+import io.quorate.core.replica.index.IndexUpdate;
 import io.quorate.core.replica.table.ScannedPage;
 import io.quorate.simulation.machine.SimulatedDisk;
 import io.quorate.simulation.machine.StateKey;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -175,9 +177,20 @@ final class SimulatedStore {
             if (cluster.has(Feature.LONG_REQUESTS) && task instanceof LongEvaluation) {
                 cluster.coverage().used(Feature.LONG_REQUESTS);
             }
-        } else if (!cluster.hasBug(InjectedBug.EXPORT_READS_CURRENT_STATE)) {
+        } else if (task instanceof IndexUpdate || !cluster.hasBug(InjectedBug.EXPORT_READS_CURRENT_STATE)) {
             view = views.computeIfAbsent(task, _ -> worker.disk().snapshot(partition));
         }
+        run(partition, task, view);
+    }
+
+    void query(Effect.RunQuery query) {
+        run(
+                query.partition(),
+                query.task(),
+                Objects.requireNonNull(views.get(query.snapshot()), "the snapshot was released"));
+    }
+
+    private void run(int partition, LongTask task, SimulatedDisk view) {
         if (isCorrupted(partition)) {
             worker.submit(core -> core.corrupted(partition, worker.now()));
         } else {

@@ -65,6 +65,7 @@ public final class SimulatedWorker implements SimulatedLogWriter.Host {
     private @Nullable WorkerCore core;
 
     private @Nullable SimulatedConnections connections;
+    private SimulatedSearch search = new SimulatedSearch();
     private @Nullable Map<Integer, RecoveredReplica> recoveredWhileDown;
     private final Deque<Image> images = new ArrayDeque<>();
     private long wakeAt = Long.MAX_VALUE;
@@ -144,9 +145,9 @@ public final class SimulatedWorker implements SimulatedLogWriter.Host {
         log.minSyncNanos = nanos;
     }
 
-    /** Whether the store keeps a snapshot for an export. */
+    /** Whether the store keeps a snapshot for an export, or the search engine a view. */
     public boolean keepsSnapshots() {
-        return !store.views.isEmpty();
+        return !store.views.isEmpty() || (isUp() && search.hasOpenViews());
     }
 
     @Override
@@ -220,6 +221,10 @@ public final class SimulatedWorker implements SimulatedLogWriter.Host {
                 cluster.hasBug(InjectedBug.FAILOVER_FORGETS_READ_ONLY),
                 this::disk,
                 () -> cluster.hasRedisClients() && cluster.time.chance(SimulatedRedis.SLOW_READ_PROBABILITY)));
+        if (cluster.has(Feature.SEARCH)) {
+            search = search.restart(time);
+            core.attach(search);
+        }
         connections = new SimulatedConnections(
                 core,
                 this::now,
@@ -523,7 +528,7 @@ public final class SimulatedWorker implements SimulatedLogWriter.Host {
             case Effect.Load load -> store.load(load);
             case Effect.Scan scan -> store.scan(scan);
             case Effect.Count count -> store.count(count);
-            case Effect.RunQuery _ -> throw new IllegalStateException("the worker has no search engine");
+            case Effect.RunQuery query -> store.query(query);
             case Effect.ReportNow _ -> heartbeats.sendSoon();
             case Effect.StoreWork work -> store.submit(work);
             case Effect.SyncStore sync -> store.sync(sync);

@@ -29,6 +29,7 @@ public enum Invariant {
     SIZE_STAYS_NEAR_LIMIT("a database settles near its size limit, and refuses only writes that add to a full one"),
     EXPORT_IS_ONE_STATE("the pages of an export show one committed state, whose snapshot is released in the end"),
     NO_CHANGED_KEY_IS_MISSED("a leader names all keys that have changed since a position, or says that it cannot"),
+    SEARCH_EQUALS_SCAN("a search returns what a scan would have returned at one moment during the call"),
     READ_ONLY_HOLDS("no client changes a read-only database until writes are allowed again"),
     LARGE_WRITES_ARE_ATOMIC("requests and restore points see all entries of a large write, or none"),
     RESTORE_POINTS_CONTINUE(
