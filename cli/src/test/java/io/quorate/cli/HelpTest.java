@@ -113,7 +113,9 @@ class HelpTest {
         assertThat(help).startsWith("Usage: " + name + " ");
         assertThat(examples).anyMatch(example -> example.startsWith(name));
         for (String example : examples) {
-            Main.commandLine().parseArgs(example.substring("quorate ".length()).split(" "));
+            // A space between single quotes belongs to its argument.
+            String[] arguments = example.substring("quorate ".length()).split(" (?=[^']*('[^']*'[^']*)*$)");
+            Main.commandLine().parseArgs(arguments);
         }
     }
 

@@ -84,7 +84,7 @@ class RedisProfileIT {
             assertThat(run(cluster, 0, "scan --db 0").lines()).containsExactly("greeting");
             redis.sendCommand(() -> "FT.CREATE".getBytes(UTF_8), "none", "SCHEMA", "tag", "TAG");
             assertThat(run(cluster, 0, "search none *")).contains("Results: 0 of 0.");
-            assertThat(run(cluster, 2, "indexes --db 1")).contains("Database 1 spans all partitions");
+            assertThat(run(cluster, 2, "indexes --db 16")).contains("Database 16 spans all partitions");
             redis.sendCommand(() -> "FT.DROPINDEX".getBytes(UTF_8), "none");
             assertThat(run(cluster, 0, "role set app write-db:0 read:{redis:2}a/"))
                     .contains("write-db:0, read-db:2:a/");
