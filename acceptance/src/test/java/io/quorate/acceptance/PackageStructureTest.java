@@ -37,8 +37,8 @@ class PackageStructureTest {
                             + " replica.evaluation replica.follow replica.catchup replica.lease replica.quorum"
                             + " replica.poll replica.copy replica.entry replica.lead.pipeline replica.lead.read"
                             + " replica.lead.redis replica.lead replica worker.gateway worker worker.health"),
-            Map.entry("redis", "command collection stream json search transfer rdb delivery key string ."),
-            Map.entry("search", "expression text index query aggregate ."),
+            Map.entry("redis", "command collection stream json expression search transfer rdb delivery key string ."),
+            Map.entry("search", "text index query aggregate ."),
             Map.entry("server.http", "message exchange kv scan search outgoing watch monitor controller worker"),
             Map.entry(
                     "server.redis",

@@ -103,7 +103,7 @@ final class DerivedIndex {
     private long sizeBytes;
     private boolean isMerging;
 
-    DerivedIndex(int database, IndexDefinition definition, Path path, LuceneSearch.Settings settings) {
+    DerivedIndex(int database, IndexDefinition definition, Path path, LuceneSearch.Settings settings) throws CommandException {
         this.database = database;
         this.layout = new Layout(definition);
         this.path = path;

@@ -49,7 +49,7 @@ final class IndexFiles implements Closeable {
     private IndexFiles(Path path, Layout layout, LuceneSearch.Settings settings) throws IOException {
         directory = new NRTCachingDirectory(new MMapDirectory(path, NoLockFactory.INSTANCE), CACHED_SEGMENT_MEGABYTES, CACHED_MEGABYTES);
         merges = new Merges(path, settings);
-        IndexWriterConfig config = layout.configure(new IndexWriterConfig())
+        IndexWriterConfig config = layout.configure(new IndexWriterConfig(), settings.maxKeyBytes())
                 .setCommitOnClose(false)
                 .setMaxFullFlushMergeWaitMillis(0)
                 .setRAMBufferSizeMB(BUFFER_MEGABYTES)

@@ -14,7 +14,6 @@ import io.quorate.core.redis.SearchEngine;
 import io.quorate.core.redis.SearchEngine.Snapshot;
 import io.quorate.redis.search.Content;
 import io.quorate.redis.search.IndexCatalog;
-import io.quorate.redis.search.IndexDefinition;
 import io.quorate.redis.search.IndexInfo;
 import io.quorate.search.aggregate.AggregateCommand;
 import io.quorate.search.index.Corpus;
@@ -167,11 +166,6 @@ record IndexView(Map<Integer, Map<Bytes, DerivedIndex>> names, Map<DerivedIndex,
             this.searcher = new IndexSearcher(Objects.requireNonNull(state.reader()));
             searcher.setQueryCache(null);
             searcher.setSimilarity(index.layout.similarity());
-        }
-
-        @Override
-        public IndexDefinition definition() {
-            return index.layout.definition();
         }
 
         @Override

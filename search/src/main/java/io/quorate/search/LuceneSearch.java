@@ -22,7 +22,7 @@ public final class LuceneSearch implements SearchEngine {
     private static final long IDLE_SECONDS = 60;
 
     /**
-     * @param maxKeyBytes the memory for one key that is indexed or returned, and for all cursors
+     * @param maxKeyBytes the memory for one key that is indexed or returned, for one graph that is built, and for all cursors
      * @param reserveBytes the disk space that merges leave free
      */
     public record Settings(long maxKeyBytes, long reserveBytes) {}

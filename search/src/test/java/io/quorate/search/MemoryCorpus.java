@@ -44,7 +44,7 @@ public final class MemoryCorpus implements Corpus {
         try {
             writer = new IndexWriter(
                     new ByteBuffersDirectory(),
-                    layout.configure(new IndexWriterConfig()).setMergeScheduler(new SerialMergeScheduler()));
+                    layout.configure(new IndexWriterConfig(), Long.MAX_VALUE).setMergeScheduler(new SerialMergeScheduler()));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
@@ -100,11 +100,6 @@ public final class MemoryCorpus implements Corpus {
     public void merge() throws IOException {
         writer.forceMerge(1);
         searcher = null;
-    }
-
-    @Override
-    public IndexDefinition definition() {
-        return layout.definition();
     }
 
     @Override

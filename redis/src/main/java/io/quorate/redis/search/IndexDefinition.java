@@ -5,6 +5,7 @@ import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.redis.collection.Scores;
+import io.quorate.redis.expression.Expression;
 import io.quorate.redis.json.JsonPath;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -72,6 +73,7 @@ public record IndexDefinition(
                 prefixes = options.counted("PREFIX");
             } else if (options.accept("FILTER")) {
                 filter = Optional.of(options.next("FILTER"));
+                Expression.parse(filter.get());
             } else if (options.accept("LANGUAGE")) {
                 language = Language.read(options, "Invalid language");
             } else if (options.accept("LANGUAGE_FIELD")) {

@@ -19,7 +19,7 @@ public final class IndexInfo {
      * @param records the number of postings
      * @param fractionIndexed from 0 to 1
      * @param failures the number of keys that could not be indexed
-     * @param pendingKeys the number of changed keys that the index has yet to read
+     * @param pendingKeys an estimate of the keys that a build or a repair has yet to read
      */
     public record Statistics(
             long documents,

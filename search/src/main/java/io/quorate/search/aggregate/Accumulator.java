@@ -1,7 +1,7 @@
 package io.quorate.search.aggregate;
 
 import io.quorate.core.redis.Reply;
-import io.quorate.search.expression.Value;
+import io.quorate.redis.expression.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;

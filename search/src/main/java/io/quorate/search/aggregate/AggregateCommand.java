@@ -5,7 +5,7 @@ import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.redis.search.OptionReader;
-import io.quorate.search.expression.Value;
+import io.quorate.redis.expression.Value;
 import io.quorate.search.index.Corpus;
 import io.quorate.search.query.Matches;
 import io.quorate.search.query.QueryOptions;

@@ -1,7 +1,7 @@
 package io.quorate.search.aggregate;
 
 import io.quorate.core.redis.CommandException;
-import io.quorate.search.expression.Value;
+import io.quorate.redis.expression.Value;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import io.quorate.redis.json.JsonPath;
 import io.quorate.redis.search.Content;
 import io.quorate.redis.search.FieldType;
 import io.quorate.redis.search.SchemaField;
-import io.quorate.search.expression.Value;
+import io.quorate.redis.expression.Value;
 import io.quorate.search.index.Corpus;
 import io.quorate.search.index.Source;
 import io.quorate.search.text.Words;

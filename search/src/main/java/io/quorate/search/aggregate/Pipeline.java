@@ -3,7 +3,7 @@ package io.quorate.search.aggregate;
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Reply;
-import io.quorate.search.expression.Value;
+import io.quorate.redis.expression.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

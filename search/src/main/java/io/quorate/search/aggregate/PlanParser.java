@@ -4,7 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.redis.search.OptionReader;
-import io.quorate.search.expression.Expression;
+import io.quorate.redis.expression.Expression;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.search.aggregate.Accumulator.Statistics;
-import io.quorate.search.expression.Value;
+import io.quorate.redis.expression.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;

@@ -2,7 +2,7 @@ package io.quorate.search.aggregate;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Reply;
-import io.quorate.search.expression.Value;
+import io.quorate.redis.expression.Value;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.quorate.search.aggregate;
 
 import io.quorate.api.Bytes;
-import io.quorate.search.expression.Expression;
+import io.quorate.redis.expression.Expression;
 import java.util.List;
 
 /** A parsed step of a pipeline. Properties are named without {@code @}. */

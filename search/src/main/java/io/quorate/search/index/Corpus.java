@@ -11,12 +11,11 @@ import org.apache.lucene.search.IndexSearcher;
 /** What one query reads: an index and the keys, both at the same snapshot. */
 public interface Corpus {
 
-    IndexDefinition definition();
-
-    /** Returns the layout of the definition. An implementation that has one should return it, to save the work. */
-    default Layout layout() {
-        return new Layout(definition());
+    default IndexDefinition definition() {
+        return layout().definition();
     }
+
+    Layout layout();
 
     /** Returns a searcher whose live documents are exactly the indexed keys of the snapshot. */
     IndexSearcher searcher();

@@ -28,6 +28,17 @@ final class GraphMergePolicy extends LogDocMergePolicy {
     /** A larger segment absorbs no others. */
     private static final long MAX_SEGMENT_BYTES = 2L << 30;
 
+    /** The heap memory of a node of a graph while it is built, and of each of its connections. */
+    private static final int NODE_BYTES = 160;
+
+    private static final int CONNECTION_BYTES = 16;
+
+    private final long maxDocuments;
+
+    GraphMergePolicy(int connections, long graphBytes) {
+        maxDocuments = graphBytes / (NODE_BYTES + (long) CONNECTION_BYTES * connections);
+    }
+
     @Override
     public @Nullable MergeSpecification findMerges(MergeTrigger trigger, SegmentInfos infos, MergeContext context)
             throws IOException {
@@ -51,7 +62,7 @@ final class GraphMergePolicy extends LogDocMergePolicy {
         return null;
     }
 
-    private static List<SegmentCommitInfo> large(List<SegmentCommitInfo> segments, MergeContext context)
+    private List<SegmentCommitInfo> large(List<SegmentCommitInfo> segments, MergeContext context)
             throws IOException {
         int first = segments.size();
         long later = 0;
@@ -59,6 +70,9 @@ final class GraphMergePolicy extends LogDocMergePolicy {
                 index >= 0 && segments.get(index).sizeInBytes() <= MAX_SEGMENT_BYTES;
                 index--) {
             long live = (long) segments.get(index).info.maxDoc() - context.numDeletesToMerge(segments.get(index));
+            if (live + later > maxDocuments) {
+                break;
+            }
             first = later >= SMALL_DOCUMENTS && live <= RATIO * later ? index : first;
             later += live;
         }

@@ -79,12 +79,11 @@ public final class Layout {
     private final List<Column> textColumns = new ArrayList<>();
     private final Words words;
     private final Optional<KeyFilter> filter;
-    private final Optional<Indexed> filterError;
     private final Optional<Source> languageSource;
     private final Optional<Source> scoreSource;
 
     /** If the definition does not pass {@link #check}, every key fails with that error. */
-    public Layout(IndexDefinition definition) {
+    public Layout(IndexDefinition definition) throws CommandException {
         this.definition = definition;
         for (SchemaField field : definition.fields()) {
             Source source = Source.of(field.identifier(), definition.isJson());
@@ -94,24 +93,10 @@ public final class Layout {
                 textColumns.add(column);
             }
         }
-        Optional<KeyFilter> parsed = Optional.empty();
-        Optional<Indexed> error = Optional.empty();
-        try {
-            parsed = KeyFilter.of(definition);
-        } catch (CommandException malformed) {
-            error = Optional.of(
-                    new Indexed.Failed("Invalid FILTER: " + malformed.reply().text()));
-        }
-        filter = parsed;
-        filterError = error;
+        filter = KeyFilter.of(definition);
         words = new Words(definition.stopWords());
         languageSource = definition.languageField().map(field -> Source.of(field, definition.isJson()));
         scoreSource = definition.scoreField().map(field -> Source.of(field, definition.isJson()));
-    }
-
-    /** Rejects a definition whose {@code FILTER} is malformed, which its own parser cannot tell. */
-    public static void check(IndexDefinition definition) throws CommandException {
-        KeyFilter.of(definition);
     }
 
     public IndexDefinition definition() {
@@ -138,18 +123,20 @@ public final class Layout {
     /**
      * Sets the similarity, the codec and the merge policy. Text arrives as tokens, so the analyzer is not used. The policy
      * merges only adjacent segments, which keeps documents, and so results that tie, in the order in which they were added.
+     *
+     * @param graphBytes the heap memory for the graph that a merge builds
      */
-    public IndexWriterConfig configure(IndexWriterConfig config) {
+    public IndexWriterConfig configure(IndexWriterConfig config, long graphBytes) {
         Map<String, KnnVectorsFormat> formats = new HashMap<>();
-        boolean hasGraphs = false;
+        int connections = 0;
         for (Column column : columns.values()) {
             if (column.type() instanceof FieldType.Vector vector) {
                 formats.put(column.name(), new VectorFormat(vector));
-                hasGraphs |= vector.algorithm() == FieldType.Vector.Algorithm.HNSW;
+                connections = Math.max(connections, vector.algorithm() == FieldType.Vector.Algorithm.HNSW ? Math.max(2, vector.connections()) : 0);
             }
         }
         return config.setSimilarity(SIMILARITY)
-                .setMergePolicy(hasGraphs ? new GraphMergePolicy() : new LogByteSizeMergePolicy())
+                .setMergePolicy(connections > 0 ? new GraphMergePolicy(connections, graphBytes) : new LogByteSizeMergePolicy())
                 .setCodec(new Lucene104Codec() {
                     @Override
                     public KnnVectorsFormat getKnnVectorsFormatForField(String field) {
@@ -163,9 +150,6 @@ public final class Layout {
         if (content instanceof Content.Json != definition.isJson()
                 || (filter.isPresent() && !filter.get().passes(key, content))) {
             return new Indexed.Skipped();
-        }
-        if (filterError.isPresent()) {
-            return filterError.get();
         }
         try {
             DocumentBuilder document = new DocumentBuilder(key);

@@ -6,7 +6,7 @@ import io.quorate.core.redis.Reply;
 import io.quorate.redis.json.JsonPath;
 import io.quorate.redis.search.Content;
 import io.quorate.redis.search.SchemaField;
-import io.quorate.search.expression.Value;
+import io.quorate.redis.expression.Value;
 import io.quorate.search.index.Column;
 import io.quorate.search.index.Source;
 import java.io.ByteArrayOutputStream;

@@ -7,7 +7,7 @@ import io.quorate.redis.search.Content;
 import io.quorate.redis.search.FieldType;
 import io.quorate.redis.search.OptionReader;
 import io.quorate.redis.search.SchemaField;
-import io.quorate.search.expression.Value;
+import io.quorate.redis.expression.Value;
 import io.quorate.search.index.Column;
 import java.io.IOException;
 import java.util.ArrayList;

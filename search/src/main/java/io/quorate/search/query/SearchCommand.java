@@ -8,7 +8,7 @@ import io.quorate.core.redis.Reply;
 import io.quorate.redis.collection.Scores;
 import io.quorate.redis.search.OptionReader;
 import io.quorate.redis.search.SchemaField;
-import io.quorate.search.expression.Value;
+import io.quorate.redis.expression.Value;
 import io.quorate.search.index.Column;
 import io.quorate.search.index.Corpus;
 import java.io.IOException;

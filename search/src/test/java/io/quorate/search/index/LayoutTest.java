@@ -5,15 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.CommandException;
-import io.quorate.redis.search.Content;
-import io.quorate.redis.search.IndexDefinition;
 import io.quorate.search.MemoryCorpus;
 import io.quorate.search.Recordings;
 import io.quorate.search.query.SearchCommand;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;
@@ -63,11 +60,6 @@ class LayoutTest {
                         corpus.hash("d", "number", 10),
                         corpus.json("e", "{}")))
                 .containsOnly(new Indexed.Skipped());
-        IndexDefinition malformed =
-                IndexDefinition.parse(MemoryCorpus.command("FT.CREATE", "i", "FILTER", "(", "SCHEMA", "a", "TAG"));
-        assertThatThrownBy(() -> Layout.check(malformed)).isInstanceOf(CommandException.class);
-        assertThat(new Layout(malformed).extract(Bytes.EMPTY, new Content.Hash(new LinkedHashMap<>())))
-                .isInstanceOf(Indexed.Failed.class);
     }
 
     @ParameterizedTest

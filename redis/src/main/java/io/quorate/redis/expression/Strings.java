@@ -1,9 +1,9 @@
-package io.quorate.search.expression;
+package io.quorate.redis.expression;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.collection.BytePacker;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Reply;
-import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -75,13 +75,14 @@ final class Strings {
     }
 
     static Value format(Bytes pattern, List<Value> arguments) throws CommandException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        BytePacker out = new BytePacker(pattern.length());
+        long length = pattern.length();
         Iterator<Value> remaining = arguments.iterator();
         int position = 0;
         while (position < pattern.length()) {
             byte next = pattern.at(position++);
             if (next != '%') {
-                out.write(next);
+                out.bigEndian(next, 1);
                 continue;
             }
             if (position == pattern.length()) {
@@ -89,7 +90,7 @@ final class Strings {
             }
             byte specifier = pattern.at(position++);
             if (specifier == '%') {
-                out.write('%');
+                out.bigEndian('%', 1);
             } else if (!remaining.hasNext()) {
                 throw new CommandException("Not enough arguments for format");
             } else if (specifier != 's') {
@@ -97,11 +98,12 @@ final class Strings {
             } else {
                 Value argument = remaining.next();
                 Bytes text = argument instanceof Value.Null ? NULL_TEXT : argument.toText();
-                Expression.checkComputed((long) out.size() + text.length());
-                out.writeBytes(text.toArray());
+                length += text.length();
+                Expression.checkComputed(length);
+                out.raw(text);
             }
         }
-        return new Value.Text(Bytes.wrap(out.toByteArray()));
+        return new Value.Text(out.toBytes());
     }
 
     /** Splits at any of the separators, trims the bytes in {@code padding} from each part, and drops empty parts. */

@@ -1,4 +1,4 @@
-package io.quorate.search.expression;
+package io.quorate.redis.expression;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

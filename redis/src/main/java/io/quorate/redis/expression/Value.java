@@ -1,4 +1,4 @@
-package io.quorate.search.expression;
+package io.quorate.redis.expression;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.CommandException;
