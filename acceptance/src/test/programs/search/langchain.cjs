@@ -13,9 +13,8 @@ const contents = (documents) => documents.map((document) => document.pageContent
 
 test("RedisVectorStore ranks, filters and deletes documents", async () => {
   const texts = ["fish", "cat and dog", "cat", "cat, dog and two birds: bird"];
-  const metadata = [["water"], ["garden"], ["sofa", "tom-cat"], ["garden", "sofa"]].map((places) => ({
-    places: places.map((place) => ` ${place} `),
-  }));
+  // The store escapes the quotes of its metadata, so only spaces keep them from being part of a word.
+  const metadata = ["water", "garden", "sofa tom-cat", "garden sofa"].map((places) => ({ places: ` ${places} ` }));
   const store = await RedisVectorStore.fromTexts(texts, metadata, embedding, { redisClient, indexName: "pets" });
   const search = async (k, filter) => contents(await store.similaritySearch("cat", k, filter));
 
@@ -73,7 +72,7 @@ test("FluentRedisVectorStore applies each kind of filter", async () => {
     assert.deepEqual(contents(await store.similaritySearch("cat", 3, filter)), expected, `${filter}`);
   }
   const [{ metadata }] = await store.similaritySearch("fish", 1);
-  assert.deepEqual(metadata, { kinds: "water", price: 3, born: 1704067200, note: "the sofa is not warm", home: [2.35, 48.86] });
+  assert.deepEqual(metadata, { ...documents[2].metadata, kinds: "water", born: 1704067200, home: [2.35, 48.86] });
   assert.equal(await store.checkIndexState(), "default");
   assert.equal(await store.dropIndex(true), true);
 });

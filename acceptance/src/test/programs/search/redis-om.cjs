@@ -83,7 +83,8 @@ for (const dataStructure of ["HASH", "JSON"]) {
     const albums = await open(context, dataStructure, FIELDS);
     for (const [query, expected] of QUERIES) {
       const search = query(albums.search());
-      assert.deepEqual([search.query, await find(search), await search.count()], [search.query, expected, expected.length]);
+      const found = [await find(search), await search.count()];
+      assert.deepEqual(found, [expected, expected.length], `${search.query} found ${found}`);
     }
     assert.equal(await find(albums.searchRaw("@year:[1990 +inf] -@genres:{jazz}")), "bd");
     assert.deepEqual(await albums.search().where("code").equals("y").return.all(), [await albums.fetch("c")]);

@@ -137,7 +137,8 @@ final class JedisSearches implements AutoCloseable {
     }
 
     void checkCursors() {
-        AggregationBuilder byPrice = new AggregationBuilder().sortByAsc("@price").cursor(2);
+        AggregationBuilder byPrice =
+                new AggregationBuilder().sortByAsc("@price").cursor(2);
         List<List<Long>> pages = new ArrayList<>();
         try (AggregateIterator cursor = redis.ftAggregateIterator(INDEX, byPrice)) {
             cursor.forEachRemaining(page -> pages.add(prices(page)));
