@@ -12,7 +12,7 @@ import org.apache.lucene.util.VectorUtil;
 /** Decodes vectors to single precision, in which all are indexed, and computes the distances of Redis. */
 public final class Vectors {
 
-    /** No distance between two vectors of at most this squared length overflows. */
+    /** No inner product of two vectors of at most this squared length overflows, which could make it NaN. */
     private static final double MAX_SQUARED_LENGTH = Float.MAX_VALUE / 8.0;
 
     private Vectors() {}
@@ -55,21 +55,20 @@ public final class Vectors {
     /**
      * Scales a vector to length 1 if the metric is the cosine, which is then an inner product. A zero vector stays as it is.
      *
-     * @return whether distances to the vector are finite
+     * @return whether distances to the vector are defined. A Euclidean distance may overflow to infinity, as in Redis.
      */
     public static boolean prepare(Vector type, float[] vector) {
         double squaredLength = 0;
         for (float element : vector) {
             squaredLength += (double) element * element;
         }
-        if (type.metric() != Vector.Metric.COSINE) {
-            return squaredLength <= MAX_SQUARED_LENGTH;
+        if (type.metric() == Vector.Metric.COSINE) {
+            double scale = squaredLength > 0 ? 1 / Math.sqrt(squaredLength) : 0;
+            for (int index = 0; index < vector.length; index++) {
+                vector[index] = (float) (vector[index] * scale);
+            }
         }
-        double scale = squaredLength > 0 ? 1 / Math.sqrt(squaredLength) : 0;
-        for (int index = 0; index < vector.length; index++) {
-            vector[index] = (float) (vector[index] * scale);
-        }
-        return Double.isFinite(squaredLength);
+        return type.metric() == Vector.Metric.IP ? squaredLength <= MAX_SQUARED_LENGTH : Double.isFinite(squaredLength);
     }
 
     /** Returns the distance between two {@linkplain #prepare prepared} vectors. */

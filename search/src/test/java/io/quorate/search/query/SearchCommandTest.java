@@ -207,6 +207,18 @@ class SearchCommandTest {
                 .isBetween(expected - 1e-6, expected + 1e-6);
     }
 
+    /** The elements are about 2.6e20, so their squares exceed single precision. */
+    @ParameterizedTest
+    @CsvSource({"FLAT", "HNSW"})
+    void longVectorsThatAreCloseHaveAEuclideanDistance(String algorithm) throws CommandException {
+        MemoryCorpus vectors =
+                MemoryCorpus.of("SCHEMA v VECTOR " + algorithm + " 6 TYPE FLOAT32 DIM 2 DISTANCE_METRIC L2");
+        vectors.hash("far", "v", "aaaaabaa");
+        vectors.hash("near", "v", "aaaabaaa");
+        assertThat(search(vectors, "*=>[KNN 1 @v $x]", "DIALECT 2 PARAMS 2 x aaaaaaaa NOCONTENT"))
+                .hasToString("[1, near]");
+    }
+
     @Test
     void keysThatTheUserMayNotReadAreNeitherFoundNorCounted() throws CommandException {
         corpus.readable = Optional.of(key -> !key.equals(Bytes.utf8("a")));
