@@ -54,6 +54,7 @@ class TortureIT {
                 .containsPattern("transfer +[1-9]\\d* applied, [1-9]\\d* atomic reads.* 2 restores")
                 .containsPattern("job +[1-9]\\d* delivered.* [1-9]\\d* long requests")
                 .containsPattern("lock +[1-9]\\d* acquired")
+                .containsPattern("search +[1-9]\\d* applied.* [1-9]\\d* results compared")
                 .containsPattern("script +[1-9]\\d* applied")
                 .containsPattern("[1-9]\\d* collections compared");
         assertThat(torture("--check=" + changed(directory)).exitCode()).isEqualTo(TortureMain.VIOLATION);

@@ -14,6 +14,7 @@ public record CheckedWorkloads(
         ScriptCounters counters,
         CollectionClients collections,
         DocumentClients documents,
+        SearchClients searches,
         SharedQueue queue,
         ReliableQueue jobs,
         Transfers transfers,
@@ -27,6 +28,7 @@ public record CheckedWorkloads(
                 new ScriptCounters(cluster, violations),
                 new CollectionClients(cluster, violations),
                 new DocumentClients(cluster, violations),
+                new SearchClients(cluster, violations),
                 new SharedQueue(cluster, violations),
                 new ReliableQueue(cluster, violations),
                 new Transfers(cluster, violations),
@@ -47,6 +49,7 @@ public record CheckedWorkloads(
         counters.start();
         collections.start(seed);
         documents.start();
+        searches.start(seed);
         queue.start();
         jobs.start();
         transfers.start(seed);
@@ -61,6 +64,7 @@ public record CheckedWorkloads(
         counters.check();
         collections.check();
         documents.check();
+        searches.check();
         queue.check();
         jobs.check();
         transfers.check();
@@ -77,6 +81,8 @@ public record CheckedWorkloads(
                 collections.counts(),
                 "document",
                 documents.counts(),
+                "search",
+                searches.counts(),
                 "pop",
                 queue.counts(),
                 "job",
@@ -97,6 +103,7 @@ public record CheckedWorkloads(
         counters.close();
         collections.close();
         documents.close();
+        searches.close();
         queue.close();
         jobs.close();
     }

@@ -22,7 +22,7 @@ public final class DocumentClients implements AutoCloseable {
     private static final int DATABASES = 2;
     private static final long PAUSE_MILLIS = 100;
 
-    /** The clients then go on to a new document, which keeps each small. */
+    /** After this many, the clients start a new document, so that each stays small. */
     private static final int TOKENS_PER_DOCUMENT = 500;
 
     private record Document(int database, String key) {}
