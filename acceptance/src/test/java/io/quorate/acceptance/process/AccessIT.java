@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -114,6 +115,10 @@ class AccessIT {
         String made = ask("POST", "/admin/tokens", "{\"user\":\"" + name + "\"}", adminToken)
                 .body();
         return made.replaceAll(".*\"token\":\"([^\"]*)\".*", "$1");
+    }
+
+    private static String tokenOf(String user) {
+        return Objects.requireNonNull(TOKENS.get(user));
     }
 
     private static HttpResponse<String> ask(String method, String path, String body, String token) {
@@ -284,8 +289,8 @@ class AccessIT {
 
     @Test
     void a_search_finds_and_counts_only_readable_keys() {
-        String finder = createUser("finder", "[\"read-db:7:doc:a\"]", TOKENS.get("runner"));
-        String indexer = createUser("indexer", "[\"write-db:7\"]", TOKENS.get("runner"));
+        String finder = createUser("finder", "[\"read-db:7:doc:a\"]", tokenOf("runner"));
+        String indexer = createUser("indexer", "[\"write-db:7\"]", tokenOf("runner"));
         try (Jedis redis = jedis("w1")) {
             await().atMost(TIMEOUT)
                     .ignoreExceptionsInstanceOf(JedisDataException.class)
@@ -301,15 +306,15 @@ class AccessIT {
                                     .body())
                             .contains("\"total\":1,", "doc:a")
                             .doesNotContain("doc:b"));
-            assertThat(ask(node, "POST", api + "/search?db=7", all, TOKENS.get("allreader"))
+            assertThat(ask(node, "POST", api + "/search?db=7", all, tokenOf("allreader"))
                             .body())
                     .contains("\"total\":2,");
             assertThat(ask(node, "POST", api + "/search?db=7", all, "").statusCode())
                     .isEqualTo(401);
-            assertThat(ask(node, "GET", api + "/indexes?db=7", "", TOKENS.get("reader"))
+            assertThat(ask(node, "GET", api + "/indexes?db=7", "", tokenOf("reader"))
                             .body())
                     .isEqualTo("{\"indexes\":[{\"name\":\"docs\"}]}");
-            assertThat(ask(node, "GET", api + "/indexes?db=7", "", TOKENS.get("allreader"))
+            assertThat(ask(node, "GET", api + "/indexes?db=7", "", tokenOf("allreader"))
                             .body())
                     .contains("\"documents\":2");
             assertThat(ask(node, "GET", api + "/indexes?db=7", "", "").statusCode())

@@ -100,7 +100,10 @@ public final class SearchCommands {
         @Parameters(index = "0", paramLabel = "INDEX", description = "The name or an alias of the index.")
         private String index = "";
 
-        @Parameters(index = "1", paramLabel = "QUERY", description = "The query; '*' matches all. Put -- before a leading '-'.")
+        @Parameters(
+                index = "1",
+                paramLabel = "QUERY",
+                description = "The query; '*' matches all. Put -- before a leading '-'.")
         private String query = "";
 
         @Option(names = "--db", paramLabel = "N", description = DATABASE)
