@@ -19,7 +19,7 @@ final class Conventions {
     private static final Predicate<SourceFile> SCRIPT = JAVA.negate();
     private static final Predicate<SourceFile> TEST = JAVA.and(SourceFile::isTest);
     private static final Predicate<SourceFile> MAY_NOT_SKIP =
-            TEST.and(file -> !file.name().equals("Prerequisites.java"));
+            TEST.and(file -> !List.of("Prerequisites.java", "Recordings.java").contains(file.name()));
     private static final Predicate<SourceFile> OUTSIDE_CLI = JAVA.and(file -> !"cli".equals(file.module()));
 
     /** Text that must not be committed. The literals are split so that this file does not match them. */

@@ -4,7 +4,7 @@ import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.SearchEngine;
+import io.quorate.core.port.SearchEngine;
 import io.quorate.search.aggregate.Aggregation;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,7 +1,6 @@
 package io.quorate.search;
 
-import io.quorate.core.redis.SearchEngine;
-import java.nio.file.Files;
+import io.quorate.core.port.SearchEngine;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -60,14 +59,6 @@ public final class LuceneSearch implements SearchEngine {
         this.maintenance = new ScheduledThreadPoolExecutor(1, threads, new ThreadPoolExecutor.DiscardPolicy());
         maintenance.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
         maintenance.allowCoreThreadTimeOut(true);
-    }
-
-    @Override
-    public boolean hadIndexes(int partition) {
-        if (Files.isDirectory(directory.resolve(Integer.toString(partition)))) {
-            of(partition);
-        }
-        return partitions.containsKey(partition);
     }
 
     private PartitionIndexes of(int partition) {

@@ -10,7 +10,7 @@ import io.quorate.core.collection.PageUnavailable;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Keyspace;
-import io.quorate.core.redis.SearchEngine.Snapshot;
+import io.quorate.core.port.SearchEngine.Snapshot;
 import io.quorate.redis.collection.StoredHash;
 import io.quorate.redis.search.Content;
 import java.util.LinkedHashMap;

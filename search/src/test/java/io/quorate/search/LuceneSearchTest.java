@@ -15,7 +15,7 @@ import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.PartitionView;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ReservedKeys;
-import io.quorate.core.redis.SearchEngine;
+import io.quorate.core.port.SearchEngine;
 import io.quorate.redis.search.IndexCatalog;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -201,7 +201,6 @@ class LuceneSearchTest {
         // The files lack these changes, as after a crash.
         write(KEYS / 4);
         engine = open(directory);
-        assertThat(engine.hadIndexes(PARTITION)).isTrue();
         isIncomplete = true;
     }
 

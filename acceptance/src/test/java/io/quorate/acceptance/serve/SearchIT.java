@@ -155,7 +155,7 @@ class SearchIT {
     }
 
     @Test
-    void anIndexIsRepairedAfterACrashAndAfterItsFilesAreDamaged() throws IOException {
+    void anIndexIsRepairedAfterACrashAndAfterItsFilesAreDamagedOrLost() throws IOException {
         fill();
         assertThat(countRed()).isEqualTo("[:10000]");
         node.close();
@@ -174,6 +174,11 @@ class SearchIT {
         node.kill();
         redis = connect(node.restart().awaitReady());
         assertThat(countRed()).isEqualTo("[:9998]");
+        node.close();
+        Path indexes = node.directory().resolve("worker/.quorate/search");
+        Files.move(indexes, node.directory().resolve("moved"));
+        redis = connect(node.restart().awaitReady());
+        await("a build that no search has asked for").atMost(LIMIT).until(() -> Files.exists(indexes));
     }
 
     @Test

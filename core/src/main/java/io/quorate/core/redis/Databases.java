@@ -31,7 +31,7 @@ public final class Databases {
             .mapToObj(database -> database == 0 ? Bytes.EMPTY : Bytes.utf8("{redis:" + database + "}"))
             .toList();
 
-    private static final Bytes COMMON_PREFIX = Bytes.utf8("{redis:");
+    public static final Bytes COMMON_PREFIX = Bytes.utf8("{redis:");
 
     private static final Bytes FLUSH_KEY_PREFIX = Bytes.utf8("flushdb:");
 

@@ -21,7 +21,7 @@ import io.quorate.core.redis.BlockingCommand;
 import io.quorate.core.redis.CommandEngine;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisEnvironment;
-import io.quorate.core.redis.SearchEngine;
+import io.quorate.core.port.SearchEngine;
 import io.quorate.core.replica.ReplicaRoles;
 import io.quorate.core.replica.Replicas;
 import io.quorate.core.replica.context.Effect;
@@ -125,10 +125,16 @@ public final class WorkerCore {
     public void attach(SearchEngine engine) {
         context.attach(engine);
         for (ReplicaRoles roles : replicas.all()) {
-            if (engine.hadIndexes(roles.partition) || roles.indexes().isActive()) {
+            if (roles.indexes().isActive()) {
                 roles.indexes().compareAll();
             }
         }
+    }
+
+    /** The store that the worker has started with may define search indexes in the partition. */
+    public void indexesFound(int partition, Now now) {
+        context.at(now);
+        replicas.find(partition).map(ReplicaRoles::indexes).filter(indexes -> !indexes.isActive()).ifPresent(ReplicaIndexes::compareAll);
     }
 
     public void attachClients(Withdrawals withdrawals) {

@@ -122,7 +122,7 @@ final class Times {
             case 'a', 'A' -> name("EEE", specifier == 'A');
             case 'b', 'h', 'B' -> name("MMM", specifier == 'B');
             case 'p' -> builder.appendPattern("a");
-            case 'z' -> builder.appendPattern(isParsing ? "[XXX][XX][X]" : "xx");
+            case 'z' -> builder.appendPattern(isParsing ? "[xxx][XX][X]" : "xx");
             case 'Z' -> builder.appendPattern(isParsing ? "['GMT']['UTC']" : "'GMT'");
             case 'F' -> append("%Y-%m-%d");
             case 'D', 'x' -> append("%m/%d/%y");

@@ -26,7 +26,7 @@ import java.util.Optional;
 
 /**
  * The commands of search indexes. Those that define them are ordinary writes of the {@link IndexCatalog}. A leader passes
- * the queries to its {@link SearchEngine}, so they run here only if that is impossible, and fail.
+ * the queries to its {@code SearchEngine}, so they run here only if that is impossible, and fail.
  */
 public final class IndexCommands {
     /** The module that clients look for, in the version whose commands these are. */

@@ -11,7 +11,7 @@ import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.SearchEngine;
+import io.quorate.core.port.SearchEngine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,11 +27,6 @@ class SearchesTest extends RedisScenario {
     /** Covers database 1, and answers each query with the number of updates. */
     private static final class RecordingEngine implements SearchEngine, SearchEngine.View {
         final List<Changes> updates = new ArrayList<>();
-
-        @Override
-        public boolean hadIndexes(int partition) {
-            return false;
-        }
 
         @Override
         public View update(int partition, Snapshot snapshot, Changes changes) {

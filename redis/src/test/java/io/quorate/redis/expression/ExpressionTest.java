@@ -50,6 +50,13 @@ class ExpressionTest {
             exists(@missing) && @missing > 1 => 0
             !exists(@nothing) => 1
             case(exists(@missing), @missing, 'none') => none
+            """)
+    void operatorsHaveTheirPrecedence(String expression, String expected) throws CommandException {
+        assertThat(print(evaluate(expression))).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = " => ", quoteCharacter = '`', textBlock = """
             log2(2 ^ 29) == 29 => 1
             log(0) => -inf
             sqrt(@s) => nan
@@ -88,7 +95,7 @@ class ExpressionTest {
             geodistance('13.361389,38.115556', 15.087269, 37.502669) => 166274.26
             geodistance(@s, '1,2') => nan
             """)
-    void anExpressionHasItsValue(String expression, String expected) throws CommandException {
+    void aFunctionHasItsValue(String expression, String expected) throws CommandException {
         assertThat(print(evaluate(expression))).isEqualTo(expected);
     }
 

@@ -10,7 +10,7 @@ import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ReservedKeys;
-import io.quorate.core.redis.SearchEngine;
+import io.quorate.core.port.SearchEngine;
 import io.quorate.redis.collection.StoredHash;
 import io.quorate.redis.search.Content;
 import io.quorate.redis.search.IndexCatalog;
@@ -120,9 +120,9 @@ public final class SimulatedSearch implements SearchEngine {
         }
     }
 
-    @Override
-    public boolean hadIndexes(int partition) {
-        return indexes.containsKey(partition);
+    /** The partitions that had indexes before a restart. */
+    List<Integer> partitions() {
+        return List.copyOf(indexes.keySet());
     }
 
     @Override

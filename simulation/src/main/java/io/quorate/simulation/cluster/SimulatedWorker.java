@@ -224,6 +224,9 @@ public final class SimulatedWorker implements SimulatedLogWriter.Host {
         if (cluster.has(Feature.SEARCH)) {
             search = search.restart(time);
             core.attach(search);
+            for (int partition : search.partitions()) {
+ core.indexesFound(partition, now());
+ }
         }
         connections = new SimulatedConnections(
                 core,

@@ -7,7 +7,7 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.pacing.Pressure;
 import io.quorate.core.redis.CommandEngine;
 import io.quorate.core.redis.RedisEnvironment;
-import io.quorate.core.redis.SearchEngine;
+import io.quorate.core.port.SearchEngine;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.rules.WorkerSettings;
 import java.util.ArrayList;

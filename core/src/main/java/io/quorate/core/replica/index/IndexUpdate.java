@@ -8,7 +8,7 @@ import io.quorate.api.ScanRequest;
 import io.quorate.core.log.Space;
 import io.quorate.core.message.KeyCounts;
 import io.quorate.core.redis.PartitionView;
-import io.quorate.core.redis.SearchEngine;
+import io.quorate.core.port.SearchEngine;
 import io.quorate.core.replica.context.LongTask;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.table.MemoryRange;

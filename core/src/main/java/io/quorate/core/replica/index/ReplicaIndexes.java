@@ -7,7 +7,7 @@ import io.quorate.core.log.Entry;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.redis.ReservedKeys;
-import io.quorate.core.redis.SearchEngine;
+import io.quorate.core.port.SearchEngine;
 import io.quorate.core.replica.context.Effect;
 import io.quorate.core.replica.context.LongTask;
 import io.quorate.core.replica.context.WorkerContext;

@@ -14,6 +14,7 @@ import io.quorate.server.threads.ForegroundThread;
 import io.quorate.server.wiring.Clock;
 import io.quorate.server.wiring.Scrubber;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -127,6 +128,17 @@ public final class StoreExecutor {
                     count.unflushed().changes());
             core.post(running -> running.counted(count.partition(), count.readId(), counts, clock.now()));
         });
+    }
+
+    /** Tells the core which replicas have search indexes. Their files may be missing, as after a restore. */
+    public void findIndexes(List<Integer> partitions) {
+        for (int partition : partitions) {
+            run(scanner, () -> {
+                if (StoredCatalogs.mayExist(store, partition)) {
+                    core.post(running -> running.indexesFound(partition, clock.now()));
+                }
+            });
+        }
     }
 
     private void readFailed(int partition, long load, CorruptionException corruption) {

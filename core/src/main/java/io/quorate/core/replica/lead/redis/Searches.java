@@ -11,7 +11,7 @@ import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ReservedKeys;
-import io.quorate.core.redis.SearchEngine;
+import io.quorate.core.port.SearchEngine;
 import io.quorate.core.replica.context.LeaderComponent;
 import io.quorate.core.replica.context.LongTask;
 import io.quorate.core.replica.context.WorkerContext;

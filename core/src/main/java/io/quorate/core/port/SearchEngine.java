@@ -1,8 +1,14 @@
-package io.quorate.core.redis;
+package io.quorate.core.port;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.log.KeyRanges;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Budget;
+import io.quorate.core.redis.CommandEngine;
+import io.quorate.core.redis.PartitionView;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.ReservedKeys;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -76,9 +82,6 @@ public interface SearchEngine {
         Bytes name = command.at(0);
         return name.length() > 2 && name.at(2) == '.' && QUERIES.contains(command.keyword(0));
     }
-
-    /** Whether the partition had indexes when the worker started. */
-    boolean hadIndexes(int partition);
 
     /** Applies the changes, and does a part of any build. The updates of a partition do not overlap. */
     View update(int partition, Snapshot snapshot, Changes changes);
