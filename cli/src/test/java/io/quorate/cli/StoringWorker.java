@@ -2,19 +2,22 @@ package io.quorate.cli;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.quorate.core.redis.ReservedKeys;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A fake controller and worker in one HTTP server, which stores the puts of batches. */
-final class StoringWorker implements AutoCloseable {
+public final class StoringWorker implements AutoCloseable {
     private static final JsonMapper MAPPER = new JsonMapper();
 
     /** A value has the suffix {@code +ttl} if it was written with a TTL or an expiry time. */
@@ -57,6 +60,16 @@ final class StoringWorker implements AutoCloseable {
         }
         String applied = ",{'status':201,'revision':'7-41','existed':false}";
         respond(exchange, 200, "{'items':[" + applied.repeat(items.size()).substring(1) + "]}");
+    }
+
+    /** Returns the response to a batch that reads the definitions of indexes, of which there are none; empty for any other request. */
+    public static Optional<String> notFound(String body) {
+        int reads = body.split(ReservedKeys.INDEXES.toString(), -1).length - 1;
+        String item = "{'status':404,'type':'urn:quorate:problem:key-not-found','detail':'No key.',"
+                + "'outcome':'not_applied','retryable':false}";
+        return Optional.of(String.join(",", Collections.nCopies(reads, item.replace('\'', '"'))))
+                .filter(_ -> reads > 0)
+                .map(items -> "{\"items\":[" + items + "]}");
     }
 
     static void reject(HttpExchange exchange, int status, String problem, String detail) throws IOException {

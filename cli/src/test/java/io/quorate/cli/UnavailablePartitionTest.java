@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
@@ -31,11 +32,12 @@ class UnavailablePartitionTest {
 
     private void rejectUntilReported(HttpExchange exchange) throws IOException {
         if (command.errors.toString().contains(REASON)) {
+            String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
             StoringWorker.respond(
                     exchange,
                     200,
                     exchange.getRequestMethod().equals("POST")
-                            ? "{'items':[{'status':201,'revision':'7-41'}]}"
+                            ? StoringWorker.notFound(body).orElse("{'items':[{'status':201,'revision':'7-41'}]}")
                             : "{'items':[],'count':0,'deleted':0}");
         } else {
             StoringWorker.reject(exchange, 503, "no-leader", REASON);

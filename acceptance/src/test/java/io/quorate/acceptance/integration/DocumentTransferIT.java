@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Takes a small and a chunked JSON document through everything that copies data. */
+/** Takes a small and a chunked JSON document, and search indexes, through everything that copies data. */
 @Tag("extended")
 class DocumentTransferIT {
     private static final Map<String, String> DOCUMENTS = Map.of(
@@ -43,6 +43,43 @@ class DocumentTransferIT {
         assertThat(redis.call("TTL", "small")).matches(":3\\d{3}");
     }
 
+    private static String call(ClusterUnderTest cluster, String commands) throws IOException {
+        return SourceServers.call(cluster.redisPort("w1"), commands);
+    }
+
+    /** Database 2 has an index, but no keys. */
+    private static void assertHasIndexes(ClusterUnderTest source, ClusterUnderTest target) throws IOException {
+        for (String list : List.of("SELECT 1; FT._LIST WITHCOMMANDS", "SELECT 2; FT._LIST WITHCOMMANDS")) {
+            assertThat(call(target, list)).contains("FT.CREATE").isEqualTo(call(source, list));
+        }
+        assertThat(call(target, "SELECT 1; FT.SEARCH current @tag:{x}")).contains("book:1");
+    }
+
+    private String run(ClusterUnderTest cluster, String command) {
+        return new CommandRun(command + " --controller " + cluster.address("c1")).awaitExit(0);
+    }
+
+    private void copyPartsOfTheIndexes(ClusterUnderTest source, ClusterUnderTest target, Path directory)
+            throws IOException {
+        call(target, "FLUSHALL; SELECT 1; FT.CREATE books SCHEMA other TAG");
+        String restore = "restore " + directory.resolve("backup") + " --prefix {redis:1}book:";
+        assertThat(run(target, restore)).contains("'books' is not copied: the target has another");
+        assertThat(run(target, restore + " --prefix-with old/")).contains("'books' are not copied");
+        assertThat(run(target, restore + " --overwrite")).contains("Replacing the search index 'books'");
+        assertThat(call(target, "SELECT 1; FT.SEARCH current @tag:{x}")).contains("book:1");
+        assertThat(call(target, "SELECT 1; FT._LIST")).doesNotContain("users");
+
+        run(target, "import --db 1:5 " + directory.resolve("dump.rdb"));
+        assertThat(call(target, "SELECT 5; FT.SEARCH current @tag:{x}")).contains("book:1");
+        assertThat(run(target, "import --db 1:0 " + directory.resolve("dump.rdb")))
+                .contains("'users' is not copied");
+
+        call(target, "FLUSHALL");
+        run(source, "export --prefix {redis:1}book:none --folder " + directory.resolve("books"));
+        run(target, "import --folder " + directory.resolve("books"));
+        assertThat(call(target, "SELECT 1; FT._LIST")).contains("books").doesNotContain("users");
+    }
+
     @Test
     void backupsExportsImportsAndMirrorsKeepThem(@TempDir Path directory) throws IOException {
         try (ClusterUnderTest source = cluster("documents-source");
@@ -53,13 +90,19 @@ class DocumentTransferIT {
                 redis.call("JSON.SET", document.getKey(), "$", document.getValue());
             }
             redis.call("EXPIRE", "small", "3600");
+            call(
+                    source,
+                    "SELECT 2; FT.CREATE empty SCHEMA n NUMERIC; SELECT 1; HSET book:1 tag x; FT.CREATE users PREFIX 1 user: SCHEMA name TEXT");
             programs.run(quorate(source, "backup start " + directory.resolve("backup")));
+            call(source, "SELECT 1; FT.CREATE books PREFIX 1 book: SCHEMA tag TAG; FT.ALIASADD current books");
             programs.run(quorate(source, "backup stop"));
             programs.run(Programs.words("quorate backup verify --drill " + directory.resolve("backup")));
             programs.run(quorate(target, "restore " + directory.resolve("backup")));
             assertIsFilled(copy);
+            assertHasIndexes(source, target);
             programs.run(quorate(source, "export " + directory.resolve("keys.ndjson")));
-            programs.run(quorate(source, "export --format rdb " + directory.resolve("dump.rdb")));
+            assertThat(run(source, "export --format rdb " + directory.resolve("dump.rdb")))
+                    .contains("only Quorate loads the search indexes 'users', 'books'");
             for (Object from : List.of(
                     directory.resolve("keys.ndjson"),
                     directory.resolve("dump.rdb"),
@@ -67,7 +110,14 @@ class DocumentTransferIT {
                 copy.call("FLUSHALL");
                 programs.run(quorate(target, "import " + from));
                 assertIsFilled(copy);
+                assertHasIndexes(source, target);
             }
+            copyPartsOfTheIndexes(source, target, directory);
+            copy.call("FLUSHALL");
+            String once = "mirror --once --prefix {redis: --state " + directory.resolve("once");
+            programs.run(quorate(source, once + " --to " + target.address("c1")));
+            assertHasIndexes(source, target);
+            call(source, "SELECT 1; DEL book:1");
             copy.call("FLUSHALL");
             programs.start(
                     "mirror",
@@ -80,6 +130,8 @@ class DocumentTransferIT {
             copy.call("JSON.ARRAPPEND", "large", ".", "1");
             Programs.eventually(
                     () -> assertThat(redis.call("JSON.ARRLEN", "large")).isEqualTo(":200002"));
+            Programs.eventually(() ->
+                    assertThat(programs.printed("mirror")).contains("the source has 'empty', and the target none"));
         }
     }
 }

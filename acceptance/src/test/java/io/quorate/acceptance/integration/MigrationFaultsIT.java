@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -91,6 +92,38 @@ class MigrationFaultsIT {
         }
         assertThat(call(TARGET, "FCALL seven 0")).contains("not found");
         assertThat(output()).doesNotContain("new snapshot");
+    }
+
+    /** DEBUG REPLICATE stands in for the search module, which the servers lack. */
+    @Test
+    void searchIndexesFollowTheStreamAndOneThatIsRefusedIsNamed() throws Exception {
+        server(source, "--enable-debug-command yes");
+        from += " --db 0:1";
+        follow();
+        call(
+                source,
+                "HSET book:1 tag x n 7; "
+                        + Stream.of(
+                                        "FT._CREATEIFNX books SCHEMA tag TAG",
+                                        "FT._CREATEIFNX shapes SCHEMA s GEOSHAPE",
+                                        "FT._CREATEIFNX gone SCHEMA t TAG",
+                                        "_FT._ALTERIFNX books SCHEMA ADD n NUMERIC",
+                                        "FT._ALTERIFNX books SCHEMA ADD n NUMERIC",
+                                        "FT._DROPINDEXIFX gone _FORCEKEEPDOCS",
+                                        "FT.SYNUPDATE books 1 a b",
+                                        "FT._ALIASADDIFNX current books")
+                                .map(command -> "DEBUG REPLICATE " + command)
+                                .collect(Collectors.joining("; ")));
+        eventually(() ->
+                assertThat(call(TARGET, "SELECT 1; FT.SEARCH current @n:[7,7]")).contains("book:1"));
+        assertThat(call(TARGET, "SELECT 1; FT._LIST")).isEqualTo("*1\r\n$5\r\nbooks\r\n");
+        assertThat(output())
+                .contains("'shapes' is not copied: GEOSHAPE", "FT.SYNUPDATE of 'books'")
+                .doesNotContain("FT.ALTER");
+
+        call(TARGET, "SELECT 1; FT.CREATE own SCHEMA t TAG");
+        call(source, "FLUSHALL");
+        eventually(() -> assertThat(call(TARGET, "SELECT 1; FT._LIST")).isEqualTo("*1\r\n$3\r\nown\r\n"));
     }
 
     @Test

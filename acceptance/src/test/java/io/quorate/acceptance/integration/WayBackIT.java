@@ -126,8 +126,9 @@ class WayBackIT {
     @Test
     void aCutoverStopsEveryWriterAndPutsBackUnconfirmedJobs() throws Exception {
         server(Release.ORACLE);
-        call(QUORATE, "SELECT 1; RPUSH jobs done open waiting");
+        call(QUORATE, "SELECT 1; RPUSH jobs done open waiting; FT.CREATE books SCHEMA tag TAG");
         follow(" --db 1:1");
+        eventually(() -> assertThat(programs.printed(follower)).contains("'books' is not copied: unknown command"));
         eventually(() -> assertThat(metrics()).containsPattern("quorate_migrations.*reverse.*following.* 1"));
         try (RedisConnection consumer = new RedisConnection(QUORATE);
                 RedisConnection blocked = new RedisConnection(QUORATE)) {

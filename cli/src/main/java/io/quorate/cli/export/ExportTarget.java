@@ -5,6 +5,8 @@ import io.quorate.api.CollectionSummary;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.collection.WholeKey;
+import io.quorate.cli.index.StoredIndexes;
+import io.quorate.redis.search.IndexCatalog;
 import java.io.Closeable;
 import java.io.IOException;
 
@@ -28,6 +30,11 @@ public interface ExportTarget extends Closeable {
     }
 
     void write(WholeKey whole) throws IOException, RequestFailedException;
+
+    /** Writes the search indexes of a stored database, after all keys. */
+    default void write(int database, IndexCatalog indexes) throws IOException, RequestFailedException {
+        write(StoredIndexes.toKey(database, indexes));
+    }
 
     /** Syncs the data written so far, and returns its length. */
     long sync() throws IOException;

@@ -16,6 +16,7 @@ import io.quorate.cli.collection.ClusterCalls;
 import io.quorate.cli.collection.DatabaseMarkers;
 import io.quorate.cli.collection.ElementSpool;
 import io.quorate.cli.collection.WholeKey;
+import io.quorate.cli.index.StoredIndexes;
 import io.quorate.cli.transfer.ProgressFile;
 import io.quorate.client.ListOptions;
 import io.quorate.client.ListedKey;
@@ -98,6 +99,10 @@ public final class Exporter {
                             ? "a directory holds only strings of up to 64 MiB. Export to a file."
                             : "they kept changing while they were read. Pause their writers, or use a backup."));
         }
+        for (var indexes : StoredIndexes.read(client, listing.prefix(), notes).entrySet()) {
+            target.write(indexes.getKey(), indexes.getValue());
+        }
+        target.sync();
         target.finish();
     }
 

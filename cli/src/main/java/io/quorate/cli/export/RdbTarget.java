@@ -6,6 +6,7 @@ import io.quorate.cli.Printable;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.collection.DatabaseMarkers;
 import io.quorate.cli.collection.WholeKey;
+import io.quorate.cli.index.StoredIndexes;
 import io.quorate.cli.rdb.RdbWriter;
 import io.quorate.cli.rdb.StoredLibraries;
 import io.quorate.cli.source.DatabaseMapping;
@@ -14,6 +15,7 @@ import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Databases;
 import io.quorate.redis.rdb.RdbFormat;
 import io.quorate.redis.rdb.ValueWriter;
+import io.quorate.redis.search.IndexCatalog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -97,6 +99,16 @@ public final class RdbTarget extends PartialExport {
                         Databases.clientKey(source, whole.key()),
                         whole.record().expiresMillis(),
                         whole.encode(reader));
+    }
+
+    @Override
+    public void write(int database, IndexCatalog indexes) throws IOException {
+        for (int target : mapping.target(database).stream().toArray()) {
+            writer().writeIndexes(target, indexes);
+            notes.accept("Warning: only Quorate loads the search indexes " + StoredIndexes.names(indexes)
+                    + " from this file."
+                    + " To create them in Redis, run the commands that 'FT._LIST WITHCOMMANDS' lists.");
+        }
     }
 
     @Override

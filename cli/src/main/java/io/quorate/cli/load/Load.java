@@ -221,6 +221,11 @@ public final class Load {
             LOG.info("Loading: 100%, applying the TTLs");
         }
 
+        @Override
+        public void warn(String warning) {
+            LOG.warn("Loading: {}", warning.replaceFirst("^Warning: ", ""));
+        }
+
         void finished() {
             String seconds = String.format(Locale.ROOT, "%.1f", (System.nanoTime() - startNanos) / 1e9);
             LOG.info("Loaded {} in {} s. Redis's files are no longer read or written.", counts(), seconds);

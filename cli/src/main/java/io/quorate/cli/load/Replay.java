@@ -8,6 +8,7 @@ import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Printable;
 import io.quorate.cli.collection.ElementSpool;
 import io.quorate.cli.collection.WholeKey;
+import io.quorate.cli.index.IndexCopier;
 import io.quorate.cli.migrate.translate.CommandEffect;
 import io.quorate.cli.migrate.translate.DatabaseKey;
 import io.quorate.cli.migrate.translate.KeyCopy;
@@ -21,6 +22,7 @@ import io.quorate.core.redis.Reply;
 import io.quorate.redis.LeaderCommands;
 import io.quorate.redis.rdb.Payload;
 import io.quorate.redis.rdb.RdbException;
+import io.quorate.redis.search.IndexCatalog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -42,6 +44,8 @@ final class Replay {
         void loaded(long bytes, long keys, long commands);
 
         void restoresTimes();
+
+        void warn(String warning);
     }
 
     private final ReplayPlan plan;
@@ -109,6 +113,12 @@ final class Replay {
                 switch (next.get()) {
                     case RdbRecord.Selected _ -> {}
                     case RdbRecord.Library(Bytes source) -> pipeline.add(0, command("FUNCTION", "LOAD", source));
+                    case RdbRecord.Indexes(int database, IndexCatalog catalog, List<String> warnings) -> {
+                        warnings.forEach(progress::warn);
+                        for (Arguments command : catalog.commands()) {
+                            define(databases.get(ReplayPlan.database(file, database)), command);
+                        }
+                    }
                     case RdbRecord.Unsupported(int database, Bytes key, String reason) ->
                         throw unsupported(new DatabaseKey(database, key) + " of database " + database, reason);
                     case RdbRecord.Key(int database, WholeKey whole) -> {
@@ -206,7 +216,28 @@ final class Replay {
                 Arguments call = scripts.replay(command).orElseThrow(() -> explain(command, Errors.NO_SCRIPT.text()));
                 send(database, expiry.ofCommand("EVAL", call));
             }
-            default -> replayOnKeys(database, command);
+            default -> {
+                Optional<Arguments> definition = IndexCopier.ofPropagated(command);
+                if (definition.isPresent()) {
+                    define(database, definition.get());
+                } else {
+                    replayOnKeys(database, command);
+                }
+            }
+        }
+    }
+
+    /** An index that Quorate refuses holds no data, so it does not end the replay. An error with another code than ERR is temporary. */
+    private void define(int database, Arguments command) throws IOException {
+        pipeline.flush();
+        try {
+            pipeline.call(database, List.of(command));
+        } catch (CommandPipeline.RejectedException rejected) {
+            String error = String.valueOf(rejected.getMessage());
+            if (error.matches("(?s)(?!ERR )[A-Z]{3,} .*")) {
+                throw rejected;
+            }
+            new IndexCopier(progress::warn).refused(command, error);
         }
     }
 

@@ -19,11 +19,12 @@ public final class Compatibility {
 
     /** Replicas, Sentinels and operators send these, but applications do not depend on them. */
     private static final Pattern ADMINISTRATIVE = Pattern.compile(
-            "p?sync|replconf|replicaof|slaveof|failover|cluster|asking|restore-asking|migrate|bgrewriteaof|shutdown|module|debug|pfdebug|pfselftest|trimslots|hotkeys");
+            "p?sync|replconf|replicaof|slaveof|failover|cluster|asking|restore-asking|migrate|bgrewriteaof|shutdown|module|debug|pfdebug|pfselftest|trimslots|hotkeys"
+                    + "|_ft\\..*|ft\\._.*ifn?x|search\\.cluster.*");
 
     /** Operators and their tools send these, so one that Quorate lacks is only a warning. */
-    private static final Pattern OPERATIONAL =
-            Pattern.compile("(acl|config|latency|memory)\\|.*|client\\|(un)?pause|script\\|debug");
+    private static final Pattern OPERATIONAL = Pattern.compile(
+            "(acl|config|latency|memory)\\|.*|client\\|(un)?pause|script\\|debug|ft\\.(config|explain|profile).*");
 
     /** In the sharded keyspace, these need keys with one hash tag. */
     private static final Pattern ONE_PARTITION = Pattern.compile(

@@ -7,6 +7,8 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Printable;
+import io.quorate.cli.index.IndexCopier;
+import io.quorate.cli.index.ServerIndexes;
 import io.quorate.cli.migrate.Compatibility.Finding;
 import io.quorate.cli.migrate.translate.DatabaseKey;
 import io.quorate.cli.redis.RedisAddress;
@@ -16,6 +18,8 @@ import io.quorate.cli.source.RedisCollections;
 import io.quorate.redis.json.JsonCommands;
 import io.quorate.redis.rdb.Payload;
 import io.quorate.redis.rdb.RdbException;
+import io.quorate.redis.search.IndexCatalog;
+import io.quorate.redis.search.IndexCommands;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -84,6 +88,7 @@ public final class DryRun {
                 checkServer(source, target, !topology.isCluster() && databases.containsValue(0));
                 checkHabits(source, target, databases.values());
                 checkPermissions(source.address());
+                checkIndexes(source);
                 for (Map.Entry<Integer, Integer> pair : databases.entrySet()) {
                     source.scan(pair.getKey(), page -> checkKeys(source, pair, page, maxBytes));
                 }
@@ -112,7 +117,8 @@ public final class DryRun {
                         new Finding(false, "The source " + reason + ", so the cutover needs --writes-stopped.")));
         list(source.attempt("MODULE", "LIST")).stream()
                 .map(module -> text(list(module).get(1)))
-                .filter(name -> !List.of("lua", "json", JsonCommands.MODULE).contains(name))
+                .filter(name -> !List.of("lua", "json", JsonCommands.MODULE, IndexCommands.MODULE)
+                        .contains(name))
                 .forEach(name -> findings.add(new Finding(
                         false,
                         "The source has the module " + name
@@ -121,6 +127,28 @@ public final class DryRun {
         if (!facts.getOrDefault("number_of_libraries", "0").equals("0")) {
             checkFunctions(source, target);
         }
+    }
+
+    /** An index that is refused does not stop a migration. */
+    private void checkIndexes(RespClient source) throws IOException, CommandFailedException {
+        Integer stored = route.databases().get(0);
+        if (stored == null) {
+            return;
+        }
+        source.select(0);
+        IndexCatalog catalog = ServerIndexes.read(
+                source,
+                _ -> findings.add(new Finding(
+                        false, "The source's search indexes are not checked, because it denies FT._LIST or FT.INFO.")));
+        catalog.definitions()
+                .forEach((name, create) -> IndexCopier.obstacle(create)
+                        .or(() -> Optional.of(
+                                        "the sharded keyspace has no indexes. Start the workers with REDIS_PROFILE=yes, or use --db 0:1")
+                                .filter(_ -> stored == 0))
+                        .ifPresent(reason -> findings.add(new Finding(
+                                false,
+                                Printable.of("The search index '" + name + "' cannot be migrated: "
+                                        + reason.replaceFirst("^ERR ", "") + ".")))));
     }
 
     private void checkHabits(RespClient source, RespClient target, Collection<Integer> stored)

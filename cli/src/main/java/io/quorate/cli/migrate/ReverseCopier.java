@@ -9,6 +9,9 @@ import io.quorate.api.Bytes;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Pause;
 import io.quorate.cli.collection.CollectionSchedule;
+import io.quorate.cli.index.IndexCopier;
+import io.quorate.cli.index.ServerIndexes;
+import io.quorate.cli.index.StoredIndexes;
 import io.quorate.cli.migrate.translate.CommandTranslator;
 import io.quorate.cli.migrate.translate.DatabaseKey;
 import io.quorate.cli.migrate.translate.KeyHistory;
@@ -17,6 +20,7 @@ import io.quorate.cli.redis.RespClient;
 import io.quorate.cli.redis.UnavailableException;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.wire.CopyCommandsV1;
+import io.quorate.redis.search.IndexCatalog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,6 +45,7 @@ final class ReverseCopier {
     /** The copies of a larger key are paced. */
     private static final int LARGE_BYTES = 64 << 10;
 
+    private static final int MAX_WARNINGS = 1_000;
     private static final long CHECKPOINT_MILLIS = 1_000;
 
     private final Route route;
@@ -56,7 +61,9 @@ final class ReverseCopier {
     private final SequencedSet<Integer> uncopied = new LinkedHashSet<>();
     private final Set<Bytes> large = new HashSet<>();
     private final CollectionSchedule schedule = new CollectionSchedule();
+    private final Set<String> warnings = new HashSet<>();
     private final List<Bytes> parts;
+    private IndexCopier indexes;
     private RespClient worker;
     private Primaries redis;
     private Optional<String> omission = Optional.empty();
@@ -72,6 +79,7 @@ final class ReverseCopier {
         this.history = history;
         this.overwrites = overwrites;
         this.progress = progress;
+        indexes = new IndexCopier(progress.notes);
         worker = route.quorate().connect();
         redis = new Primaries(route);
         try (var _ = worker;
@@ -272,6 +280,7 @@ final class ReverseCopier {
                         "Copying all keys again, because Redis has restarted, failed over, flushed or reset its statistics.");
             }
             uncopied.addAll(route.databases().values());
+            indexes = new IndexCopier(progress.notes);
             checkpoint = "";
             state.put(state.current("positions"), "");
             state.put("losses", losses.signs());
@@ -291,6 +300,7 @@ final class ReverseCopier {
             checkpoint = current;
             checkpointMillis = nowMillis();
             redis.copyFunctions(worker, history, overwrites);
+            copyIndexes();
             Optional<String> found = isLast ? omission : route.omission(worker);
             if (!found.equals(omission)) {
                 omission = found;
@@ -300,6 +310,30 @@ final class ReverseCopier {
             if (!redis.topology.equals(route.redis().settledTopology())) {
                 throw new UnavailableException("the primaries of Redis have changed");
             }
+        }
+    }
+
+    private void copyIndexes() throws IOException, CommandFailedException {
+        for (int stored : route.databases().values()) {
+            worker.select(stored);
+            IndexCatalog wanted = ServerIndexes.read(worker, this::warnOnce);
+            if (!indexes.hasChanged(stored, wanted)) {
+                continue;
+            }
+            List<RespClient> primaries = redis.select(stored);
+            if (ServerIndexes.canExist(
+                    primaries.getFirst(), route.redisOf(stored).orElseThrow())) {
+                indexes.follow(stored, wanted, primaries);
+            } else {
+                warnOnce("Warning: the search indexes " + StoredIndexes.names(wanted)
+                        + " are not copied, because Redis has indexes only in database 0.");
+            }
+        }
+    }
+
+    private void warnOnce(String warning) {
+        if (warnings.size() < MAX_WARNINGS && warnings.add(warning)) {
+            progress.notes.accept(warning);
         }
     }
 

@@ -8,6 +8,7 @@ import io.quorate.api.Bytes;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Pause;
 import io.quorate.cli.collection.WholeKey;
+import io.quorate.cli.index.IndexCopier;
 import io.quorate.cli.migrate.TargetWriter.Stale;
 import io.quorate.cli.migrate.translate.CommandTranslator;
 import io.quorate.cli.migrate.translate.DatabaseKey;
@@ -20,6 +21,7 @@ import io.quorate.cli.redis.RespClient;
 import io.quorate.cli.redis.UnavailableException;
 import io.quorate.core.redis.Arguments;
 import io.quorate.redis.rdb.RdbException;
+import io.quorate.redis.search.IndexCatalog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -111,6 +113,11 @@ final class ShardApplier implements AutoCloseable {
         switch (record) {
             case RdbRecord.Selected _ -> {}
             case RdbRecord.Library _ -> state.put("functions", "changed");
+            case RdbRecord.Indexes(int database, IndexCatalog catalog, List<String> warnings) -> {
+                if (define(database, catalog.commands())) {
+                    warnings.forEach(progress.notes);
+                }
+            }
             case RdbRecord.Unsupported(int database, Bytes key, String reason) -> {
                 if (route.storedOf(database).isPresent()) {
                     throw CommandTranslator.cannotApply("the key " + new DatabaseKey(database, key), reason);
@@ -127,6 +134,16 @@ final class ShardApplier implements AutoCloseable {
                 }
             }
         }
+    }
+
+    /** Returns false if the indexes are left out. All shards have the same, so those of the first are copied. */
+    private boolean define(int database, List<Arguments> commands) throws IOException, CommandFailedException {
+        Optional<Integer> stored = route.storedOf(database)
+                .filter(_ -> link.equals(replication.links().getFirst()));
+        if (stored.isPresent()) {
+            target.define(stored.get(), commands, progress.notes);
+        }
+        return stored.isPresent();
     }
 
     /** Queues a part of what has been received, which needs no connection to the source. Returns whether much is left. */
@@ -169,7 +186,12 @@ final class ShardApplier implements AutoCloseable {
                 case "SELECT" -> selected = (int) number(command.at(1));
                 case "FUNCTION" -> state.put("functions", "changed");
                 default -> {
-                    if (target.add(link.name(), reader.offset(), translator.translate(selected, command))) {
+                    Optional<Arguments> definition = IndexCopier.ofPropagated(command);
+                    if (definition.isPresent()) {
+                        define(selected, List.of(definition.get()));
+                        // The target has no position for it, so a restart must not repeat an earlier one.
+                        checkpoint();
+                    } else if (target.add(link.name(), reader.offset(), translator.translate(selected, command))) {
                         progress.changes.incrementAndGet();
                     }
                 }

@@ -9,6 +9,8 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Printable;
+import io.quorate.cli.index.IndexCopier;
+import io.quorate.cli.index.ServerIndexes;
 import io.quorate.cli.migrate.translate.CommandTranslator;
 import io.quorate.cli.migrate.translate.DatabaseKey;
 import io.quorate.cli.migrate.translate.KeyHistory;
@@ -29,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -253,6 +256,18 @@ final class TargetWriter {
         queuedBytes = 0;
     }
 
+    /** Defines search indexes at once, because no script can. Repeating the last call does no harm. */
+    void define(int database, List<Arguments> commands, Consumer<String> notes)
+            throws IOException, CommandFailedException {
+        claim(database);
+        commands.stream()
+                .filter(command -> command.keyword(0).equals("FT.CREATE"))
+                .forEach(create -> history.add(Fact.INDEX, new DatabaseKey(database, create.at(1))));
+        flush();
+        client.select(database);
+        new IndexCopier(notes).apply(client, commands, true);
+    }
+
     /** Fails if a database has been flushed or taken over, which an idle writer would not notice. */
     void confirmOwnership() throws IOException, CommandFailedException {
         flush();
@@ -427,6 +442,11 @@ final class TargetWriter {
             client.select(database.getKey());
             client.call("HDEL", first.reservedKeys.getFirst(), ReservedKeys.EVICTIONS);
             first.evictions = 0;
+            for (Bytes index : ServerIndexes.read(client, _ -> {}).definitions().keySet()) {
+                if (history.has(Fact.INDEX, new DatabaseKey(database.getKey(), index))) {
+                    client.call("FT.DROPINDEX", index);
+                }
+            }
         }
     }
 

@@ -16,10 +16,12 @@ import io.quorate.redis.rdb.RdbException;
 import io.quorate.redis.rdb.RdbFormat;
 import io.quorate.redis.rdb.RdbInput;
 import io.quorate.redis.rdb.ValueReader;
+import io.quorate.redis.search.IndexCatalog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -134,8 +136,7 @@ public final class RdbReader {
             case Opcode.RESIZE_DB -> skipNumbers(2);
             case Opcode.SLOT_INFO -> skipNumbers(3);
             case Opcode.MODULE_AUX -> {
-                skipNumbers(1);
-                ValueReader.skipModuleData(in);
+                return SearchModule.read(in.number(), in);
             }
             case Opcode.KEY_META -> {
                 require(!RdbFormat.isValkey(version), "it was saved during a slot migration; save it again afterwards");
@@ -150,6 +151,7 @@ public final class RdbReader {
                 if (laterWrites == LaterWrites.UNKNOWN && name.equals("aof-base") && value.equals(Bytes.utf8("1"))) {
                     throw new IOException(AppendOnlyFiles.LONE_BASE);
                 }
+                return name.equals(RdbWriter.INDEXES) ? Optional.of(indexes(value)) : Optional.empty();
             }
             case Opcode.FUNCTION -> {
                 return Optional.of(new RdbRecord.Library(in.string()));
@@ -161,6 +163,12 @@ public final class RdbReader {
             }
         }
         return Optional.empty();
+    }
+
+    private RdbRecord indexes(Bytes encoded) {
+        IndexCatalog catalog = IndexCatalog.decode(Value.raw(encoded, IndexCatalog.CONTENT_TYPE))
+                .orElseThrow(() -> RdbException.corrupt("the definitions of search indexes are invalid"));
+        return new RdbRecord.Indexes(database, catalog, List.of());
     }
 
     private void skipNumbers(int count) {

@@ -2,6 +2,8 @@ package io.quorate.cli.rdb;
 
 import io.quorate.api.Bytes;
 import io.quorate.cli.collection.WholeKey;
+import io.quorate.redis.search.IndexCatalog;
+import java.util.List;
 
 /** An item of an RDB file, or of a scan of a server. */
 public sealed interface RdbRecord {
@@ -10,6 +12,9 @@ public sealed interface RdbRecord {
 
     /** A library of functions. */
     record Library(Bytes source) implements RdbRecord {}
+
+    /** @param warnings name what the source has, but the catalog lacks */
+    record Indexes(int database, IndexCatalog catalog, List<String> warnings) implements RdbRecord {}
 
     /** A key whose value no cluster can store. */
     record Unsupported(int database, Bytes key, String reason) implements RdbRecord {}

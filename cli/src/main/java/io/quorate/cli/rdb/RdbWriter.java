@@ -6,6 +6,7 @@ import io.quorate.redis.rdb.Crc64;
 import io.quorate.redis.rdb.RdbFormat;
 import io.quorate.redis.rdb.RdbOutput;
 import io.quorate.redis.rdb.ValueWriter;
+import io.quorate.redis.search.IndexCatalog;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -21,6 +22,9 @@ import java.util.Objects;
  * version, so the checksum is computed at the end. Not thread-safe.
  */
 public final class RdbWriter {
+    /** The auxiliary field with the search indexes of the selected database. Redis and Valkey ignore a field that they do not know. */
+    static final String INDEXES = "quorate-indexes";
+
     private static final int BUFFER_BYTES = 1 << 16;
 
     private final FileChannel file;
@@ -54,15 +58,28 @@ public final class RdbWriter {
     public void writeKey(int database, Bytes key, long expiresMillis, ValueWriter value) throws IOException {
         raiseTo(value.format());
         write(() -> {
-            if (database != selected) {
-                out.unsignedByte(Opcode.SELECT_DB).number(database);
-                selected = database;
-            }
+            select(database);
             if (expiresMillis != Record.NEVER) {
                 out.unsignedByte(Opcode.EXPIRE_MILLIS).littleEndian(expiresMillis, Long.BYTES);
             }
             value.content().accept(out.unsignedByte(value.type()).string(key));
         });
+    }
+
+    public void writeIndexes(int database, IndexCatalog catalog) throws IOException {
+        write(() -> {
+            select(database);
+            out.unsignedByte(Opcode.AUX)
+                    .string(Bytes.utf8(INDEXES))
+                    .string(catalog.encode().bytes());
+        });
+    }
+
+    private void select(int database) {
+        if (database != selected) {
+            out.unsignedByte(Opcode.SELECT_DB).number(database);
+            selected = database;
+        }
     }
 
     public void flush() throws IOException {

@@ -34,7 +34,7 @@ enum Refusal {
                     + " 'allow-flush no'. For other commands, use an ACL rule such as -config.",
             "rename-command"),
     LOADMODULE(
-            "(\\S*/)?(lib)?(re)?json\\.so( .*)?",
+            "(\\S*/)?((lib)?(re)?json|redisearch)\\.so( .*)?",
             "is not supported. Remove it if the application uses neither the module's commands nor its data.",
             "loadmodule"),
     IMPORT_MODE("no", "is not supported, so keys would expire. Remove it.", "import-mode"),

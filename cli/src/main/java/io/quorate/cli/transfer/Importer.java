@@ -3,6 +3,7 @@ package io.quorate.cli.transfer;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Condition;
+import io.quorate.api.KeyedRecord;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
@@ -13,6 +14,7 @@ import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.collection.ClusterCalls;
 import io.quorate.cli.collection.DatabaseMarkers;
 import io.quorate.cli.collection.WholeKey;
+import io.quorate.cli.index.StoredIndexes;
 import io.quorate.cli.rdb.PayloadPipeline;
 import io.quorate.cli.transfer.BatchSource.Batch;
 import io.quorate.cli.transfer.BatchSource.Item;
@@ -20,6 +22,7 @@ import io.quorate.client.BulkResult;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Refusal;
 import io.quorate.client.protocol.ProblemBody;
+import io.quorate.redis.search.IndexCatalog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,6 +33,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
@@ -65,6 +70,7 @@ public final class Importer {
     private final List<WholeKey> sample = new ArrayList<>();
     private final DatabaseMarkers markers;
     private final EvictionForecast evictions;
+    private final SortedMap<Integer, IndexCatalog> indexes = new TreeMap<>();
     private int warnings;
     private boolean hasWarned;
 
@@ -107,7 +113,8 @@ public final class Importer {
         ImportJournal journal = new ImportJournal(progressPath, clockMillis, notes);
         ImportProgress start = journal.open(ImportProgress.start(options.keyPrefix(), cluster.id()), options.resume());
         try (RecordSource source = input.open()) {
-            BatchSource batches = new BatchSource(source, options, clockMillis, this::warn);
+            BatchSource batches =
+                    new BatchSource(() -> source.next().map(this::withoutIndexes), options, clockMillis, this::warn);
             if (!batches.skipTo(start.place())) {
                 throw CommandFailedException.usage("The first " + start.place().number()
                         + " records differ from the records that the interrupted import read. Run the command"
@@ -123,7 +130,7 @@ public final class Importer {
                             source.warnings(), markers.warnings(start.place().number() > 0), evictions.warnings())
                     .flatMap(List::stream)
                     .toList();
-            hasWarned = !losses.isEmpty();
+            hasWarned |= !losses.isEmpty();
             losses.forEach(notes);
             source.advice().forEach(notes);
             return result;
@@ -133,6 +140,17 @@ public final class Importer {
                     failure.exitCode(),
                     Optional.of(Printable.of("the start: " + failure.getMessage())));
         }
+    }
+
+    private RecordSource.Entry withoutIndexes(RecordSource.Entry entry) {
+        if (!(entry.result() instanceof ParseResult.Parsed(WholeKey whole) && StoredIndexes.isCatalog(whole))) {
+            return entry;
+        }
+        indexes.putAll(StoredIndexes.of(List.of(new KeyedRecord(whole.key(), whole.record())), Bytes.EMPTY, warning -> {
+            hasWarned = true;
+            warn(warning);
+        }));
+        return new RecordSource.Entry(entry.location(), new ParseResult.Blank());
     }
 
     private Result write(BatchSource batches, RecordSource source, ImportProgress start, ImportJournal journal)
@@ -183,6 +201,11 @@ public final class Importer {
     /** Returns the input's libraries of functions, which the caller stores. */
     public List<Bytes> libraries() {
         return libraries;
+    }
+
+    /** Returns the input's search indexes by stored database, which the caller creates. */
+    public Map<Integer, IndexCatalog> indexes() {
+        return indexes;
     }
 
     /** Returns the first records of the input. */

@@ -8,6 +8,8 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.collection.WholeKey;
+import io.quorate.cli.index.ServerIndexes;
+import io.quorate.cli.index.StoredIndexes;
 import io.quorate.cli.rdb.RdbRecord;
 import io.quorate.cli.redis.RedisSockets;
 import io.quorate.cli.redis.RespClient;
@@ -15,6 +17,7 @@ import io.quorate.cli.redis.ServerKind;
 import io.quorate.cli.redis.UnavailableException;
 import io.quorate.cli.source.DatabaseMapping;
 import io.quorate.cli.source.RedisCollections;
+import io.quorate.redis.search.IndexCatalog;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -42,6 +45,9 @@ final class RedisScan implements RedisSource.Records {
     private final List<String> warnings = new ArrayList<>();
     private final SortedSet<Integer> unread;
     private final Deque<Bytes> page = new ArrayDeque<>();
+
+    /** Whether the indexes of the selected database are still to be read. */
+    private boolean hasIndexes;
 
     /** Empty after the last page of a database. */
     private String cursor = "";
@@ -79,6 +85,9 @@ final class RedisScan implements RedisSource.Records {
         }
         Map<String, String> info = redis.section("default");
         redis.databases().forEach(database -> unread.add(redis.swapped(database)));
+        if (ServerIndexes.isQuorate(redis) && mapping.includesOthers()) {
+            unread.addAll(ServerIndexes.databases(redis));
+        }
         if ("down".equals(info.get("master_link_status"))) {
             warnings.add("Warning: this replica is not connected to its primary, so its keys may be out of date.");
         }
@@ -96,7 +105,9 @@ final class RedisScan implements RedisSource.Records {
         Optional<RdbRecord> next = Optional.empty();
         try {
             while (next.isEmpty() && !(page.isEmpty() && cursor.isEmpty() && unread.isEmpty())) {
-                if (!page.isEmpty()) {
+                if (hasIndexes) {
+                    next = Optional.of(indexes());
+                } else if (!page.isEmpty()) {
                     next = read(page.remove());
                 } else if (cursor.isEmpty()) {
                     next = select(unread.removeFirst());
@@ -124,7 +135,21 @@ final class RedisScan implements RedisSource.Records {
             selected = database;
         }
         cursor = mapping.target(database).isPresent() ? "0" : "";
+        hasIndexes = !cursor.isEmpty() && ServerIndexes.canExist(redis, database);
         return Optional.of(new RdbRecord.Selected(database));
+    }
+
+    private RdbRecord indexes() throws IOException, CommandFailedException {
+        hasIndexes = false;
+        List<String> losses = new ArrayList<>();
+        IndexCatalog catalog = ServerIndexes.read(redis, losses::add);
+        if (!catalog.definitions().isEmpty() && !ServerIndexes.isQuorate(redis)) {
+            losses.add(
+                    "Warning: FT.INFO does not show aliases, synonyms, PHONETIC, TEMPORARY or EF_RUNTIME, so the search indexes "
+                            + StoredIndexes.names(catalog)
+                            + " are copied without any. An RDB file or a migration has the complete definitions.");
+        }
+        return new RdbRecord.Indexes(selected, catalog, losses);
     }
 
     private void fetchPage() throws IOException, CommandFailedException {

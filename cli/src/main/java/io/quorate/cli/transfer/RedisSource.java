@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.cli.Printable;
 import io.quorate.cli.collection.WholeKey;
+import io.quorate.cli.index.StoredIndexes;
 import io.quorate.cli.rdb.PayloadPipeline;
 import io.quorate.cli.rdb.RdbReader;
 import io.quorate.cli.rdb.RdbRecord;
@@ -16,6 +17,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,6 +65,7 @@ final class RedisSource implements RecordSource {
     /** The first key that goes to database 0, by the database whose prefix it has. */
     private final Map<Integer, Bytes> prefixed = new TreeMap<>();
 
+    private final Set<String> indexWarnings = new LinkedHashSet<>();
     private long libraryBytes;
 
     RedisSource(Records records, DatabaseMapping mapping, Optional<PayloadPipeline> pipeline) {
@@ -81,6 +84,7 @@ final class RedisSource implements RecordSource {
                         "database " + database, prefix.isEmpty() ? new ParseResult.Blank() : ParseResult.of(marker));
             }
             case RdbRecord.Library(Bytes source) -> new Entry("a function library", library(source));
+            case RdbRecord.Indexes indexes -> new Entry("the search indexes", indexes(indexes));
             case RdbRecord.Unsupported(int database, Bytes key, String reason) ->
                 entry(database, key, _ -> new ParseResult.Unsupported(reason));
             case RdbRecord.Key(int database, WholeKey whole) -> {
@@ -101,6 +105,15 @@ final class RedisSource implements RecordSource {
         }
         libraries.add(source);
         return new ParseResult.Blank();
+    }
+
+    private ParseResult indexes(RdbRecord.Indexes indexes) {
+        OptionalInt target = mapping.target(indexes.database());
+        if (target.isEmpty()) {
+            return new ParseResult.Blank();
+        }
+        indexWarnings.addAll(indexes.warnings());
+        return new ParseResult.Parsed(StoredIndexes.toKey(target.getAsInt(), indexes.catalog()));
     }
 
     private OptionalInt target(int database) {
@@ -135,7 +148,11 @@ final class RedisSource implements RecordSource {
                 .map(database -> Printable.of(
                         "Warning: the keys with the prefix " + Databases.prefix(database) + " become keys of database "
                                 + database + ". The first of these keys: " + prefixed.get(database) + "."));
-        return Stream.of(records.warnings().stream(), mapping.warnings(List.copyOf(used)), merged)
+        return Stream.of(
+                        records.warnings().stream(),
+                        indexWarnings.stream(),
+                        mapping.warnings(List.copyOf(used)),
+                        merged)
                 .flatMap(each -> each)
                 .toList();
     }

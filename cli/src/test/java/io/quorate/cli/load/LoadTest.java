@@ -97,6 +97,21 @@ class LoadTest {
     }
 
     @Test
+    void indexesAreDefinedAsByAClientAndOnlyATemporaryErrorStops() throws Exception {
+        write(
+                "appendonly.aof",
+                commands("FT._CREATEIFNX a SCHEMA t TAG; _FT._ALTERIFNX a SCHEMA ADD s GEOSHAPE; FT._ALIASADDIFNX b a;"
+                        + " FT._ALIASDELIFX b; FT._DROPIFX a _FORCEKEEPDOCS; _FT._DROPINDEXIFX a DD; INCR n"));
+        appendOnly = Optional.of(true);
+        replies = line -> line.contains("GEOSHAPE") ? new Reply.ErrorReply("ERR GEOSHAPE is not supported") : Reply.OK;
+        assertThat(load().replace("SELECT 0; ", ""))
+                .startsWith(
+                        "FT.CREATE a SCHEMA t TAG; FT.ALTER a SCHEMA ADD s GEOSHAPE; FT.ALIASUPDATE b a; FT.ALIASDEL b; FT.DROPINDEX a; FT.DROPINDEX a; INCR n");
+        replies = line -> line.startsWith("FT.") ? new Reply.ErrorReply("MISCONF full") : Reply.OK;
+        assertStops("FT.CREATE", "free disk space");
+    }
+
+    @Test
     void anEmptyDirectoryGetsNoFile() throws Exception {
         assertThat(prepare(Load.Node.NEW_FOUNDER)).isEmpty();
         assertThat(directory).isEmptyDirectory();

@@ -49,7 +49,7 @@ class RdbReaderTest {
         RdbReader reader = new RdbReader(new ByteArrayInputStream(file));
         for (Optional<RdbRecord> next = reader.next(); next.isPresent(); next = reader.next()) {
             switch (next.get()) {
-                case RdbRecord.Selected _ -> {}
+                case RdbRecord.Selected _, RdbRecord.Indexes _ -> {}
                 case RdbRecord.Library(Bytes source) -> keys.put("library", text(source));
                 case RdbRecord.Unsupported(int _, Bytes key, String reason) -> keys.put(text(key), reason);
                 case RdbRecord.Key(int database, WholeKey key) -> {

@@ -3,6 +3,7 @@ package io.quorate.cli.transfer;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.Bytes;
+import io.quorate.cli.StoringWorker;
 import io.quorate.client.QuorateClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -88,6 +89,11 @@ final class FakeCluster implements AutoCloseable {
                     exchange,
                     hasSnapshots ? 200 : 400,
                     hasSnapshots ? "{\"items\":[],\"cursor\":\"id.\"}" : problem("bad-request", "not_applied"));
+            return;
+        }
+        Optional<String> reads = StoringWorker.notFound(body);
+        if (reads.isPresent()) {
+            respond(exchange, 200, reads.get());
             return;
         }
         if (!body.isEmpty()) {

@@ -34,6 +34,7 @@ public record IndexCatalog(SequencedMap<Bytes, Arguments> definitions, Sequenced
     static final String UNKNOWN = "Unknown index name";
 
     private static final int VERSION = 1;
+    private static final Bytes CREATE = Bytes.utf8("FT.CREATE");
     private static final Bytes ALIAS = Bytes.utf8("FT.ALIASADD");
 
     /** Returns a catalog that the caller may change. */
@@ -45,23 +46,39 @@ public record IndexCatalog(SequencedMap<Bytes, Arguments> definitions, Sequenced
     public static Optional<IndexCatalog> decode(Value stored) {
         Bytes bytes = stored.bytes();
         int end = bytes.length() - Integer.BYTES;
-        if (!stored.contentType().equals(CONTENT_TYPE) || end < 2 || bytes.at(0) != VERSION || new ByteUnpacker(bytes).skip(end).bigEndian(Integer.BYTES) != checksum(bytes.view(0, end))) {
+        if (!stored.contentType().equals(CONTENT_TYPE)
+                || end < 2
+                || bytes.at(0) != VERSION
+                || new ByteUnpacker(bytes).skip(end).bigEndian(Integer.BYTES) != checksum(bytes.view(0, end))) {
             return Optional.empty();
         }
         IndexCatalog catalog = empty();
         ByteUnpacker from = new ByteUnpacker(bytes).skip(1);
-        for (long commands = from.varint(); commands > 0; commands--) {
-            List<Bytes> command = new ArrayList<>();
-            for (long arguments = from.varint(); arguments > 0; arguments--) {
-                command.add(from.string());
+        try {
+            for (long commands = from.varint(); commands > 0; commands--) {
+                List<Bytes> command = new ArrayList<>();
+                for (long arguments = from.varint(); arguments > 0; arguments--) {
+                    command.add(from.string());
+                }
+                // An import runs these commands, and anybody can compute the checksum of a file.
+                if (command.size() < 3 || !List.of(CREATE, ALIAS).contains(command.getFirst())) {
+                    return Optional.empty();
+                }
+                catalog.add(new Arguments(command));
             }
-            if (command.getFirst().equals(ALIAS)) {
-                catalog.aliases.put(command.get(1), command.get(2));
-            } else {
-                catalog.definitions.put(command.get(1), new Arguments(command));
-            }
+            return Optional.of(catalog);
+        } catch (IndexOutOfBoundsException | ArithmeticException truncated) {
+            return Optional.empty();
         }
-        return Optional.of(catalog);
+    }
+
+    /** The inverse of {@link #commands}, for one of them. */
+    public void add(Arguments command) {
+        if (command.at(0).equals(ALIAS)) {
+            aliases.put(command.at(1), command.at(2));
+        } else {
+            definitions.put(command.at(1), command);
+        }
     }
 
     public Value encode() {
@@ -72,7 +89,12 @@ public record IndexCatalog(SequencedMap<Bytes, Arguments> definitions, Sequenced
             command.argv().forEach(to::string);
         }
         Bytes body = to.toBytes();
-        return Value.raw(new BytePacker(body.length() + Integer.BYTES).raw(body).bigEndian(checksum(body), Integer.BYTES).toBytes(), CONTENT_TYPE);
+        return Value.raw(
+                new BytePacker(body.length() + Integer.BYTES)
+                        .raw(body)
+                        .bigEndian(checksum(body), Integer.BYTES)
+                        .toBytes(),
+                CONTENT_TYPE);
     }
 
     private static long checksum(Bytes bytes) {
@@ -85,7 +107,8 @@ public record IndexCatalog(SequencedMap<Bytes, Arguments> definitions, Sequenced
     public List<Arguments> commands() {
         return Stream.concat(
                         definitions.values().stream(),
-                        aliases.entrySet().stream().map(alias -> new Arguments(List.of(ALIAS, alias.getKey(), alias.getValue()))))
+                        aliases.entrySet().stream()
+                                .map(alias -> new Arguments(List.of(ALIAS, alias.getKey(), alias.getValue()))))
                 .toList();
     }
 

@@ -34,6 +34,9 @@ public final class IndexCommands {
 
     public static final int MODULE_VERSION = 21_020;
 
+    /** Makes FT._LIST reply with the commands that recreate the indexes and aliases, which FT.INFO does not fully describe. */
+    public static final String WITH_COMMANDS = "WITHCOMMANDS";
+
     /** Each index has files and a buffer of its own on every replica. */
     static final int MAX_INDEXES = 1_000;
 
@@ -192,7 +195,11 @@ public final class IndexCommands {
     }
 
     private static Reply list(Arguments arguments, Keyspace keyspace) throws CommandException {
-        Collection<Bytes> names = keyspace.context().database() == 0 ? List.of() : load(keyspace).definitions().keySet();
+        IndexCatalog catalog = keyspace.context().database() == 0 ? IndexCatalog.empty() : load(keyspace);
+        if (arguments.count() == 2 && arguments.keyword(1).equals(WITH_COMMANDS)) {
+            return Reply.array(catalog.commands(), command -> Reply.array(command.argv(), Reply.Bulk::new));
+        }
+        Collection<Bytes> names = catalog.definitions().keySet();
         return new Reply.SetReply(names.stream().<Reply>map(Reply.Bulk::new).toList());
     }
 

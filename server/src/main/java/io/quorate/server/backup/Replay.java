@@ -26,6 +26,7 @@ import io.quorate.core.wire.RecordCodecV1;
 import io.quorate.server.backup.ChangeSorter.Item;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
@@ -140,6 +141,7 @@ public final class Replay implements AutoCloseable {
     /** The key of the marker of the Redis database that contains the prefix; empty for database 0. */
     private final Bytes markerKey;
 
+    private final List<KeyedRecord> indexes = new ArrayList<>();
     private final SortedMap<Integer, Partition> partitions = new TreeMap<>();
     private final Partitioning partitioning;
     private final Changes keys;
@@ -293,7 +295,8 @@ public final class Replay implements AutoCloseable {
             case Change.DeletePage(Bytes key) -> pages.sorter.add(new Item(number, key, index, Bytes.EMPTY));
             default ->
                 change.clientKey()
-                        .filter(key -> key.startsWith(prefix) || key.equals(markerKey))
+                        .filter(key ->
+                                key.startsWith(prefix) || key.equals(markerKey) || ReservedKeys.holdsIndexes(0, key))
                         .ifPresent(key -> keys.sorter.add(new Item(
                                 number,
                                 key,
@@ -355,13 +358,21 @@ public final class Replay implements AutoCloseable {
                 .iterator();
     }
 
-    /** Whether a listing of the prefix has the record. Remembers the marker, which precedes the keys of its database. */
+    /** Whether a listing of the prefix has the record. Remembers indexes, and the marker, which precedes the keys of its database. */
     private boolean select(KeyRecord each) {
         hasMarker |= each.key().equals(markerKey)
                 && Databases.isMarker(markerKey, each.record().value());
+        if (ReservedKeys.holdsIndexes(0, each.key())) {
+            indexes.add(new KeyedRecord(each.key(), each.record()));
+        }
         return each.key().startsWith(prefix)
                 && !ReservedKeys.matches(each.key())
                 && !StagingKeys.isUpload(each.key(), each.record());
+    }
+
+    /** Returns the keys with the definitions of search indexes, whatever the prefix. Valid once {@link #records} has ended. */
+    public List<KeyedRecord> indexes() {
+        return indexes;
     }
 
     /**

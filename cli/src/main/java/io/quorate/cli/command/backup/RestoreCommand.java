@@ -11,6 +11,8 @@ import io.quorate.cli.command.Output;
 import io.quorate.cli.command.ProgressMeter;
 import io.quorate.cli.command.RemoteCommand;
 import io.quorate.cli.command.key.BulkClient;
+import io.quorate.cli.index.IndexCopier;
+import io.quorate.cli.index.StoredIndexes;
 import io.quorate.cli.transfer.ImportCounts;
 import io.quorate.cli.transfer.ImportInput;
 import io.quorate.cli.transfer.ImportOptions;
@@ -129,7 +131,16 @@ public final class RestoreCommand extends RemoteCommand {
                     options, client, BulkClient.clusterInfo(cluster), System::currentTimeMillis, out::note, meter);
             result = catalog.retryingWithoutLostFiles(() -> {
                 try (Replay replay = Replay.ofAll(catalog, point.point(), keys)) {
-                    return run.run(() -> new ImportInput.Backup(replay, replay.records()));
+                    Importer.Result written = run.run(() -> new ImportInput.Backup(replay, replay.records()));
+                    if (written.stopped().isEmpty()) {
+                        new IndexCopier(out::note)
+                                .add(
+                                        StoredIndexes.of(replay.indexes(), keys, out::note),
+                                        Optional.of(() -> BulkClient.redis(cluster)),
+                                        !keyPrefix.isEmpty(),
+                                        overwrite);
+                    }
+                    return written;
                 } catch (IOException | CommandFailedException e) {
                     throw new IllegalStateException("importing records does not access files", e);
                 }

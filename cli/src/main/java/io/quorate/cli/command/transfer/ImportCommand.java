@@ -15,6 +15,7 @@ import io.quorate.cli.command.ProgressMeter;
 import io.quorate.cli.command.RedisTlsOptions;
 import io.quorate.cli.command.RemoteCommand;
 import io.quorate.cli.command.key.BulkClient;
+import io.quorate.cli.index.IndexCopier;
 import io.quorate.cli.rdb.AppendOnlyFiles;
 import io.quorate.cli.rdb.AppendOnlyFiles.LaterWrites;
 import io.quorate.cli.rdb.PayloadPipeline;
@@ -155,6 +156,13 @@ public final class ImportCommand extends RemoteCommand {
         } finally {
             meter.finish();
         }
+        boolean hasLostIndexes = result.stopped().isEmpty()
+                && !new IndexCopier(out::note)
+                        .add(
+                                run.indexes(),
+                                dryRun ? Optional.empty() : Optional.of(() -> BulkClient.redis(cluster)),
+                                !keyPrefix.isEmpty(),
+                                !onlyAbsent);
         printNotes(run, out);
         Map<String, Object> json = result.counts().json();
         result.stopped().ifPresent(why -> json.put("stopped", why));
@@ -169,7 +177,7 @@ public final class ImportCommand extends RemoteCommand {
         if (!dryRun && location.redis().isEmpty()) {
             result.counts().revisionNote().ifPresent(out::note);
         }
-        if (strict && (run.hasWarned() || hasLostLibraries)) {
+        if (strict && (run.hasWarned() || hasLostLibraries || hasLostIndexes)) {
             throw CommandFailedException.usage("--strict does not allow the warnings above."
                     + (dryRun ? "" : " The keys that were written remain in the cluster."));
         }

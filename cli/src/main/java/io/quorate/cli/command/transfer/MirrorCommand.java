@@ -15,6 +15,7 @@ import io.quorate.cli.command.key.BulkClient;
 import io.quorate.cli.mirror.ClusterSite;
 import io.quorate.cli.mirror.LedgerV1;
 import io.quorate.cli.mirror.Mirror;
+import io.quorate.cli.mirror.MirroredIndexes;
 import io.quorate.client.ListOptions;
 import io.quorate.server.net.HostPort;
 import java.io.IOException;
@@ -41,6 +42,7 @@ import picocli.CommandLine.Option;
 public final class MirrorCommand extends RemoteCommand {
 
     private static final long POLL_MILLIS = 200;
+    private static final long INDEX_POLL_MILLIS = 2_000;
     private static final int POLLS_PER_LINE = 25;
 
     @SuppressWarnings("InlineFormatString")
@@ -112,6 +114,19 @@ public final class MirrorCommand extends RemoteCommand {
         if (metrics != null) {
             serve(metrics, mirror);
         }
+        MirroredIndexes indexes = new MirroredIndexes(
+                source.client(),
+                target.client(),
+                () -> BulkClient.redis(ControllerOption.of(to, toCa, toCredentials)),
+                Bytes.utf8(prefix),
+                out::note);
+        if (!once) {
+            Thread.startVirtualThread(() -> {
+                do {
+                    indexes.update(bothWays);
+                } while (Pause.millis(INDEX_POLL_MILLIS));
+            });
+        }
         // A signal is the normal end of a continuous mirror, but leaves the copy of --once incomplete.
         ShutdownHook signal = once
                 ? ShutdownHook.beforeExit(
@@ -119,6 +134,9 @@ public final class MirrorCommand extends RemoteCommand {
                 : ShutdownHook.graceful(() -> {});
         try {
             reportProgress(mirror, out);
+            if (once) {
+                indexes.update(bothWays);
+            }
         } finally {
             signal.cancel();
         }

@@ -28,7 +28,9 @@ public final class KeyHistory {
         FIELDS_MAY_EXPIRE(3),
         LIBRARY(4),
         /** A reverse migration has written the key to Redis, or may replace it there. */
-        RETURNED(5);
+        RETURNED(5),
+        /** The migration has created a search index of this name. */
+        INDEX(6);
 
         private final long seed;
 

@@ -13,6 +13,7 @@ import io.quorate.core.message.BackupMessage.RestoreProgress;
 import io.quorate.core.message.BackupMessage.RestoreRequest;
 import io.quorate.core.message.Message;
 import io.quorate.core.message.Replication;
+import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.wire.KeyRecordsV1;
 import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
 import io.quorate.core.worker.ReplicaBackupService;
@@ -167,9 +168,12 @@ final class RestoreRunner {
     private Stream<KeyRecord> storable(Stage current, Iterator<KeyRecord> records) {
         return Stream.generate(() -> records).takeWhile(Iterator::hasNext).map(rest -> {
             KeyRecord next = rest.next();
-            int level = StoredCollection.levelOf(next.record().value());
-            if (next.record().value().isDocument() && current.level >= level) {
-                // Any store holds a document that is one record.
+            boolean isIndexes = next.space() == Space.KEYS && ReservedKeys.holdsIndexes(0, next.key());
+            int level = isIndexes
+                    ? FeatureLevel.V0_6
+                    : StoredCollection.levelOf(next.record().value());
+            if ((isIndexes || next.record().value().isDocument()) && current.level >= level) {
+                // Any store holds a value that is one record.
                 return next;
             }
             Optional<String> unsupported = unsupportedReason(current, level);
@@ -177,7 +181,7 @@ final class RestoreRunner {
                 throw new BackupException("the backup has "
                         + switch (level) {
                             case FeatureLevel.V0_3 -> "Redis collections";
-                            case FeatureLevel.V0_6 -> "JSON documents";
+                            case FeatureLevel.V0_6 -> isIndexes ? "search indexes" : "JSON documents";
                             default -> "values in chunks or fields with TTLs";
                         }
                         + ", which " + unsupported.get());

@@ -1,0 +1,87 @@
+package io.quorate.cli.mirror;
+
+import io.quorate.api.Bytes;
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.Printable;
+import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.index.IndexCopier;
+import io.quorate.cli.index.StoredIndexes;
+import io.quorate.cli.rdb.PayloadPipeline;
+import io.quorate.cli.redis.RespClient;
+import io.quorate.client.QuorateClient;
+import io.quorate.core.redis.Databases;
+import io.quorate.redis.search.IndexCatalog;
+import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Copies the definitions of search indexes beside a {@link Mirror}, which sees no reserved keys. Definitions have no time at which
+ * they were written, so with both directions the differences are only named. Not thread-safe.
+ */
+public final class MirroredIndexes {
+    private final QuorateClient source;
+    private final QuorateClient target;
+    private final PayloadPipeline.Connector targetPort;
+    private final Bytes prefix;
+    private final Consumer<String> notes;
+    private final IndexCopier copier;
+
+    /** The warnings of the last round, which are not repeated. */
+    private Set<String> warned = Set.of();
+
+    public MirroredIndexes(
+            QuorateClient source,
+            QuorateClient target,
+            PayloadPipeline.Connector targetPort,
+            Bytes prefix,
+            Consumer<String> notes) {
+        this.source = source;
+        this.target = target;
+        this.targetPort = targetPort;
+        this.prefix = prefix;
+        this.notes = notes;
+        this.copier = new IndexCopier(notes);
+    }
+
+    /** Runs one round. The next one repeats what fails. */
+    public void update(boolean bothWays) {
+        Set<String> warnings = new LinkedHashSet<>();
+        try {
+            Map<Integer, IndexCatalog> ours = StoredIndexes.read(source, prefix, warnings::add);
+            Map<Integer, IndexCatalog> theirs = bothWays ? StoredIndexes.read(target, prefix, warnings::add) : Map.of();
+            // Indexes that could not be read must not be dropped.
+            for (int database = warnings.isEmpty() ? 1 : Databases.COUNT; database < Databases.COUNT; database++) {
+                IndexCatalog wanted = ours.getOrDefault(database, IndexCatalog.empty());
+                IndexCatalog other = theirs.getOrDefault(database, IndexCatalog.empty());
+                if (bothWays && !wanted.equals(other)) {
+                    warnings.add("Warning: --both-ways does not copy search indexes, and those of "
+                            + Databases.prefix(database) + " differ: the source has " + StoredIndexes.names(wanted)
+                            + ", and the target " + StoredIndexes.names(other) + ".");
+                } else if (!bothWays && copier.hasChanged(database, wanted)) {
+                    copy(database, wanted, warnings);
+                }
+            }
+        } catch (RequestFailedException unavailable) {
+            warnings.add("Warning: the search indexes cannot be read: " + unavailable.getMessage());
+        }
+        warnings.stream()
+                .filter(warning -> !warned.contains(warning))
+                .map(Printable::of)
+                .forEach(notes);
+        warned = warnings;
+    }
+
+    private void copy(int database, IndexCatalog wanted, Set<String> warnings) {
+        try (RespClient worker = targetPort.connect()) {
+            worker.select(database);
+            copier.follow(database, wanted, List.of(worker));
+        } catch (IOException | CommandFailedException unusable) {
+            warnings.add("Warning: the search indexes " + StoredIndexes.names(wanted)
+                    + " are not copied yet, because no Redis port of the target can be used: " + unusable.getMessage());
+        }
+    }
+}
