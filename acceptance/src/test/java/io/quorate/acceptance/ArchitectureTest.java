@@ -111,7 +111,14 @@ class ArchitectureTest {
 
     @Test
     void searchDependsOnlyOnCoreRedisAndLucene() {
-        onlyUses("io.quorate.search..", "io.quorate.redis..", "io.quorate.core..", "io.quorate.api..", "org.apache.lucene..", "org.tartarus.snowball..", "org.slf4j..")
+        onlyUses(
+                        "io.quorate.search..",
+                        "io.quorate.redis..",
+                        "io.quorate.core..",
+                        "io.quorate.api..",
+                        "org.apache.lucene..",
+                        "org.tartarus.snowball..",
+                        "org.slf4j..")
                 .because("it is an adapter behind the port SearchEngine")
                 .check(PRODUCT);
     }

@@ -57,7 +57,7 @@ public final class LeaderCommands implements CommandEngine {
                     GeoCommands.all(),
                     HyperLogLogCommands.all(),
                     JsonCommands.all(),
- IndexCommands.all(),
+                    IndexCommands.all(),
                     SortCommand.all(),
                     KeyCommands.all(),
                     CopyCommands.all(),

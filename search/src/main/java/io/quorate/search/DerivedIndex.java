@@ -3,11 +3,11 @@ package io.quorate.search;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.port.CorruptionException;
+import io.quorate.core.port.SearchEngine;
+import io.quorate.core.port.SearchEngine.Snapshot;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.PartitionView;
-import io.quorate.core.port.SearchEngine;
-import io.quorate.core.port.SearchEngine.Snapshot;
 import io.quorate.redis.search.IndexDefinition;
 import io.quorate.search.index.Indexed;
 import io.quorate.search.index.Layout;
@@ -56,7 +56,16 @@ final class DerivedIndex {
      * @param problem why the index is incomplete, unless waiting helps
      * @param pendingKeys an estimate of the keys that a repair has yet to compare
      */
-    record State(DerivedIndex index, @Nullable DirectoryReader reader, Optional<String> problem, long builtKeys, long pendingKeys, long expiresMillis, long sizeBytes, Failures failures, boolean isMerging) {
+    record State(
+            DerivedIndex index,
+            @Nullable DirectoryReader reader,
+            Optional<String> problem,
+            long builtKeys,
+            long pendingKeys,
+            long expiresMillis,
+            long sizeBytes,
+            Failures failures,
+            boolean isMerging) {
         boolean isComplete() {
             return pendingKeys == 0;
         }
@@ -103,7 +112,8 @@ final class DerivedIndex {
     private long sizeBytes;
     private boolean isMerging;
 
-    DerivedIndex(int database, IndexDefinition definition, Path path, LuceneSearch.Settings settings) throws CommandException {
+    DerivedIndex(int database, IndexDefinition definition, Path path, LuceneSearch.Settings settings)
+            throws CommandException {
         this.database = database;
         this.layout = new Layout(definition);
         this.path = path;
@@ -155,9 +165,22 @@ final class DerivedIndex {
             reader.incRef();
         }
         boolean isBuilding = repairFrom.isPresent() || reader == null;
-        Optional<String> problem = reader == null ? failure : isBuilding && !changes.hasSpace() ? Optional.of("the disk is too full to build it") : Optional.empty();
+        Optional<String> problem = reader == null
+                ? failure
+                : isBuilding && !changes.hasSpace()
+                        ? Optional.of("the disk is too full to build it")
+                        : Optional.empty();
         long pendingKeys = isBuilding ? Math.max(snapshot.countKeys(database) - repairedKeys, REPAIR_KEYS) : 0;
-        return new State(this, reader, problem, repairedKeys, pendingKeys, reader == null ? Record.NEVER : expiresMillis, sizeBytes, failures, isMerging);
+        return new State(
+                this,
+                reader,
+                problem,
+                repairedKeys,
+                pendingKeys,
+                reader == null ? Record.NEVER : expiresMillis,
+                sizeBytes,
+                failures,
+                isMerging);
     }
 
     private void open() throws IOException {
@@ -214,14 +237,17 @@ final class DerivedIndex {
             if (hasExpired) {
                 indexed().visitExpired(snapshot.timeMillis(), this::equalize);
             }
-            List<Bytes> storedPrefixes = prefixes.stream().map(prefix -> Databases.stored(database, prefix)).toList();
+            List<Bytes> storedPrefixes = prefixes.stream()
+                    .map(prefix -> Databases.stored(database, prefix))
+                    .toList();
             for (Bytes storedKey : changes.keys()) {
                 if (hasPrefix(storedKey, storedPrefixes)) {
                     equalize(Databases.clientKey(database, storedKey));
                 }
             }
             // An index that is new or small is complete after its first update, even on a slow machine.
-            while (repairFrom.isPresent() && (repairedKeys == 0 || (changes.hasSpace() && System.nanoTime() < deadlineNanos))) {
+            while (repairFrom.isPresent()
+                    && (repairedKeys == 0 || (changes.hasSpace() && System.nanoTime() < deadlineNanos))) {
                 repairFrom = repair(repairFrom.get(), changes.keys());
             }
             isMerging = opened.isMerging();
@@ -245,12 +271,16 @@ final class DerivedIndex {
 
         /** Compares the next keys of the snapshot and of the index; returns where to continue. */
         private Optional<Bytes> repair(Bytes from, Set<Bytes> equalized) throws IOException {
-            Bytes prefix = prefixes.stream().filter(from::startsWith).findFirst().orElseThrow();
-            PartitionView.Page stored = snapshot.list(Databases.stored(database, prefix), Databases.stored(database, from));
+            Bytes prefix =
+                    prefixes.stream().filter(from::startsWith).findFirst().orElseThrow();
+            PartitionView.Page stored =
+                    snapshot.list(Databases.stored(database, prefix), Databases.stored(database, from));
             List<Bytes> known = indexed().list(prefix, from, REPAIR_KEYS);
             Optional<Bytes> next = Stream.concat(
                             stored.next().map(key -> Databases.clientKey(database, key)).stream(),
-                            known.size() == REPAIR_KEYS ? Stream.of(known.getLast().successor()) : Stream.empty())
+                            known.size() == REPAIR_KEYS
+                                    ? Stream.of(known.getLast().successor())
+                                    : Stream.empty())
                     .min(Comparator.naturalOrder());
             NavigableSet<Bytes> keys = new TreeSet<>(known);
             stored.keys().forEach(key -> keys.add(Databases.clientKey(database, key)));
@@ -260,20 +290,24 @@ final class DerivedIndex {
                     equalize(key);
                 }
             }
-            return next.or(() -> prefixes.stream().filter(later -> later.compareTo(prefix) > 0).findFirst());
+            return next.or(() -> prefixes.stream()
+                    .filter(later -> later.compareTo(prefix) > 0)
+                    .findFirst());
         }
 
         /** A key that the reader lacks must be equalized only once, or it would be added twice. */
         private void equalize(Bytes key) throws IOException {
             Term term = new Term(Layout.KEY, new BytesRef(key.toArray()));
             Optional<IndexedKeys.State> known = indexed().find(term.bytes());
-            Optional<Record> record = Databases.canHold(database, key) ? snapshot.key(Databases.stored(database, key)) : Optional.empty();
+            Optional<Record> record =
+                    Databases.canHold(database, key) ? snapshot.key(Databases.stored(database, key)) : Optional.empty();
             try {
                 if (record.isPresent() && write(key, term, record.get(), known)) {
                     return;
                 }
             } catch (CommandException | IllegalArgumentException invalid) {
-                failures = new Failures(failures.count() + 1, Optional.of(String.valueOf(invalid.getMessage())), Optional.of(key));
+                failures = new Failures(
+                        failures.count() + 1, Optional.of(String.valueOf(invalid.getMessage())), Optional.of(key));
             }
             if (known.isPresent()) {
                 writer.deleteDocuments(term);
@@ -281,22 +315,28 @@ final class DerivedIndex {
         }
 
         /** Returns false if the key does not belong into the index. */
-        private boolean write(Bytes key, Term term, Record record, Optional<IndexedKeys.State> known) throws IOException, CommandException {
+        private boolean write(Bytes key, Term term, Record record, Optional<IndexedKeys.State> known)
+                throws IOException, CommandException {
             long version = StoredContent.versionOf(record);
             Optional<IndexedKeys.State> valid = known.filter(state -> state.expiresMillis() > snapshot.timeMillis());
             if (valid.isPresent() && valid.get().version() == version) {
                 return true;
             }
-            StoredContent stored = StoredContent.load(snapshot, record, layout.definition().isJson(), settings.maxKeyBytes()).orElse(null);
+            StoredContent stored = StoredContent.load(
+                            snapshot, record, layout.definition().isJson(), settings.maxKeyBytes())
+                    .orElse(null);
             switch (stored == null ? new Indexed.Skipped() : layout.extract(key, stored.content())) {
                 case Indexed.Skipped _ -> {
                     return false;
                 }
                 case Indexed.Failed(String reason) -> throw new CommandException(reason);
                 case Indexed.Fields(long fingerprint, List<IndexableField> fields) -> {
-                    var state = new IndexedKeys.State(version, fingerprint, Objects.requireNonNull(stored).expiresMillis());
+                    var state = new IndexedKeys.State(
+                            version, fingerprint, Objects.requireNonNull(stored).expiresMillis());
                     // After a renewed TTL, or a change of other fields, the document stays as it is.
-                    if (valid.isEmpty() || valid.get().fingerprint() != fingerprint || valid.get().expiresMillis() > state.expiresMillis()) {
+                    if (valid.isEmpty()
+                            || valid.get().fingerprint() != fingerprint
+                            || valid.get().expiresMillis() > state.expiresMillis()) {
                         writer.updateDocument(known.isPresent() ? term : null, state.addTo(fields));
                         expiresMillis = Math.min(expiresMillis, state.expiresMillis());
                     }

@@ -47,7 +47,8 @@ final class IndexFiles implements Closeable {
     private final Merges merges;
 
     private IndexFiles(Path path, Layout layout, LuceneSearch.Settings settings) throws IOException {
-        directory = new NRTCachingDirectory(new MMapDirectory(path, NoLockFactory.INSTANCE), CACHED_SEGMENT_MEGABYTES, CACHED_MEGABYTES);
+        directory = new NRTCachingDirectory(
+                new MMapDirectory(path, NoLockFactory.INSTANCE), CACHED_SEGMENT_MEGABYTES, CACHED_MEGABYTES);
         merges = new Merges(path, settings);
         IndexWriterConfig config = layout.configure(new IndexWriterConfig(), settings.maxKeyBytes())
                 .setCommitOnClose(false)

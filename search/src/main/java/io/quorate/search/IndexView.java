@@ -4,14 +4,14 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.port.CorruptionException;
+import io.quorate.core.port.SearchEngine;
+import io.quorate.core.port.SearchEngine.Snapshot;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.port.SearchEngine;
-import io.quorate.core.port.SearchEngine.Snapshot;
 import io.quorate.redis.search.Content;
 import io.quorate.redis.search.IndexCatalog;
 import io.quorate.redis.search.IndexInfo;
@@ -43,7 +43,14 @@ import org.slf4j.LoggerFactory;
  * @param names the indexes of each database, by their names and aliases
  * @param closer runs what may block
  */
-record IndexView(Map<Integer, Map<Bytes, DerivedIndex>> names, Map<DerivedIndex, DerivedIndex.State> states, KeyRanges covered, Cursors cursors, LuceneSearch.Settings settings, Executor closer) implements SearchEngine.View {
+record IndexView(
+        Map<Integer, Map<Bytes, DerivedIndex>> names,
+        Map<DerivedIndex, DerivedIndex.State> states,
+        KeyRanges covered,
+        Cursors cursors,
+        LuceneSearch.Settings settings,
+        Executor closer)
+        implements SearchEngine.View {
     private static final Logger LOG = LoggerFactory.getLogger(IndexView.class);
 
     /** The limit of a query without the option TIMEOUT, and the most that the option can ask for. */
@@ -73,7 +80,8 @@ record IndexView(Map<Integer, Map<Bytes, DerivedIndex>> names, Map<DerivedIndex,
         if (command.count() < (name.equals("FT.INFO") ? 2 : name.equals("FT.CURSOR") ? 4 : 3)) {
             return Optional.of(Errors.arity(command.name()).reply());
         }
-        DerivedIndex index = names.getOrDefault(query.database(), Map.of()).get(command.at(name.equals("FT.CURSOR") ? 2 : 1));
+        DerivedIndex index =
+                names.getOrDefault(query.database(), Map.of()).get(command.at(name.equals("FT.CURSOR") ? 2 : 1));
         if (index == null) {
             return Optional.of(IndexCatalog.missing(command).reply());
         }
@@ -86,7 +94,8 @@ record IndexView(Map<Integer, Map<Bytes, DerivedIndex>> names, Map<DerivedIndex,
             } else if (state.isComplete()) {
                 return Optional.of(run(name, new QueryCorpus(state, query, snapshot, allowance)));
             }
-            String problem = state.problem().orElse("%.0f%% of it is built; FT.INFO shows the progress".formatted(100 * state.fraction()));
+            String problem = state.problem()
+                    .orElse("%.0f%% of it is built; FT.INFO shows the progress".formatted(100 * state.fraction()));
             return state.problem().isEmpty() && query.mayWait()
                     ? Optional.empty()
                     : Optional.of(Errors.failure("TRYAGAIN the index is incomplete: " + problem));
@@ -99,7 +108,8 @@ record IndexView(Map<Integer, Map<Bytes, DerivedIndex>> names, Map<DerivedIndex,
                 LOG.warn("{} failed on the search index in {}, which will be verified", name, index.path, failure);
                 index.suspect();
             }
-            return Optional.of(Errors.failure("ERR the query failed; see the log of the leader: " + failure.getClass().getSimpleName()));
+            return Optional.of(Errors.failure("ERR the query failed; see the log of the leader: "
+                    + failure.getClass().getSimpleName()));
         }
     }
 
@@ -140,12 +150,16 @@ record IndexView(Map<Integer, Map<Bytes, DerivedIndex>> names, Map<DerivedIndex,
     }
 
     private static boolean mayReadAll(DerivedIndex index, SearchEngine.Query query) {
-        return index.prefixes.stream().allMatch(prefix -> query.scope().permissions().canRead(Databases.stored(index.database, prefix)));
+        return index.prefixes.stream()
+                .allMatch(prefix -> query.scope().permissions().canRead(Databases.stored(index.database, prefix)));
     }
 
     @Override
     public void close() {
-        closer.execute(() -> states.values().stream().map(DerivedIndex.State::reader).filter(Objects::nonNull).forEach(reader -> IOUtils.closeWhileHandlingException(reader::decRef)));
+        closer.execute(() -> states.values().stream()
+                .map(DerivedIndex.State::reader)
+                .filter(Objects::nonNull)
+                .forEach(reader -> IOUtils.closeWhileHandlingException(reader::decRef)));
     }
 
     private final class QueryCorpus implements Corpus {
@@ -183,7 +197,8 @@ record IndexView(Map<Integer, Map<Bytes, DerivedIndex>> names, Map<DerivedIndex,
             Optional<Record> record = snapshot.key(Databases.stored(index.database, key));
             return record.isEmpty()
                     ? Optional.empty()
-                    : StoredContent.load(snapshot, record.get(), definition().isJson(), settings.maxKeyBytes()).map(StoredContent::content);
+                    : StoredContent.load(snapshot, record.get(), definition().isJson(), settings.maxKeyBytes())
+                            .map(StoredContent::content);
         }
 
         @Override

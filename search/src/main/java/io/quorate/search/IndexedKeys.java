@@ -65,9 +65,14 @@ final class IndexedKeys {
             if (keys.get(index).seekExact(key)) {
                 LeafReader leaf = leaves.get(index).reader();
                 PostingsEnum documents = keys.get(index).postings(null, PostingsEnum.NONE);
-                for (int document = documents.nextDoc(); document != DocIdSetIterator.NO_MORE_DOCS; document = documents.nextDoc()) {
+                for (int document = documents.nextDoc();
+                        document != DocIdSetIterator.NO_MORE_DOCS;
+                        document = documents.nextDoc()) {
                     if (isLive(leaf, document)) {
-                        return Optional.of(new State(number(leaf, VERSION, document), number(leaf, FINGERPRINT, document), number(leaf, EXPIRES, document)));
+                        return Optional.of(new State(
+                                number(leaf, VERSION, document),
+                                number(leaf, FINGERPRINT, document),
+                                number(leaf, EXPIRES, document)));
                     }
                 }
             }
@@ -106,7 +111,8 @@ final class IndexedKeys {
 
     /** Visits the keys that must be compared again at that time. */
     void visitExpired(long timeMillis, Visitor visitor) throws IOException {
-        Weight expired = LongPoint.newRangeQuery(EXPIRES, Long.MIN_VALUE, timeMillis).createWeight(new IndexSearcher(reader), ScoreMode.COMPLETE_NO_SCORES, 1);
+        Weight expired = LongPoint.newRangeQuery(EXPIRES, Long.MIN_VALUE, timeMillis)
+                .createWeight(new IndexSearcher(reader), ScoreMode.COMPLETE_NO_SCORES, 1);
         for (LeafReaderContext leaf : leaves) {
             Scorer scorer = expired.scorer(leaf);
             DocIdSetIterator documents = scorer == null ? DocIdSetIterator.empty() : scorer.iterator();
@@ -143,7 +149,8 @@ final class IndexedKeys {
 
                 @Override
                 public PointValues.Relation compare(byte[] min, byte[] max) {
-                    return LongPoint.decodeDimension(max, 0) <= afterMillis || LongPoint.decodeDimension(min, 0) >= next[0]
+                    return LongPoint.decodeDimension(max, 0) <= afterMillis
+                                    || LongPoint.decodeDimension(min, 0) >= next[0]
                             ? PointValues.Relation.CELL_OUTSIDE_QUERY
                             : PointValues.Relation.CELL_CROSSES_QUERY;
                 }

@@ -37,11 +37,21 @@ public final class LuceneSearch implements SearchEngine {
 
         static Usage of(DerivedIndex.State state) {
             boolean hasFailed = state.problem().isPresent();
-            return new Usage(1, state.isComplete() || hasFailed ? 0 : 1, hasFailed ? 1 : 0, state.documents(), state.sizeBytes());
+            return new Usage(
+                    1,
+                    state.isComplete() || hasFailed ? 0 : 1,
+                    hasFailed ? 1 : 0,
+                    state.documents(),
+                    state.sizeBytes());
         }
 
         Usage plus(Usage other) {
-            return new Usage(indexes + other.indexes, building + other.building, failed + other.failed, documents + other.documents, sizeBytes + other.sizeBytes);
+            return new Usage(
+                    indexes + other.indexes,
+                    building + other.building,
+                    failed + other.failed,
+                    documents + other.documents,
+                    sizeBytes + other.sizeBytes);
         }
     }
 
@@ -62,7 +72,9 @@ public final class LuceneSearch implements SearchEngine {
     }
 
     private PartitionIndexes of(int partition) {
-        return partitions.computeIfAbsent(partition, _ -> new PartitionIndexes(directory.resolve(Integer.toString(partition)), settings, cursors));
+        return partitions.computeIfAbsent(
+                partition,
+                _ -> new PartitionIndexes(directory.resolve(Integer.toString(partition)), settings, cursors));
     }
 
     @Override

@@ -5,12 +5,12 @@ import io.quorate.core.Checksums;
 import io.quorate.core.collection.BytePacker;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.port.CorruptionException;
+import io.quorate.core.port.SearchEngine;
+import io.quorate.core.port.SearchEngine.Snapshot;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.ReservedKeys;
-import io.quorate.core.port.SearchEngine;
-import io.quorate.core.port.SearchEngine.Snapshot;
 import io.quorate.redis.search.IndexCatalog;
 import io.quorate.redis.search.IndexDefinition;
 import java.io.IOException;
@@ -45,7 +45,9 @@ final class PartitionIndexes {
     /** How long an update continues repairs. Queries on other indexes wait for it. */
     private static final long REPAIR_NANOS = TimeUnit.MILLISECONDS.toNanos(40);
 
-    private static final List<Bytes> CATALOG_KEYS = IntStream.range(0, Databases.COUNT).mapToObj(database -> Databases.stored(database, ReservedKeys.INDEXES)).toList();
+    private static final List<Bytes> CATALOG_KEYS = IntStream.range(0, Databases.COUNT)
+            .mapToObj(database -> Databases.stored(database, ReservedKeys.INDEXES))
+            .toList();
 
     private final Path directory;
     private final LuceneSearch.Settings settings;
@@ -85,24 +87,34 @@ final class PartitionIndexes {
             view.close();
             throw unreadable;
         }
-        usage = states.values().stream().map(LuceneSearch.Usage::of).reduce(LuceneSearch.Usage.NONE, LuceneSearch.Usage::plus);
+        usage = states.values().stream()
+                .map(LuceneSearch.Usage::of)
+                .reduce(LuceneSearch.Usage.NONE, LuceneSearch.Usage::plus);
         return view;
     }
 
     private void readCatalog(int database, Snapshot snapshot) {
-        IndexCatalog catalog = snapshot.key(CATALOG_KEYS.get(database)).flatMap(record -> IndexCatalog.decode(record.value())).orElseGet(IndexCatalog::empty);
+        IndexCatalog catalog = snapshot.key(CATALOG_KEYS.get(database))
+                .flatMap(record -> IndexCatalog.decode(record.value()))
+                .orElseGet(IndexCatalog::empty);
         Map<Bytes, DerivedIndex> before = names.getOrDefault(database, Map.of());
         Map<Bytes, DerivedIndex> after = new HashMap<>();
         catalog.definitions().forEach((name, create) -> {
             Path path = directory.resolve(nameOf(database, create));
             DerivedIndex known = before.get(name);
             try {
-                after.put(name, known != null && known.path.equals(path) ? known : new DerivedIndex(database, IndexDefinition.parse(create), path, settings));
+                after.put(
+                        name,
+                        known != null && known.path.equals(path)
+                                ? known
+                                : new DerivedIndex(database, IndexDefinition.parse(create), path, settings));
             } catch (CommandException invalid) {
                 LOG.error("The definition of the search index {} is invalid: {}", name, invalid.getMessage());
             }
         });
-        catalog.aliases().forEach((alias, name) -> Optional.ofNullable(after.get(name)).ifPresent(index -> after.put(alias, index)));
+        catalog.aliases()
+                .forEach((alias, name) ->
+                        Optional.ofNullable(after.get(name)).ifPresent(index -> after.put(alias, index)));
         names.compute(database, (_, _) -> after.isEmpty() ? null : after);
     }
 
@@ -122,13 +134,18 @@ final class PartitionIndexes {
             index.close();
         });
         indexes = List.copyOf(defined);
-        covered = KeyRanges.withPrefixes(indexes.stream().flatMap(index -> index.prefixes.stream().map(prefix -> Databases.stored(index.database, prefix))).toList());
+        covered = KeyRanges.withPrefixes(indexes.stream()
+                .flatMap(index -> index.prefixes.stream().map(prefix -> Databases.stored(index.database, prefix)))
+                .toList());
         if (!Files.isDirectory(directory)) {
             return;
         }
         Set<Path> used = indexes.stream().map(index -> index.path).collect(Collectors.toSet());
         try (Stream<Path> all = Files.list(directory)) {
-            IOUtils.rm(used.isEmpty() ? new Path[] {directory} : all.filter(path -> !used.contains(path)).toArray(Path[]::new));
+            IOUtils.rm(
+                    used.isEmpty()
+                            ? new Path[] {directory}
+                            : all.filter(path -> !used.contains(path)).toArray(Path[]::new));
         } catch (IOException e) {
             LOG.warn("Failed to delete an unused search index in {}: {}", directory, e.toString());
         }

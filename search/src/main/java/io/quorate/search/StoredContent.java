@@ -8,9 +8,9 @@ import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.PageSource;
 import io.quorate.core.collection.PageUnavailable;
 import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.port.SearchEngine.Snapshot;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Keyspace;
-import io.quorate.core.port.SearchEngine.Snapshot;
 import io.quorate.redis.collection.StoredHash;
 import io.quorate.redis.search.Content;
 import java.util.LinkedHashMap;
@@ -27,7 +27,8 @@ record StoredContent(Content content, long expiresMillis) {
 
     /** Returns a number that differs between any two versions of a key, even those of different clusters. */
     static long versionOf(Record record) {
-        return ((record.revision().term() << 40) + record.revision().index()) * 1_000_003 ^ record.modifiedMillis() * 0x9E3779B97F4A7C15L;
+        return ((record.revision().term() << 40) + record.revision().index()) * 1_000_003
+                ^ record.modifiedMillis() * 0x9E3779B97F4A7C15L;
     }
 
     /**
@@ -35,7 +36,8 @@ record StoredContent(Content content, long expiresMillis) {
      *
      * @throws CommandException if it is too large, or a follower has applied only a part of a write to it
      */
-    static Optional<StoredContent> load(Snapshot snapshot, Record record, boolean isJson, long maxBytes) throws CommandException {
+    static Optional<StoredContent> load(Snapshot snapshot, Record record, boolean isJson, long maxBytes)
+            throws CommandException {
         Value value = record.value();
         if (record.expiredAt(snapshot.timeMillis()) || !Content.isOfType(value, isJson)) {
             return Optional.empty();
@@ -50,7 +52,8 @@ record StoredContent(Content content, long expiresMillis) {
             }
             ChunkedString text = new ChunkedString(stored);
             if (text.length() <= maxBytes) {
-                return Optional.of(new StoredContent(new Content.Json(text.read(0, text.length())), record.expiresMillis()));
+                return Optional.of(
+                        new StoredContent(new Content.Json(text.read(0, text.length())), record.expiresMillis()));
             }
         } catch (PageUnavailable | IndexOutOfBoundsException unreadable) {
             // A large write changes the pages first and the key last, which has it indexed again.
@@ -67,7 +70,9 @@ record StoredContent(Content content, long expiresMillis) {
                 expiresMillis = Math.min(expiresMillis, hash.expiresMillis(field));
             }
         }
-        return fields.isEmpty() ? Optional.empty() : Optional.of(new StoredContent(new Content.Hash(fields), expiresMillis));
+        return fields.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new StoredContent(new Content.Hash(fields), expiresMillis));
     }
 
     private static final class Pages implements PageSource {

@@ -8,6 +8,7 @@ import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.log.KeyRanges;
+import io.quorate.core.port.SearchEngine;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandEngine;
@@ -15,7 +16,6 @@ import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.PartitionView;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ReservedKeys;
-import io.quorate.core.port.SearchEngine;
 import io.quorate.redis.search.IndexCatalog;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -72,10 +72,17 @@ class LuceneSearchTest {
 
         @Override
         public PartitionView.Page list(Bytes prefix, Bytes from) {
-            List<Bytes> keys = records.tailMap(from).keySet().stream().takeWhile(key -> key.startsWith(prefix)).limit(300).toList();
+            List<Bytes> keys = records.tailMap(from).keySet().stream()
+                    .takeWhile(key -> key.startsWith(prefix))
+                    .limit(300)
+                    .toList();
             return new PartitionView.Page(
-                    keys.stream().filter(key -> !key(key).orElseThrow().expiredAt(timeMillis)).toList(),
-                    keys.isEmpty() ? Optional.empty() : Optional.of(keys.getLast().successor()));
+                    keys.stream()
+                            .filter(key -> !key(key).orElseThrow().expiredAt(timeMillis))
+                            .toList(),
+                    keys.isEmpty()
+                            ? Optional.empty()
+                            : Optional.of(keys.getLast().successor()));
         }
 
         @Override
@@ -99,7 +106,10 @@ class LuceneSearchTest {
     }
 
     private static LuceneSearch open(Path directory) {
-        return new LuceneSearch(directory, new LuceneSearch.Settings(1 << 20, 0), Thread.ofPlatform().daemon().factory());
+        return new LuceneSearch(
+                directory,
+                new LuceneSearch.Settings(1 << 20, 0),
+                Thread.ofPlatform().daemon().factory());
     }
 
     @AfterEach
@@ -113,13 +123,18 @@ class LuceneSearchTest {
 
     private void put(Bytes key, @Nullable Value value, long expiresMillis) {
         Bytes stored = Databases.stored(DATABASE, key);
-        records.compute(stored, (_, _) -> value == null ? null : Record.of(value, new Revision(1, ++lastIndex), nowMillis, expiresMillis));
+        records.compute(
+                stored,
+                (_, _) -> value == null
+                        ? null
+                        : Record.of(value, new Revision(1, ++lastIndex), nowMillis, expiresMillis));
         changed.add(stored);
     }
 
     private void define(String schema) {
         IndexCatalog catalog = IndexCatalog.empty();
-        catalog.definitions().put(Bytes.utf8("index"), command("FT.CREATE index ON JSON PREFIX 3 b: a: a:1 SCHEMA " + schema));
+        catalog.definitions()
+                .put(Bytes.utf8("index"), command("FT.CREATE index ON JSON PREFIX 3 b: a: a:1 SCHEMA " + schema));
         put(ReservedKeys.INDEXES, catalog.encode(), Record.NEVER);
     }
 
@@ -143,7 +158,8 @@ class LuceneSearchTest {
     }
 
     private SearchEngine.View update(Keys keys, boolean hasSpace) {
-        var changes = new SearchEngine.Changes(isIncomplete ? Set.of() : new LinkedHashSet<>(changed), isIncomplete, hasSpace);
+        var changes = new SearchEngine.Changes(
+                isIncomplete ? Set.of() : new LinkedHashSet<>(changed), isIncomplete, hasSpace);
         changed.clear();
         isIncomplete = false;
         return engine.update(PARTITION, keys, changes);
@@ -156,7 +172,9 @@ class LuceneSearchTest {
             if (engine.usage().building() + engine.usage().failed() == 0) {
                 return view;
             }
-            assertThat(query(view, snapshot(), "FT.SEARCH index *").filter(reply -> !(reply instanceof Reply.ErrorReply))).isEmpty();
+            assertThat(query(view, snapshot(), "FT.SEARCH index *")
+                            .filter(reply -> !(reply instanceof Reply.ErrorReply)))
+                    .isEmpty();
             view.close();
             write(20);
         }
@@ -172,11 +190,19 @@ class LuceneSearchTest {
     private void check(SearchEngine.View view, Keys keys) {
         String color = "c" + random.nextInt(COLORS);
         List<Map.Entry<Bytes, Record>> scanned = keys.records().entrySet().stream()
-                .filter(each -> view.covered().contains(each.getKey()) && !each.getValue().expiredAt(keys.timeMillis()))
-                .filter(each -> each.getValue().value().isDocument() && each.getValue().value().bytes().toString().contains(color))
+                .filter(each -> view.covered().contains(each.getKey())
+                        && !each.getValue().expiredAt(keys.timeMillis()))
+                .filter(each -> each.getValue().value().isDocument()
+                        && each.getValue().value().bytes().toString().contains(color))
                 .toList();
-        List<Reply> found = ((Reply.Array) query(view, keys, "FT.SEARCH index @color:{" + color + "} NOCONTENT LIMIT 0 9999").orElseThrow()).items();
-        assertThat(found.stream().skip(1).map(key -> Databases.stored(DATABASE, ((Reply.Bulk) key).bytes())).sorted())
+        List<Reply> found = ((Reply.Array)
+                        query(view, keys, "FT.SEARCH index @color:{" + color + "} NOCONTENT LIMIT 0 9999")
+                                .orElseThrow())
+                .items();
+        assertThat(found.stream()
+                        .skip(1)
+                        .map(key -> Databases.stored(DATABASE, ((Reply.Bulk) key).bytes()))
+                        .sorted())
                 .isNotEmpty()
                 .isEqualTo(scanned.stream().map(Map.Entry::getKey).toList());
         assertThat(view.expiresMillis()).isGreaterThan(keys.timeMillis());
@@ -210,7 +236,8 @@ class LuceneSearchTest {
         define("$.color AS color TAG");
         SearchEngine.View earlier = build();
         Keys earlierKeys = snapshot();
-        assertThat(earlier.covered().contains(Databases.stored(DATABASE, Bytes.utf8("c:2")))).isFalse();
+        assertThat(earlier.covered().contains(Databases.stored(DATABASE, Bytes.utf8("c:2"))))
+                .isFalse();
         for (int round = 1; round <= 60; round++) {
             write(random.nextInt(3) == 0 ? 0 : random.nextInt(200));
             nowMillis += random.nextInt(20);
@@ -241,7 +268,8 @@ class LuceneSearchTest {
         assertThat(((Reply.MapReply) query(build(), snapshot(), "FT.INFO index").orElseThrow()).items())
                 .contains(Map.entry(Reply.bulk("max_doc_id"), new Reply.Int(5)));
         nowMillis += 150;
-        assertThat(query(build(), snapshot(), "FT.SEARCH index * NOCONTENT")).contains(Reply.array(Reply.ONE, Reply.bulk("a:0")));
+        assertThat(query(build(), snapshot(), "FT.SEARCH index * NOCONTENT"))
+                .contains(Reply.array(Reply.ONE, Reply.bulk("a:0")));
     }
 
     @Test
@@ -250,7 +278,9 @@ class LuceneSearchTest {
         define("$.color AS color TAG");
         SearchEngine.View view = update(snapshot(), true);
         assertThat(view.work()).isEqualTo(SearchEngine.Work.LATER);
-        assertThat(query(view, snapshot(), "FT.SEARCH index *").orElseThrow()).asString().contains("TRYAGAIN", "has failed");
+        assertThat(query(view, snapshot(), "FT.SEARCH index *").orElseThrow())
+                .asString()
+                .contains("TRYAGAIN", "has failed");
         assertThat(engine.usage().failed()).isOne();
     }
 

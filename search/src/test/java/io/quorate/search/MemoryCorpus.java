@@ -44,7 +44,8 @@ public final class MemoryCorpus implements Corpus {
         try {
             writer = new IndexWriter(
                     new ByteBuffersDirectory(),
-                    layout.configure(new IndexWriterConfig(), Long.MAX_VALUE).setMergeScheduler(new SerialMergeScheduler()));
+                    layout.configure(new IndexWriterConfig(), Long.MAX_VALUE)
+                            .setMergeScheduler(new SerialMergeScheduler()));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

@@ -73,7 +73,8 @@ class GrowthIT {
         // A new replica builds its index before any search asks for it.
         await().atMost(LIMIT).until(() -> hasIndex(d) && !hasIndex(b));
         try (Jedis redis = b.redis()) {
-            assertThat(redis.sendCommand(SearchCommand.SEARCH, "index @color:{red} LIMIT 0 0".split(" "))).isEqualTo(List.of(1L));
+            assertThat(redis.sendCommand(SearchCommand.SEARCH, "index @color:{red} LIMIT 0 0".split(" ")))
+                    .isEqualTo(List.of(1L));
         }
         assertCounter(b);
     }
@@ -134,7 +135,11 @@ class GrowthIT {
     }
 
     private static boolean hasIndex(ServedNode node) {
-        return Stream.ofNullable(node.directory().resolve("worker/.quorate/search").toFile().list()).anyMatch(partitions -> partitions.length > 0);
+        return Stream.ofNullable(node.directory()
+                        .resolve("worker/.quorate/search")
+                        .toFile()
+                        .list())
+                .anyMatch(partitions -> partitions.length > 0);
     }
 
     private static String run(String... arguments) {

@@ -65,7 +65,8 @@ class SearchIT {
     }
 
     private void fill() throws IOException {
-        String script = "for i = 1, ARGV[1] do redis.call('HSET', 'item:' .. i, 'color', i % 3 == 0 and 'red' or 'blue', 'size', i) end";
+        String script =
+                "for i = 1, ARGV[1] do redis.call('HSET', 'item:' .. i, 'color', i % 3 == 0 and 'red' or 'blue', 'size', i) end";
         assertThat(redis.call("EVAL", script, "0", Integer.toString(MANY))).isEqualTo("$-1");
     }
 
@@ -131,12 +132,26 @@ class SearchIT {
     @Test
     void searchesMayFormATransactionOrFollowWritesInAPipeline() throws IOException {
         List<String> replies = redis.pipeline(Stream.of(
-                        "HSET item:1 color red", "FT.SEARCH items * NOCONTENT", "HSET item:2 color red", "FT.SEARCH items * LIMIT 0 0",
-                        "MULTI", "FT.SEARCH items * LIMIT 0 0", "FT.SEARCH none *", "EXEC",
-                        "MULTI", "DEL item:1", "FT.SEARCH items *", "EXEC", "EXISTS item:1")
+                        "HSET item:1 color red",
+                        "FT.SEARCH items * NOCONTENT",
+                        "HSET item:2 color red",
+                        "FT.SEARCH items * LIMIT 0 0",
+                        "MULTI",
+                        "FT.SEARCH items * LIMIT 0 0",
+                        "FT.SEARCH none *",
+                        "EXEC",
+                        "MULTI",
+                        "DEL item:1",
+                        "FT.SEARCH items *",
+                        "EXEC",
+                        "EXISTS item:1")
                 .map(line -> List.of(line.split(" ")))
                 .toList());
-        assertThat(replies).map(reply -> reply.replace("\r\n", " ").strip()).startsWith(":1", "*2 :1 $6 item:1", ":1", "*1 :2").contains("*2 *1 :2 -none: no such index").endsWith(":1");
+        assertThat(replies)
+                .map(reply -> reply.replace("\r\n", " ").strip())
+                .startsWith(":1", "*2 :1 $6 item:1", ":1", "*1 :2")
+                .contains("*2 *1 :2 -none: no such index")
+                .endsWith(":1");
         assertThat(replies.get(11)).contains("cannot run in a script, or in a transaction with other");
     }
 
@@ -147,7 +162,10 @@ class SearchIT {
         String page = call("FT.AGGREGATE items @color:{red} LOAD 1 @size WITHCURSOR COUNT 3000");
         call("DEL item:3");
         for (int pages = 1; pages <= 4; pages++) {
-            Pattern.compile("size, (\\d+)").matcher(page).results().forEach(size -> assertThat(sizes.add(size.group(1))).isTrue());
+            Pattern.compile("size, (\\d+)")
+                    .matcher(page)
+                    .results()
+                    .forEach(size -> assertThat(sizes.add(size.group(1))).isTrue());
             page = call("FT.CURSOR READ items " + page.substring(page.lastIndexOf(':') + 1, page.length() - 1));
         }
         assertThat(sizes).hasSize(MANY / 3);
@@ -161,7 +179,9 @@ class SearchIT {
         node.close();
         List<Path> files;
         try (Stream<Path> all = Files.walk(node.directory())) {
-            files = all.filter(path -> path.toString().contains("/.quorate/search/") && path.toString().endsWith(".cfs")).toList();
+            files = all.filter(path -> path.toString().contains("/.quorate/search/")
+                            && path.toString().endsWith(".cfs"))
+                    .toList();
         }
         assertThat(files).isNotEmpty();
         for (Path file : files) {
@@ -183,10 +203,24 @@ class SearchIT {
 
     @Test
     void usersFindAndCountOnlyTheirKeys() throws IOException {
-        Path file = Quorate.freshDirectory("users").resolve("redis.conf");
+        Path directory = Quorate.freshDirectory("users");
+        Path file = directory.resolve("redis.conf");
         int other = PortBlock.free();
-        Files.writeString(file, "dir %s\nport %d\nrequirepass long-enough-secret\nuser ada on >another-secret ~item:ada:* +@all\n".formatted(file.getParent(), other - 1_621));
-        try (ServedNode secured = new ServedNode(other, file.getParent(), List.of("redis-server", file.toString(), "--http-port", Integer.toString(other), "--sentinel-port", "off")).awaitReady();
+        Files.writeString(
+                file,
+                "dir %s\nport %d\nrequirepass long-enough-secret\nuser ada on >another-secret ~item:ada:* +@all\n"
+                        .formatted(directory, other - 1_621));
+        try (ServedNode secured = new ServedNode(
+                                other,
+                                directory,
+                                List.of(
+                                        "redis-server",
+                                        file.toString(),
+                                        "--http-port",
+                                        Integer.toString(other),
+                                        "--sentinel-port",
+                                        "off"))
+                        .awaitReady();
                 RedisConnection admin = connect(secured);
                 RedisConnection ada = connect(secured)) {
             admin.call("AUTH", "long-enough-secret");
@@ -196,10 +230,15 @@ class SearchIT {
             admin.call("HSET", "item:bob:1", "color", "blue");
             assertThat(ada.call("FT.SEARCH", "items", "*", "NOCONTENT")).isEqualTo("[:1, item:ada:1]");
             assertThat(ada.call("FT.TAGVALS", "items", "color")).isEqualTo("[red]");
-            assertThat(ada.call("FT.AGGREGATE items * GROUPBY 0 REDUCE COUNT 0 AS n".split(" "))).endsWith("[n, 1]]");
-            assertThat(List.of(ada.call("FT.INFO", "items"), ada.call("FT.DROPINDEX", "items"), ada.call("FT.CREATE all SCHEMA a TAG".split(" "))))
+            assertThat(ada.call("FT.AGGREGATE items * GROUPBY 0 REDUCE COUNT 0 AS n".split(" ")))
+                    .endsWith("[n, 1]]");
+            assertThat(List.of(
+                            ada.call("FT.INFO", "items"),
+                            ada.call("FT.DROPINDEX", "items"),
+                            ada.call("FT.CREATE all SCHEMA a TAG".split(" "))))
                     .allMatch(reply -> reply.startsWith("-NOPERM"));
-            assertThat(ada.call("FT.CREATE own PREFIX 1 item:ada: SCHEMA color TAG".split(" "))).isEqualTo("+OK");
+            assertThat(ada.call("FT.CREATE own PREFIX 1 item:ada: SCHEMA color TAG".split(" ")))
+                    .isEqualTo("+OK");
         }
     }
 }

@@ -60,7 +60,8 @@ public final class ReservedKeys {
         if (database > 0) {
             return key.equals(INDEXES);
         }
-        return endsWith(key, INDEXES) && Databases.prefix(Databases.of(key)).length() == key.length() - INDEXES.length();
+        return endsWith(key, INDEXES)
+                && Databases.prefix(Databases.of(key)).length() == key.length() - INDEXES.length();
     }
 
     private static boolean endsWith(Bytes key, Bytes suffix) {

@@ -16,12 +16,12 @@ import io.quorate.core.message.Message;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.pacing.Pressure;
 import io.quorate.core.port.Expiries;
+import io.quorate.core.port.SearchEngine;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.redis.BlockingCommand;
 import io.quorate.core.redis.CommandEngine;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisEnvironment;
-import io.quorate.core.port.SearchEngine;
 import io.quorate.core.replica.ReplicaRoles;
 import io.quorate.core.replica.Replicas;
 import io.quorate.core.replica.context.Effect;
@@ -134,7 +134,10 @@ public final class WorkerCore {
     /** The store that the worker has started with may define search indexes in the partition. */
     public void indexesFound(int partition, Now now) {
         context.at(now);
-        replicas.find(partition).map(ReplicaRoles::indexes).filter(indexes -> !indexes.isActive()).ifPresent(ReplicaIndexes::compareAll);
+        replicas.find(partition)
+                .map(ReplicaRoles::indexes)
+                .filter(indexes -> !indexes.isActive())
+                .ifPresent(ReplicaIndexes::compareAll);
     }
 
     public void attachClients(Withdrawals withdrawals) {

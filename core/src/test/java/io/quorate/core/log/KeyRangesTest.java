@@ -31,7 +31,8 @@ final class KeyRangesTest {
         for (Bytes one : KEYS) {
             for (Bytes other : KEYS) {
                 KeyRanges ranges = KeyRanges.withPrefixes(List.of(one, other));
-                assertThat(KEYS).allMatch(key -> ranges.contains(key) == (key.startsWith(one) || key.startsWith(other)));
+                assertThat(KEYS)
+                        .allMatch(key -> ranges.contains(key) == (key.startsWith(one) || key.startsWith(other)));
             }
         }
     }

@@ -97,7 +97,9 @@ record Call(Arguments arguments, Keyspace keyspace, Meter meter) {
     Reply measure(Node.Type type, String error, Query length) throws CommandException {
         Document document = document();
         Path path = path();
-        return !document.exists() && path.isLegacy() ? Reply.NULL : query(path, document.select(path), only(type, path, error, length));
+        return !document.exists() && path.isLegacy()
+                ? Reply.NULL
+                : query(path, document.select(path), only(type, path, error, length));
     }
 
     static String expected(String type) {

@@ -106,6 +106,9 @@ final class ScalarCommands {
     }
 
     static Reply length(Call call) throws CommandException {
-        return call.measure(Node.Type.STRING, Call.expected("string"), string -> new Reply.Int(string.string().length()));
+        return call.measure(
+                Node.Type.STRING,
+                Call.expected("string"),
+                string -> new Reply.Int(string.string().length()));
     }
 }

@@ -16,6 +16,8 @@ public sealed interface Content {
 
     /** Whether a stored value is a document, or a hash. */
     static boolean isOfType(Value stored, boolean isJson) {
-        return isJson ? StoredCollection.isDocument(stored) : stored.contentType().equals(CollectionType.HASH.contentType());
+        return isJson
+                ? StoredCollection.isDocument(stored)
+                : stored.contentType().equals(CollectionType.HASH.contentType());
     }
 }

@@ -46,15 +46,22 @@ public final class IndexCommands {
         return List.of(
                 writes("FT.CREATE", -5, "Creates an index.", IndexCommands::create),
                 writes("FT.ALTER", -6, "Adds fields to an index.", IndexCommands::alter),
-                writes("FT.DROPINDEX", -2, "Deletes an index.", IndexCommands::drop).with(SpaceUse.REMOVES),
-                writes("FT.DROP", -2, "Deletes an index and its keys.", IndexCommands::drop).with(SpaceUse.REMOVES),
+                writes("FT.DROPINDEX", -2, "Deletes an index.", IndexCommands::drop)
+                        .with(SpaceUse.REMOVES),
+                writes("FT.DROP", -2, "Deletes an index and its keys.", IndexCommands::drop)
+                        .with(SpaceUse.REMOVES),
                 writes("FT.ALIASADD", 3, "Gives an index a further name.", IndexCommands::alias),
                 writes("FT.ALIASUPDATE", 3, "Moves an alias to an index.", IndexCommands::alias),
-                writes("FT.ALIASDEL", 2, "Deletes an alias.", IndexCommands::deleteAlias).with(SpaceUse.REMOVES),
+                writes("FT.ALIASDEL", 2, "Deletes an alias.", IndexCommands::deleteAlias)
+                        .with(SpaceUse.REMOVES),
                 reads("FT._LIST", -1, "Lists the indexes.", IndexCommands::list),
                 reads("FT.INFO", 2, "Describes an index.", IndexCommands::refuse),
                 reads("FT.SEARCH", -3, "Finds the keys that match a query.", IndexCommands::refuse),
-                reads("FT.AGGREGATE", -3, "Groups, sorts and transforms the results of a query.", IndexCommands::refuse),
+                reads(
+                        "FT.AGGREGATE",
+                        -3,
+                        "Groups, sorts and transforms the results of a query.",
+                        IndexCommands::refuse),
                 reads("FT.TAGVALS", 3, "Lists the values of a tag field.", IndexCommands::refuse),
                 // A gateway marks the retry of a request only if it may write, and a repeated read would skip rows.
                 reads("FT.CURSOR", -4, "Reads or deletes a cursor of FT.AGGREGATE.", IndexCommands::refuse)
@@ -79,8 +86,9 @@ public final class IndexCommands {
         Optional<Value> stored = keyspace.stored(ReservedKeys.INDEXES);
         return stored.isEmpty()
                 ? IndexCatalog.empty()
-                : IndexCatalog.decode(stored.get()).orElseThrow(() -> CommandException.limit(
-                        "ERR the key " + ReservedKeys.INDEXES + " holds no definitions of indexes: flush the database"));
+                : IndexCatalog.decode(stored.get())
+                        .orElseThrow(() -> CommandException.limit("ERR the key " + ReservedKeys.INDEXES
+                                + " holds no definitions of indexes: flush the database"));
     }
 
     private static Reply save(IndexCatalog catalog, Keyspace keyspace) throws CommandException {
@@ -89,7 +97,8 @@ public final class IndexCommands {
         }
         Value encoded = catalog.encode();
         if (catalog.definitions().size() > MAX_INDEXES || encoded.bytes().length() > Limits.MAX_VALUE_BYTES) {
-            throw CommandException.limit("ERR a database has at most " + MAX_INDEXES + " indexes, whose definitions have at most " + Limits.MAX_VALUE_BYTES + " bytes together");
+            throw CommandException.limit("ERR a database has at most " + MAX_INDEXES
+                    + " indexes, whose definitions have at most " + Limits.MAX_VALUE_BYTES + " bytes together");
         }
         if (catalog.definitions().isEmpty()) {
             keyspace.delete(ReservedKeys.INDEXES);
@@ -111,9 +120,13 @@ public final class IndexCommands {
         return index;
     }
 
-    private static IndexDefinition find(IndexCatalog catalog, Bytes name, String unknown, Keyspace keyspace) throws CommandException {
+    private static IndexDefinition find(IndexCatalog catalog, Bytes name, String unknown, Keyspace keyspace)
+            throws CommandException {
         Bytes resolved = catalog.resolve(name).orElseThrow(() -> new CommandException(unknown));
-        return permitted(IndexDefinition.parse(Objects.requireNonNull(catalog.definitions().get(resolved))), keyspace);
+        return permitted(
+                IndexDefinition.parse(
+                        Objects.requireNonNull(catalog.definitions().get(resolved))),
+                keyspace);
     }
 
     private static Reply create(Arguments arguments, Keyspace keyspace) throws CommandException {
@@ -128,7 +141,8 @@ public final class IndexCommands {
 
     private static Reply alter(Arguments arguments, Keyspace keyspace) throws CommandException {
         IndexCatalog catalog = load(keyspace);
-        IndexDefinition index = find(catalog, arguments.at(1), IndexCatalog.UNKNOWN, keyspace).alter(arguments);
+        IndexDefinition index =
+                find(catalog, arguments.at(1), IndexCatalog.UNKNOWN, keyspace).alter(arguments);
         catalog.definitions().put(index.name(), index.toCommand());
         return save(catalog, keyspace);
     }
@@ -137,7 +151,8 @@ public final class IndexCommands {
         boolean isLegacy = arguments.keyword(0).equals("FT.DROP");
         String option = arguments.count() > 2 ? arguments.keyword(2) : "";
         if (arguments.count() > 3 || !(option.isEmpty() || option.equals(isLegacy ? "KEEPDOCS" : "DD"))) {
-            throw new CommandException("Unknown argument `" + Errors.abbreviate(arguments.argv().getLast()) + "`");
+            throw new CommandException(
+                    "Unknown argument `" + Errors.abbreviate(arguments.argv().getLast()) + "`");
         }
         IndexCatalog catalog = load(keyspace);
         IndexDefinition index = find(catalog, arguments.at(1), "Unknown Index name", keyspace);
@@ -151,13 +166,17 @@ public final class IndexCommands {
 
     private static void deleteKeys(IndexDefinition index, Keyspace keyspace) throws CommandException {
         if (index.filter().isPresent()) {
-            throw CommandException.limit("ERR DD is not supported for an index with a FILTER: find its keys with FT.SEARCH, and delete them");
+            throw CommandException.limit(
+                    "ERR DD is not supported for an index with a FILTER: find its keys with FT.SEARCH, and delete them");
         }
         for (Bytes prefix : index.prefixes()) {
-            for (Optional<Bytes> from = Optional.of(Bytes.EMPTY); from.isPresent() && keyspace.budget().charge(1); ) {
+            for (Optional<Bytes> from = Optional.of(Bytes.EMPTY);
+                    from.isPresent() && keyspace.budget().charge(1); ) {
                 PartitionView.Page page = keyspace.page(prefix, from.get(), ScanRequest.MAX_LIMIT);
                 for (Bytes key : page.keys()) {
-                    if (keyspace.stored(key).filter(value -> Content.isOfType(value, index.isJson())).isPresent()) {
+                    if (keyspace.stored(key)
+                            .filter(value -> Content.isOfType(value, index.isJson()))
+                            .isPresent()) {
                         keyspace.delete(key);
                         keyspace.notifyKeyspaceEvent(KeyspaceEvents.GENERIC, "del", key);
                     }
@@ -174,13 +193,15 @@ public final class IndexCommands {
         if (!catalog.definitions().containsKey(arguments.at(2))) {
             throw new CommandException(unknown);
         }
-        if (catalog.definitions().containsKey(alias) || (catalog.aliases().containsKey(alias) && arguments.keyword(0).equals("FT.ALIASADD"))) {
+        if (catalog.definitions().containsKey(alias)
+                || (catalog.aliases().containsKey(alias) && arguments.keyword(0).equals("FT.ALIASADD"))) {
             throw new CommandException("Alias already exists");
         }
         if (catalog.aliases().containsKey(alias)) {
             find(catalog, alias, unknown, keyspace);
         }
-        catalog.aliases().put(alias, find(catalog, arguments.at(2), unknown, keyspace).name());
+        catalog.aliases()
+                .put(alias, find(catalog, arguments.at(2), unknown, keyspace).name());
         return save(catalog, keyspace);
     }
 
@@ -204,9 +225,12 @@ public final class IndexCommands {
     }
 
     private static Reply refuse(Arguments arguments, Keyspace keyspace) throws CommandException {
-        if (load(keyspace).resolve(arguments.at(arguments.keyword(0).equals("FT.CURSOR") ? 2 : 1)).isEmpty()) {
+        if (load(keyspace)
+                .resolve(arguments.at(arguments.keyword(0).equals("FT.CURSOR") ? 2 : 1))
+                .isEmpty()) {
             throw IndexCatalog.missing(arguments);
         }
-        throw CommandException.limit("ERR " + arguments.keyword(0) + " cannot run in a script, or in a transaction with other kinds of commands");
+        throw CommandException.limit("ERR " + arguments.keyword(0)
+                + " cannot run in a script, or in a transaction with other kinds of commands");
     }
 }

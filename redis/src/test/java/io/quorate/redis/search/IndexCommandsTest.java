@@ -11,7 +11,8 @@ import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
 class IndexCommandsTest {
-    private static final String GOLDEN = "0102100946542e43524541544505696e646578024f4e044841534806505245464958013102613a084c414e475541474507656e676c6973680553434f5245013106534348454d4101740354414709534550415241544f52012c030b46542e414c49415341444405616c69617305696e6465781ecef4ba";
+    private static final String GOLDEN =
+            "0102100946542e43524541544505696e646578024f4e044841534806505245464958013102613a084c414e475541474507656e676c6973680553434f5245013106534348454d4101740354414709534550415241544f52012c030b46542e414c49415341444405616c69617305696e6465781ecef4ba";
 
     private final CommandFixture redis = new CommandFixture();
 
@@ -30,8 +31,10 @@ class IndexCommandsTest {
         for (int position = 0; position < golden.bytes().length(); position++) {
             byte[] damaged = golden.bytes().toArray();
             damaged[position] ^= 4;
-            assertThat(IndexCatalog.decode(Value.raw(Bytes.wrap(damaged), IndexCatalog.CONTENT_TYPE))).isEmpty();
-            assertThat(IndexCatalog.decode(Value.raw(golden.bytes().slice(0, position), IndexCatalog.CONTENT_TYPE))).isEmpty();
+            assertThat(IndexCatalog.decode(Value.raw(Bytes.wrap(damaged), IndexCatalog.CONTENT_TYPE)))
+                    .isEmpty();
+            assertThat(IndexCatalog.decode(Value.raw(golden.bytes().slice(0, position), IndexCatalog.CONTENT_TYPE)))
+                    .isEmpty();
         }
     }
 

@@ -2,11 +2,11 @@ package io.quorate.search.aggregate;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.CommandException;
+import io.quorate.redis.expression.Value;
 import io.quorate.redis.json.JsonPath;
 import io.quorate.redis.search.Content;
 import io.quorate.redis.search.FieldType;
 import io.quorate.redis.search.SchemaField;
-import io.quorate.redis.expression.Value;
 import io.quorate.search.index.Corpus;
 import io.quorate.search.index.Source;
 import io.quorate.search.text.Words;

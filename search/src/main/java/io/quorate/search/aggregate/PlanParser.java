@@ -3,8 +3,8 @@ package io.quorate.search.aggregate;
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
-import io.quorate.redis.search.OptionReader;
 import io.quorate.redis.expression.Expression;
+import io.quorate.redis.search.OptionReader;
 import java.util.ArrayList;
 import java.util.List;
 

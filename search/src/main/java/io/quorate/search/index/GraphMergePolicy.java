@@ -62,8 +62,7 @@ final class GraphMergePolicy extends LogDocMergePolicy {
         return null;
     }
 
-    private List<SegmentCommitInfo> large(List<SegmentCommitInfo> segments, MergeContext context)
-            throws IOException {
+    private List<SegmentCommitInfo> large(List<SegmentCommitInfo> segments, MergeContext context) throws IOException {
         int first = segments.size();
         long later = 0;
         for (int index = segments.size() - 1;

@@ -2,13 +2,13 @@ package io.quorate.search.index;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.CommandException;
+import io.quorate.redis.expression.Expression;
+import io.quorate.redis.expression.Value;
 import io.quorate.redis.search.Content;
 import io.quorate.redis.search.FieldType;
 import io.quorate.redis.search.IndexDefinition;
 import io.quorate.redis.search.OptionReader;
 import io.quorate.redis.search.SchemaField;
-import io.quorate.redis.expression.Expression;
-import io.quorate.redis.expression.Value;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

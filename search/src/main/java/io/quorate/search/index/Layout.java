@@ -82,7 +82,6 @@ public final class Layout {
     private final Optional<Source> languageSource;
     private final Optional<Source> scoreSource;
 
-    /** If the definition does not pass {@link #check}, every key fails with that error. */
     public Layout(IndexDefinition definition) throws CommandException {
         this.definition = definition;
         for (SchemaField field : definition.fields()) {
@@ -132,11 +131,14 @@ public final class Layout {
         for (Column column : columns.values()) {
             if (column.type() instanceof FieldType.Vector vector) {
                 formats.put(column.name(), new VectorFormat(vector));
-                connections = Math.max(connections, vector.algorithm() == FieldType.Vector.Algorithm.HNSW ? Math.max(2, vector.connections()) : 0);
+                connections = Math.max(
+                        connections,
+                        vector.algorithm() == FieldType.Vector.Algorithm.HNSW ? Math.max(2, vector.connections()) : 0);
             }
         }
         return config.setSimilarity(SIMILARITY)
-                .setMergePolicy(connections > 0 ? new GraphMergePolicy(connections, graphBytes) : new LogByteSizeMergePolicy())
+                .setMergePolicy(
+                        connections > 0 ? new GraphMergePolicy(connections, graphBytes) : new LogByteSizeMergePolicy())
                 .setCodec(new Lucene104Codec() {
                     @Override
                     public KnnVectorsFormat getKnnVectorsFormatForField(String field) {

@@ -23,7 +23,9 @@ public final class QueryOptions {
 
     Optional<List<Bytes>> fields = Optional.empty();
     Optional<Language> language = Optional.empty();
-    Scoring scoring = Scoring.BM25STD;
+    /** The default of the version that Quorate reports, by which clients know what to expect. */
+    Scoring scoring = Scoring.TFIDF;
+
     int slop = -1;
     boolean isInOrder;
     boolean isVerbatim;

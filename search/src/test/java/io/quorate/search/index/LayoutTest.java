@@ -1,7 +1,6 @@
 package io.quorate.search.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.CommandException;

@@ -189,7 +189,8 @@ final class CommandDispatcher {
         if (bytes <= RedisLimits.SMALL_BYTES && !KeyCalls.isLarge(arguments)) {
             return;
         }
-        boolean mayBeLarge = spec.hasKeys() || spec.family() == CommandFamily.SEARCH
+        boolean mayBeLarge = spec.hasKeys()
+                || spec.family() == CommandFamily.SEARCH
                 || (spec.family() == CommandFamily.PUBSUB && !spec.name().equals("PUBSUB"));
         if (!mayBeLarge || !gateway.acceptsLargeRequests()) {
             throw new CommandException(

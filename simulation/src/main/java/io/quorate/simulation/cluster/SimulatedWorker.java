@@ -225,8 +225,8 @@ public final class SimulatedWorker implements SimulatedLogWriter.Host {
             search = search.restart(time);
             core.attach(search);
             for (int partition : search.partitions()) {
- core.indexesFound(partition, now());
- }
+                core.indexesFound(partition, now());
+            }
         }
         connections = new SimulatedConnections(
                 core,

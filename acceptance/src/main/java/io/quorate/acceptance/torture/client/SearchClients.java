@@ -1,8 +1,8 @@
 package io.quorate.acceptance.torture.client;
 
 import io.quorate.acceptance.harness.RedisConnection;
-import io.quorate.acceptance.torture.client.SearchModel.Query;
 import io.quorate.acceptance.torture.client.SearchModel.KeyType;
+import io.quorate.acceptance.torture.client.SearchModel.Query;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.cluster.Violations;

@@ -3,8 +3,8 @@ package io.quorate.acceptance.torture.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.torture.client.SearchModel.Item;
-import io.quorate.acceptance.torture.client.SearchModel.Query;
 import io.quorate.acceptance.torture.client.SearchModel.KeyType;
+import io.quorate.acceptance.torture.client.SearchModel.Query;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -106,7 +106,8 @@ public final class Leader {
                         transactions.components(),
                         writers.components(),
                         readers.components(),
-                        List.<LeaderComponent>of(barrierQueue, sizes, readOnly, copies.snapshots, copies.changes, searches))
+                        List.<LeaderComponent>of(
+                                barrierQueue, sizes, readOnly, copies.snapshots, copies.changes, searches))
                 .flatMap(List::stream)
                 .toList();
         quorum.updateLearners(directive.learners());

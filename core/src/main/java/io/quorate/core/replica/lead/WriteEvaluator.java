@@ -180,7 +180,9 @@ final class WriteEvaluator {
     /** The libraries of functions may be deleted, and an import replaces them with a payload of FUNCTION DUMP. */
     private boolean damagesReservedKey(Command command) {
         boolean isFunctions = command.key().equals(ReservedKeys.FUNCTIONS);
-        return (isFunctions || ReservedKeys.holdsDeliveries(0, command.key()) || ReservedKeys.holdsIndexes(0, command.key()))
+        return (isFunctions
+                        || ReservedKeys.holdsDeliveries(0, command.key())
+                        || ReservedKeys.holdsIndexes(0, command.key()))
                 && switch (command) {
                     case Command.Get _, Command.OpenSession _, Command.Clear _ -> false;
                     case Command.Delete _ -> !isFunctions;

@@ -45,11 +45,12 @@ record Writers(
             Coordinator coordinator,
             Watches watches,
             CopyRequests copies,
- Searches searches) {
+            Searches searches) {
         NotificationSetting notifications = new NotificationSetting(leader);
         StagedWrites staged = new StagedWrites(leader, limits, watches);
         LongRequests longRequests = new LongRequests(leader, staged, limits);
-        var redis = new RedisAdmission(leader, runtime, limits, notifications, longRequests, copies, searches, coordinator);
+        var redis =
+                new RedisAdmission(leader, runtime, limits, notifications, longRequests, copies, searches, coordinator);
         return new Writers(
                 new WriteEvaluator(leader, limits, responder),
                 redis,

@@ -93,7 +93,8 @@ public final class CatalogCommands {
             case "PATTERN" -> spec -> pattern.matches(Bytes.utf8(lower(spec)));
             case "ACLCAT" -> spec -> categories(spec).contains(wanted);
             case "MODULE" ->
-                spec -> (spec.family() == CommandFamily.JSON && wanted.equalsIgnoreCase(JsonCommands.MODULE)) || (spec.family() == CommandFamily.SEARCH && wanted.equalsIgnoreCase(IndexCommands.MODULE));
+                spec -> (spec.family() == CommandFamily.JSON && wanted.equalsIgnoreCase(JsonCommands.MODULE))
+                        || (spec.family() == CommandFamily.SEARCH && wanted.equalsIgnoreCase(IndexCommands.MODULE));
             default -> throw Errors.syntax();
         };
     }

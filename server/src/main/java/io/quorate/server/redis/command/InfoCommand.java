@@ -357,8 +357,10 @@ final class InfoCommand {
     private void cluster(RedisSettings settings, ClusterMap map, WorkerStatus status) {
         section(
                 "Modules",
-                () -> ServerCommands.BUILT_IN.stream().map(module -> "module:name=%s,ver=%s,api=1,filters=0,usedby=[],using=[],options=[]\n"
-                        .formatted(module.getKey(), module.getValue())).collect(Collectors.joining()));
+                () -> ServerCommands.BUILT_IN.stream()
+                        .map(module -> "module:name=%s,ver=%s,api=1,filters=0,usedby=[],using=[],options=[]\n"
+                                .formatted(module.getKey(), module.getValue()))
+                        .collect(Collectors.joining()));
         section("Cluster", () -> "cluster_enabled:" + (settings.mode() == ServerMode.CLUSTER ? 1 : 0) + "\n");
         section("Quorate", () -> """
             partitions:%d

@@ -43,8 +43,14 @@ final class ServerCommands {
             Map.entry(JsonCommands.MODULE, JsonCommands.MODULE_VERSION),
             Map.entry(IndexCommands.MODULE, IndexCommands.MODULE_VERSION));
 
-    static final Reply MODULES = Reply.array(BUILT_IN, module -> Reply.map(
-            "name ver path args", Reply.bulk(module.getKey()), new Reply.Int(module.getValue()), Reply.bulk(""), Reply.array()));
+    static final Reply MODULES = Reply.array(
+            BUILT_IN,
+            module -> Reply.map(
+                    "name ver path args",
+                    Reply.bulk(module.getKey()),
+                    new Reply.Int(module.getValue()),
+                    Reply.bulk(""),
+                    Reply.array()));
 
     private ServerCommands() {}
 

@@ -84,7 +84,8 @@ abstract class BatchPart extends RedisBatchMerger.Part implements WorkerService.
         }
         window.sent(units);
         Call.Mode mode = first().mode;
-        boolean isAlone = mode.spansPartitions() || searches
+        boolean isAlone = mode.spansPartitions()
+                || searches
                 || !scripts.isEmpty()
                 || after.isPresent()
                 || bytes > RedisBatchMerger.MAX_PART_BYTES;

@@ -277,13 +277,34 @@ public final class WorkerMeters {
     }
 
     private void bindSearch() {
-        gauge("quorate.search.indexes", "Number of search indexes in this worker's replicas.", current -> current.indexes().indexes());
-        gauge("quorate.search.indexes.building", "Number of search indexes that are being built or repaired.", current -> current.indexes().building());
-        gauge("quorate.search.indexes.failed", "Number of search indexes that have failed, or lack the disk space to be built.", current -> current.indexes().failed());
-        gauge("quorate.search.documents", "Number of documents in this worker's search indexes.", current -> current.indexes().documents());
-        gauge("quorate.search.bytes", "Size of this worker's search indexes.", current -> current.indexes().sizeBytes());
-        gauge("quorate.search.pending.keys", "Number of changed keys that the indexes do not have yet. A search waits for them.", current -> current.indexLag().keys());
-        gauge("quorate.search.lag.seconds", "Age of the oldest change that the search indexes lack. Without searches, up to 5 s is normal.", current -> current.indexLag().nanos() / 1e9);
+        gauge(
+                "quorate.search.indexes",
+                "Number of search indexes in this worker's replicas.",
+                current -> current.indexes().indexes());
+        gauge(
+                "quorate.search.indexes.building",
+                "Number of search indexes that are being built or repaired.",
+                current -> current.indexes().building());
+        gauge(
+                "quorate.search.indexes.failed",
+                "Number of search indexes that have failed, or lack the disk space to be built.",
+                current -> current.indexes().failed());
+        gauge(
+                "quorate.search.documents",
+                "Number of documents in this worker's search indexes.",
+                current -> current.indexes().documents());
+        gauge(
+                "quorate.search.bytes",
+                "Size of this worker's search indexes.",
+                current -> current.indexes().sizeBytes());
+        gauge(
+                "quorate.search.pending.keys",
+                "Number of changed keys that the indexes do not have yet. A search waits for them.",
+                current -> current.indexLag().keys());
+        gauge(
+                "quorate.search.lag.seconds",
+                "Age of the oldest change that the search indexes lack. Without searches, up to 5 s is normal.",
+                current -> current.indexLag().nanos() / 1e9);
     }
 
     private void bindPubSub() {

@@ -53,8 +53,8 @@ public record WorkerStats(
         PubSubMetrics pubSub,
         StoreStats store,
         TransactionCounts.Totals transactions,
- LuceneSearch.Usage indexes,
- ReplicaIndexes.Lag indexLag) {
+        LuceneSearch.Usage indexes,
+        ReplicaIndexes.Lag indexLag) {
     /**
      * The statistics of the Redis server and of the commands that this worker's leaders run.
      *
@@ -102,7 +102,9 @@ public record WorkerStats(
             new Redis(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false, MigrationState.NONE),
             new PubSubMetrics(),
             StoreStats.NONE,
-            TransactionCounts.Totals.NONE, LuceneSearch.Usage.NONE, ReplicaIndexes.Lag.NONE);
+            TransactionCounts.Totals.NONE,
+            LuceneSearch.Usage.NONE,
+            ReplicaIndexes.Lag.NONE);
 
     /** Adds the statistics of the client servers and the store. */
     public WorkerStats with(
@@ -133,6 +135,8 @@ public record WorkerStats(
                 ofRedis,
                 ofPubSub,
                 ofStore,
-                transactions, indexes, indexLag);
+                transactions,
+                indexes,
+                indexLag);
     }
 }

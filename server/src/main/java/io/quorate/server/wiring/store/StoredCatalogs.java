@@ -19,9 +19,12 @@ final class StoredCatalogs {
         Optional<Bytes> from = Optional.of(Databases.COMMON_PREFIX);
         for (int step = 0; step < MAX_STEPS && from.isPresent(); step++) {
             RecordChunk chunk = store.scan(partition, Databases.COMMON_PREFIX, from.get(), 1);
-            int database = chunk.records().isEmpty() ? 0 : Databases.of(chunk.records().getFirst().key());
+            int database = chunk.records().isEmpty()
+                    ? 0
+                    : Databases.of(chunk.records().getFirst().key());
             Bytes catalog = Databases.stored(database, ReservedKeys.INDEXES);
-            if (database > 0 && !store.scan(partition, catalog, catalog, 1).records().isEmpty()) {
+            if (database > 0
+                    && !store.scan(partition, catalog, catalog, 1).records().isEmpty()) {
                 return true;
             }
             from = database > 0 ? Optional.of(Databases.end(database)) : chunk.next();

@@ -295,7 +295,9 @@ final class ResourceMonitor {
                 WorkerStats.NONE.redis(),
                 WorkerStats.NONE.pubSub(),
                 StoreStats.NONE,
-                loop.core().transactions(loop.now()), disk.search().usage(), loop.core().indexLag(loop.now()));
+                loop.core().transactions(loop.now()),
+                disk.search().usage(),
+                loop.core().indexLag(loop.now()));
     }
 
     /** Blocks until this worker leads no partitions, unless it is the only worker. Call off the event loop. */

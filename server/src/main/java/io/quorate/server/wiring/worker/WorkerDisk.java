@@ -74,7 +74,8 @@ public final class WorkerDisk {
             WorkerOptions options) {
         this.search = new LuceneSearch(
                 directory.internal("search"),
-                new LuceneSearch.Settings(HeapLimits.MAX_ARGUMENT_BYTES, options.settings().bytes(Setting.DISK_RESERVE)),
+                new LuceneSearch.Settings(
+                        HeapLimits.MAX_ARGUMENT_BYTES, options.settings().bytes(Setting.DISK_RESERVE)),
                 BackgroundThreads.named(identity.worker() + "-index"));
         this.directory = directory;
         this.identityFile = identityFile;

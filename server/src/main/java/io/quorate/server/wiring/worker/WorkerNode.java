@@ -314,7 +314,9 @@ public final class WorkerNode {
         batcher.attach(events.startTransfers(context, opened));
         backups = new WorkerBackups(loop, disk, store, options, opened);
         loop.start(batcher, store, backups, sender::sendNow);
-        store.findIndexes(loop.core().replicas().stream().map(replica -> replica.partition).toList());
+        store.findIndexes(loop.core().replicas().stream()
+                .map(replica -> replica.partition)
+                .toList());
         monitor.start(this::mapChanged, activity::tick);
         sender.start();
         redisAddress = ports.redis().map(port -> options.redisHost(host) + ":" + port);

@@ -45,7 +45,7 @@ public final class RedisAdmission {
             NotificationSetting notifications,
             LongRequests longRequests,
             CopyRequests copies,
- Searches searches,
+            Searches searches,
             Coordinator coordinator) {
         this.leader = leader;
         this.replica = leader.replica();
@@ -58,7 +58,7 @@ public final class RedisAdmission {
                 notifications,
                 longRequests,
                 copies,
- searches,
+                searches,
                 waiters,
                 new ExclusiveTurn(),
                 new CommandEvaluator(context.commands, runtime.keyspace()),
@@ -101,7 +101,8 @@ public final class RedisAdmission {
         int waiting = leader.lease().waiting()
                 + leader.commits().size()
                 + scheduler.waiting()
-                + shared.turn().waiting() + shared.searches().waitingWriters()
+                + shared.turn().waiting()
+                + shared.searches().waitingWriters()
                 + shared.limits().sizes.waiting();
         int reading =
                 replica.storeReads().loadsInFlight() + replica.storeReads().scansInFlight();
