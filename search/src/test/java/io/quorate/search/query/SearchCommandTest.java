@@ -155,7 +155,7 @@ class SearchCommandTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '#', commentCharacter = '^', quoteCharacter = '`', textBlock = """
-            fox            # NOCONTENT                         # [3, d, a, b]
+            fox            # NOCONTENT SCORER BM25STD          # [3, d, a, b]
             dog            # NOCONTENT                         # [2, b, a]
             ~lazy          # NOCONTENT LIMIT 1 2               # [4, b, c]
             *              # LIMIT 0 0                         # [4]
@@ -166,7 +166,7 @@ class SearchCommandTest {
             lazy           # RETURN 4 n AS m nothing           # [1, a, [m, 1]]
             @code:jumping  # SCORER DOCSCORE WITHSCORES RETURN 0 # [1, c, 1]
             "quick"        # SCORER DISMAX WITHSCORES RETURN 0 # [2, a, 5, b, 2]
-            jumped         # HIGHLIGHT RETURN 1 body LIMIT 0 1 # [2, d, [body, <b>jumping</b> foxes]]
+            jumped         # HIGHLIGHT RETURN 1 body LIMIT 0 1 # [2, a, [body, <b>jumps</b> over the lazy dog]]
             lazy           # SUMMARIZE LEN 3 SEPARATOR ~ RETURN 1 body # [1, a, [body, the lazy dog~]]
             *=>[KNN 2 @v $x AS d] # DIALECT 2 PARAMS 2 x AD SORTBY d DESC RETURN 1 d # [2, b, [d, 1], c, [d, 0]]
             @v:[VECTOR_RANGE 0 $x]=>{$YIELD_DISTANCE_AS: d} | lazy # DIALECT 2 PARAMS 2 x AD RETURN 1 d # [2, a, [], c, [d, 0]]
@@ -198,12 +198,13 @@ class SearchCommandTest {
     }
 
     @Test
-    void theDefaultScoreIsBm25() throws CommandException {
+    void scoresFollowTheirFormulas() throws CommandException {
         MemoryCorpus two = MemoryCorpus.of("SCORE_FIELD s SCHEMA t TEXT");
         two.hash("a", "t", "cat cat dog", "s", 0.5);
         two.hash("b", "t", "dog");
         double expected = 0.5 * Math.log(2) * 2 * 2.2 / (2 + 1.2 * (0.25 + 0.75 * 3 / 2));
-        assertThat(Double.parseDouble((String) search(two, "cat", "WITHSCORES").get(2)))
+        assertThat(Double.parseDouble((String) search(two, "cat", "WITHSCORES").get(2))).isEqualTo(0.5 * 2);
+        assertThat(Double.parseDouble((String) search(two, "cat", "WITHSCORES", "SCORER", "BM25STD").get(2)))
                 .isBetween(expected - 1e-6, expected + 1e-6);
     }
 
