@@ -34,8 +34,7 @@ enum Scoring {
     double rarity(long documentsWithWord, long documents) {
         return switch (this) {
             case BM25STD -> Math.log(1 + (documents - documentsWithWord + 0.5) / (documentsWithWord + 0.5));
-            case BM25, TFIDF, TFIDF_DOCNORM ->
-                Math.getExponent(1 + (documents + 1.0) / Math.max(1, documentsWithWord));
+            case BM25, TFIDF, TFIDF_DOCNORM -> Math.getExponent(1 + (documents + 1.0) / Math.max(1, documentsWithWord));
             case DISMAX, DOCSCORE -> 1;
         };
     }

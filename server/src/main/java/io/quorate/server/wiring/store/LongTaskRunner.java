@@ -13,6 +13,7 @@ import io.quorate.core.port.StoreView;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.RedisEnvironment;
+import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.replica.context.Effect;
 import io.quorate.core.replica.context.LongTask;
 import io.quorate.core.worker.WorkerCore;
@@ -131,6 +132,8 @@ public final class LongTaskRunner {
                 }
             };
             try {
+                // Only a replica that is read outside of a snapshot caches its records (ADR 123).
+                store.readCached(query.partition(), Space.KEYS, ReservedKeys.INDEXES);
                 query.task().run(run);
             } catch (CorruptionException corruption) {
                 onCorruption.accept(corruption);
