@@ -114,7 +114,7 @@ class DocumentTransferIT {
             }
             copyPartsOfTheIndexes(source, target, directory);
             copy.call("FLUSHALL");
-            String once = "mirror --once --prefix {redis: --state " + directory.resolve("once");
+            String once = "mirror --once --state " + directory.resolve("once");
             programs.run(quorate(source, once + " --to " + target.address("c1")));
             assertHasIndexes(source, target);
             call(source, "SELECT 1; DEL book:1");

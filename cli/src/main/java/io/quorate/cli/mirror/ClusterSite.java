@@ -119,7 +119,12 @@ public record ClusterSite(String id, AdminClient controllers, QuorateClient clie
     @Override
     public Optional<Revision> writeCollection(Copy copy, Iterable<Element> elements) throws RequestFailedException {
         Command.Put put = (Command.Put) command(copy);
-        return revisionOf(client.putCollection(put.key(), elements, put.condition(), put.lifetime()));
+        Optional<Revision> written =
+                revisionOf(client.putCollection(put.key(), elements, put.condition(), put.lifetime()));
+        // A large document is validated by a long request, whose response lacks the revision.
+        return written.equals(Optional.of(Revision.NONE))
+                ? read(List.of(put.key())).getFirst().map(Record::revision)
+                : written;
     }
 
     private static Optional<Revision> revisionOf(BulkResult result) throws RequestFailedException {
