@@ -8,6 +8,7 @@ import io.quorate.core.port.SearchEngine.Snapshot;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.PartitionView;
+import io.quorate.redis.search.FieldType;
 import io.quorate.redis.search.IndexDefinition;
 import io.quorate.search.index.Indexed;
 import io.quorate.search.index.Layout;
@@ -44,6 +45,11 @@ import org.slf4j.LoggerFactory;
 final class DerivedIndex {
     private static final Logger LOG = LoggerFactory.getLogger(DerivedIndex.class);
     private static final int REPAIR_KEYS = 1_000;
+
+    /** From this many changes on, documents without vectors are replaced unseen, which is cheaper than looking them up. */
+    private static final int BLIND_KEYS = 512;
+
+    private static final IndexedKeys.State OUTDATED = new IndexedKeys.State(0, 0, Long.MIN_VALUE);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(4);
 
     /** @param key the last one that could not be indexed */
@@ -95,6 +101,7 @@ final class DerivedIndex {
     final List<Bytes> prefixes = new ArrayList<>();
 
     private final LuceneSearch.Settings settings;
+    private final boolean hasVectors;
     private volatile @Nullable IndexFiles files;
     private volatile boolean isSuspect;
     private @Nullable DirectoryReader reader;
@@ -117,6 +124,7 @@ final class DerivedIndex {
         this.database = database;
         this.layout = new Layout(definition);
         this.path = path;
+        this.hasVectors = definition.fields().stream().anyMatch(field -> field.type() instanceof FieldType.Vector);
         this.settings = settings;
         for (Bytes prefix : new TreeSet<>(definition.prefixes())) {
             if (prefixes.isEmpty() || !prefix.startsWith(prefixes.getLast())) {
@@ -235,14 +243,15 @@ final class DerivedIndex {
         void run(SearchEngine.Changes changes, long deadlineNanos) throws IOException {
             boolean hasExpired = expiresMillis <= snapshot.timeMillis();
             if (hasExpired) {
-                indexed().visitExpired(snapshot.timeMillis(), this::equalize);
+                indexed().visitExpired(snapshot.timeMillis(), key -> equalize(key, false));
             }
             List<Bytes> storedPrefixes = prefixes.stream()
                     .map(prefix -> Databases.stored(database, prefix))
                     .toList();
+            boolean isBlind = changes.keys().size() >= BLIND_KEYS && !hasVectors;
             for (Bytes storedKey : changes.keys()) {
                 if (hasPrefix(storedKey, storedPrefixes)) {
-                    equalize(Databases.clientKey(database, storedKey));
+                    equalize(Databases.clientKey(database, storedKey), isBlind);
                 }
             }
             // An index that is new or small is complete after its first update, even on a slow machine.
@@ -287,7 +296,7 @@ final class DerivedIndex {
             for (Bytes key : next.isPresent() ? keys.headSet(next.get()) : keys) {
                 repairedKeys++;
                 if (!equalized.contains(Databases.stored(database, key))) {
-                    equalize(key);
+                    equalize(key, false);
                 }
             }
             return next.or(() -> prefixes.stream()
@@ -296,9 +305,10 @@ final class DerivedIndex {
         }
 
         /** A key that the reader lacks must be equalized only once, or it would be added twice. */
-        private void equalize(Bytes key) throws IOException {
+        private void equalize(Bytes key, boolean isBlind) throws IOException {
             Term term = new Term(Layout.KEY, new BytesRef(key.toArray()));
-            Optional<IndexedKeys.State> known = indexed().find(term.bytes());
+            Optional<IndexedKeys.State> known =
+                    isBlind ? Optional.of(OUTDATED) : indexed().find(term.bytes());
             Optional<Record> record =
                     Databases.canHold(database, key) ? snapshot.key(Databases.stored(database, key)) : Optional.empty();
             try {

@@ -239,7 +239,7 @@ class LuceneSearchTest {
         assertThat(earlier.covered().contains(Databases.stored(DATABASE, Bytes.utf8("c:2"))))
                 .isFalse();
         for (int round = 1; round <= 60; round++) {
-            write(random.nextInt(3) == 0 ? 0 : random.nextInt(200));
+            write(round % 5 == 0 ? KEYS / 2 : random.nextInt(3) * random.nextInt(100));
             nowMillis += random.nextInt(20);
             isIncomplete = round % 11 == 0;
             if (round == 30) {

@@ -21,7 +21,6 @@ import org.apache.lucene.codecs.KnnVectorsFormat;
 import org.apache.lucene.index.FieldInvertState;
 import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.index.LogByteSizeMergePolicy;
-import org.apache.lucene.index.LogMergePolicy;
 import org.apache.lucene.search.CollectionStatistics;
 import org.apache.lucene.search.TermStatistics;
 import org.apache.lucene.search.similarities.BM25Similarity;
@@ -60,8 +59,8 @@ public final class Layout {
     /** Norms are exact: the number of words in the upper bits, and the frequency of the most frequent one in these. */
     public static final int FREQUENCY_BITS = 12;
 
-    /** A selective query costs about as much in each segment, so half as many as by default are worth more merging. */
-    private static final int MERGE_FACTOR = 5;
+    /** A selective query costs about as much in each segment, so fewer than by default are worth more merging. */
+    private static final int MERGE_FACTOR = 7;
 
     private static final Similarity SIMILARITY = new Similarity() {
         @Override
@@ -139,10 +138,13 @@ public final class Layout {
                         vector.algorithm() == FieldType.Vector.Algorithm.HNSW ? Math.max(2, vector.connections()) : 0);
             }
         }
-        LogMergePolicy merges =
-                connections > 0 ? new GraphMergePolicy(connections, graphBytes) : new LogByteSizeMergePolicy();
-        merges.setMergeFactor(MERGE_FACTOR);
-        return config.setSimilarity(SIMILARITY).setMergePolicy(merges).setCodec(new IndexCodec(formats));
+        LogByteSizeMergePolicy bySize = new LogByteSizeMergePolicy();
+        bySize.setMergeFactor(MERGE_FACTOR);
+        // By default, the many small segments of updates would have one of up to 16 MB rewritten again and again.
+        bySize.setMinMergeMB(0);
+        return config.setSimilarity(SIMILARITY)
+                .setMergePolicy(connections > 0 ? new GraphMergePolicy(connections, graphBytes) : bySize)
+                .setCodec(new IndexCodec(formats));
     }
 
     /** Maps a key that has one of the prefixes. Text is not analyzed until the fields are added to an index. */
