@@ -205,8 +205,8 @@ class SearchCommandTest {
         double expected = 0.5 * Math.log(2) * 2 * 2.2 / (2 + 1.2 * (0.25 + 0.75 * 3 / 2));
         assertThat(Double.parseDouble((String) search(two, "cat", "WITHSCORES").get(2)))
                 .isEqualTo(0.5 * 2);
-        assertThat(Double.parseDouble((String)
-                        search(two, "cat", "WITHSCORES", "SCORER", "BM25STD").get(2)))
+        assertThat(Double.parseDouble(
+                        (String) search(two, "cat", "WITHSCORES SCORER BM25STD").get(2)))
                 .isBetween(expected - 1e-6, expected + 1e-6);
     }
 
