@@ -24,7 +24,6 @@ import io.quorate.core.replica.lead.pipeline.RequestView;
 import io.quorate.core.replica.lock.Claim;
 import io.quorate.core.replica.rules.Rule;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -122,7 +121,7 @@ public final class Searches implements LeaderComponent {
     private final Set<Search> running = new LinkedHashSet<>();
 
     /** The sessions of the searches that are retries. */
-    private final Set<Session> retries = new HashSet<>();
+    private final Set<Session> retries = new LinkedHashSet<>();
 
     /** The writes that wait for the running update. */
     private final List<Runnable> writers = new ArrayList<>();
