@@ -428,7 +428,8 @@ class WebPageIT {
             page.getByText("Sign in").click();
             signIn(page, "ann", SecuredCluster.PASSWORD);
             assertThat(page.getByText("You can read keys with prefix app/.")).isVisible();
-            assertThat(page.getByLabel("Views").getByRole(AriaRole.LINK)).hasText(new String[] {"Overview", "Data"});
+            assertThat(page.getByLabel("Views").getByRole(AriaRole.LINK))
+                    .hasText(new String[] {"Overview", "Data", "Search"});
             assertThat(PageBrowser.card(page, "Workers")).isHidden();
             PageBrowser.go(page, "Data");
             Locator keys = PageBrowser.card(page, "Keys");
