@@ -161,7 +161,7 @@ final class DerivedIndex {
         } catch (CorruptionException ofStore) {
             close();
             throw ofStore;
-        } catch (IOException | RuntimeException | InternalError cause) {
+        } catch (IOException | RuntimeException | VirtualMachineError cause) {
             if (failure.isEmpty()) {
                 LOG.warn("The search index in {} has failed, and will be repaired", path, cause);
             }

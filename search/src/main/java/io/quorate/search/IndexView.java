@@ -103,7 +103,7 @@ record IndexView(
             return Optional.of(refused.reply());
         } catch (CorruptionException ofStore) {
             throw ofStore;
-        } catch (IOException | RuntimeException | InternalError | StackOverflowError failure) {
+        } catch (IOException | RuntimeException | VirtualMachineError failure) {
             if (!allowance.isCancelled()) {
                 LOG.warn("{} failed on the search index in {}, which will be verified", name, index.path, failure);
                 index.suspect();
