@@ -19,7 +19,7 @@ const SEARCH_MILLIS = 125_000;
 /**
  * @typedef {{ name?: string, nameBase64?: string, keyType?: string, prefixes: string[], fields: { name: string, type: string }[],
  *   documents: number, sizeBytes: number, pendingKeys: number, building: boolean, progress: number, failures: number,
- *   lastError?: string, lastErrorKey?: string }} Index Without `keyType`, it has only its name.
+ *   lastFailure?: string, lastFailureKey?: string }} Index Without `keyType`, it has only its name.
  * @typedef {{ key?: string, keyBase64?: string, document?: any, fields?: Record<string, string>, fieldsBase64?: Record<string, string> }} Result
  * @typedef {{ keyPrefix: string, total: number, results: Result[] }} Found
  * @typedef {{ target: HTMLInputElement }} Input
@@ -68,7 +68,7 @@ function DatabaseChoice({ db }) {
 
 /** @param {{ index: Index, isChosen: boolean, href: string }} properties */
 function IndexRow({ index, isChosen, href }) {
-  const { name, nameBase64, keyType, prefixes, documents, sizeBytes, pendingKeys, building, progress, failures, lastError, lastErrorKey } = index;
+  const { name, nameBase64, keyType, prefixes, documents, sizeBytes, pendingKeys, building, progress, failures, lastFailure, lastFailureKey } = index;
   return html`<tr aria-current=${isChosen}>
     <th scope="row" class="mono">${name === undefined ? `base64:${nameBase64}` : html`<a href=${href}><${Text} text=${name} /></a>`}</th>
     ${keyType
@@ -79,7 +79,7 @@ function IndexRow({ index, isChosen, href }) {
         <td>
           ${building ? html`<progress value=${progress} aria-label="Build progress"></progress> ${Math.floor(100 * progress)} % built` : html`<span class="pill good">Ready</span>`}
           ${failures > 0 && html` <span class="pill warn">${counted(failures, "key")} not indexed</span>`}
-          ${lastError && html`<p class="hint"><${Text} text=${lastErrorKey ? `${lastErrorKey}: ${lastError}` : lastError} /></p>`}
+          ${lastFailure && html`<p class="hint"><${Text} text=${lastFailureKey ? `${lastFailureKey}: ${lastFailure}` : lastFailure} /></p>`}
         </td>`
       : html`<td class="muted" colspan="5">Your roles do not let you read all its keys. A search finds those that you may read.</td>`}
   </tr>`;

@@ -232,7 +232,7 @@ class DocumentsIT {
                 .contains(
                         "{'name':'books','keyType':'JSON','prefixes':['book:']",
                         "{'name':'year','identifier':'$.year','type':'NUMERIC'}")
-                .contains("'documents':3", "'building':false,'progress':1,'failures':1", "'lastErrorKey':'book:4'");
+                .contains("'documents':3", "'building':false,'progress':1,'failures':1", "'lastFailureKey':'book:4'");
         assertThat(http.send("c1", "GET", "/ui/api/indexes?db=9").text()).isEqualTo("{\"indexes\":[]}");
 
         assertThat(quorate("search", "books", "@year:[1960 1966]", "--sort", "year", "--db", "1")

@@ -30,8 +30,8 @@ public final class IndexInfo {
             boolean isIndexing,
             double fractionIndexed,
             long failures,
-            Optional<String> lastError,
-            Optional<Bytes> lastErrorKey,
+            Optional<String> lastFailure,
+            Optional<Bytes> lastFailureKey,
             long openCursors,
             long pendingKeys) {}
 
@@ -85,7 +85,9 @@ public final class IndexInfo {
                         new IndexInfo()
                                 .putAll("dialect_1 dialect_2 dialect_3 dialect_4", Reply.ZERO)
                                 .toMap())
-                .put("Index Errors", errors(statistics.failures(), statistics.lastError(), statistics.lastErrorKey()))
+                .put(
+                        "Index Errors",
+                        errors(statistics.failures(), statistics.lastFailure(), statistics.lastFailureKey()))
                 .put(
                         "field statistics",
                         Reply.array(

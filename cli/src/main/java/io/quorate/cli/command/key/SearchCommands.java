@@ -55,10 +55,10 @@ public final class SearchCommands {
                 list.path("indexes").forEach(index -> addRow(table, index));
                 out.print(table.toString(), list);
                 for (JsonNode index : list.path("indexes")) {
-                    if (index.has("lastError") && !out.isJson()) {
-                        String key = index.has("lastErrorKey") ? ", at " + text(index, "lastErrorKey") : "";
+                    if (index.has("lastFailure") && !out.isJson()) {
+                        String key = index.has("lastFailureKey") ? ", at " + text(index, "lastFailureKey") : "";
                         out.note("Last error of " + text(index, "name") + key + ": "
-                                + Printable.of(text(index, "lastError")));
+                                + Printable.of(text(index, "lastFailure")));
                     }
                 }
             }

@@ -72,11 +72,11 @@ final class SearchJson {
         number(json, "failures", member(errors, "indexing failures"));
         Reply error = member(errors, "last indexing error");
         if (!error.equals(ABSENT)) {
-            json.writeStringProperty("lastError", name(error));
+            json.writeStringProperty("lastFailure", name(error));
         }
         Reply key = member(errors, "last indexing error key");
         if (!key.equals(ABSENT)) {
-            ResponseJson.bytes(json, "lastErrorKey", bytes(key));
+            ResponseJson.bytes(json, "lastFailureKey", bytes(key));
         }
     }
 
