@@ -10,7 +10,9 @@ import java.lang.reflect.Proxy;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.channels.ClosedChannelException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +28,7 @@ import org.apache.ratis.thirdparty.io.netty.channel.Channel;
 import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
 import org.apache.ratis.thirdparty.io.netty.channel.nio.NioEventLoopGroup;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
+import org.apache.ratis.thirdparty.io.netty.util.concurrent.Future;
 
 /** Opens connections to the other controllers, over TLS if both sides have certificates. */
 final class GroupConnector {
@@ -60,11 +63,13 @@ final class GroupConnector {
                             ? MetadataLogLimits.PLAINTEXT_FALLBACK_MILLIS
                             : MetadataLogLimits.HANDSHAKE_MILLIS);
             NettyRpcProxy secure = connect(peer, handler);
-            if (handler.handshakeFuture().awaitUninterruptibly().isSuccess()) {
+            // The handler's own timeout does not start if a shutdown has closed the channel.
+            Future<Channel> handshake = handler.handshakeFuture();
+            if (handshake.awaitUninterruptibly(2L * MetadataLogLimits.HANDSHAKE_MILLIS) && handshake.isSuccess()) {
                 return secure;
             }
             secure.close();
-            tls.fallBackToPlaintext(id, handler.handshakeFuture().cause());
+            tls.fallBackToPlaintext(id, Objects.requireNonNullElseGet(handshake.cause(), ClosedChannelException::new));
         }
         plaintextPeers.add(peer.getId());
         return connect(peer);
@@ -75,12 +80,12 @@ final class GroupConnector {
         String address = new ControllerPeer(known.id(), resolve(peer.getId(), known.host()), known.port()).address();
         CompletableFuture<Channel> registered = new CompletableFuture<>();
         EventLoopGroup hooked = onRegistration(channel -> {
-            channel.config().setConnectTimeoutMillis(CONNECT_MILLIS);
-            channel.pipeline().addFirst(handlers);
+            // Ratis fails with an illegal state if the channel has an error before its constructor has returned.
+            channel.config().setConnectTimeoutMillis(CONNECT_MILLIS).setAutoRead(false);
             registered.complete(channel);
         });
         try {
-            return new NettyRpcProxy(
+            NettyRpcProxy proxy = new NettyRpcProxy(
                     RaftPeer.newBuilder(peer).setAddress(address).build(), properties, hooked) {
                 // Ratis would wait for the event loop while it holds a lock that the loop needs after an error. That
                 // stalls the connections to all controllers for 5 s. The closed channel fails the pending requests.
@@ -89,6 +94,8 @@ final class GroupConnector {
                     var _ = registered.join().close();
                 }
             };
+            registered.join().pipeline().addFirst(handlers).channel().config().setAutoRead(true);
+            return proxy;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("Interrupted while connecting to " + address);
