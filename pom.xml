@@ -43,7 +43,7 @@
          the cache on a processor that lacks its instructions. -->
     <quorate.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseCompactObjectHeaders -XX:+UnlockDiagnosticVMOptions -XX:AsyncDeflationInterval=5000 -XX:ArchiveRelocationMode=0 -XX:-AOTAdapterCaching -XX:-AOTStubCaching -Xlog:aot*=off -Xlog:cds*=off</quorate.jvm.flags>
     <!-- The timestamp of all files in jars and archives, for reproducible builds. -->
-    <project.build.outputTimestamp>2026-12-31T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-05T00:00:00Z</project.build.outputTimestamp>
     <!-- Most tests finish before the C2 compiler pays off. -->
     <quorate.test.flags>-XX:TieredStopAtLevel=1</quorate.test.flags>
     <!-- For tests that compute for long. With the default inlining, the compiler takes a third of their CPU time. -->
