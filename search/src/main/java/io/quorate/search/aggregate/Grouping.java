@@ -29,6 +29,10 @@ final class Grouping implements Stage {
         this.budget = budget;
     }
 
+    int size() {
+        return groups.size();
+    }
+
     @Override
     public boolean accept(Row row, Sink next) throws CommandException {
         expand(row, new Value[slots.length], 0);

@@ -7,6 +7,7 @@ import io.quorate.redis.expression.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +25,8 @@ final class Pipeline {
     /** The scope of the rows that leave the last stage. */
     private Scope scope;
 
-    /** The last stage that can change the number of rows, if it is a limit. */
-    private @Nullable Arrangement lastLimit;
+    /** The number of rows before a final limit; null if that is the number of rows in the reply. */
+    private @Nullable LongSupplier total;
 
     /** @param countsAll whether the input of a limit is read to its end, for an exact total */
     Pipeline(Scope documents, List<Step> steps, boolean countsAll, Budget budget) throws CommandException {
@@ -33,16 +34,13 @@ final class Pipeline {
         this.budget = budget;
         this.scope = documents;
         for (Step step : steps) {
-            Stage stage = switch (step) {
-                case Step.Apply apply -> projection(apply);
-                case Step.Filter filter -> selection(filter);
-                case Step.Group group -> grouping(group);
-                case Step.Arrange arrange -> arrangement(arrange);
-            };
-            stages.add(stage);
-            if (!(step instanceof Step.Apply)) {
-                lastLimit = stage instanceof Arrangement arrangement ? arrangement : null;
-            }
+            stages.add(
+                    switch (step) {
+                        case Step.Apply apply -> projection(apply);
+                        case Step.Filter filter -> selection(filter);
+                        case Step.Group group -> grouping(group);
+                        case Step.Arrange arrange -> arrangement(arrange);
+                    });
         }
     }
 
@@ -60,6 +58,7 @@ final class Pipeline {
 
     private Stage selection(Step.Filter step) throws CommandException {
         Scope.Formula formula = scope.bind(step.condition());
+        total = null;
         return (row, next) -> !formula.evaluate(row).isTrue() || next.accept(row);
     }
 
@@ -76,7 +75,9 @@ final class Pipeline {
             defineOnce(output, reducer.alias());
         }
         scope = output;
-        return new Grouping(slots, reducers, output, budget);
+        Grouping grouping = new Grouping(slots, reducers, output, budget);
+        total = grouping::size;
+        return grouping;
     }
 
     private static void defineOnce(Scope output, Bytes name) throws CommandException {
@@ -91,7 +92,9 @@ final class Pipeline {
         for (int index = 0; index < slots.length; index++) {
             slots[index] = scope.slot(step.keys().get(index).property(), "Property `%s` not loaded nor in schema");
         }
-        return new Arrangement(step, slots, budget);
+        Arrangement arrangement = new Arrangement(step, slots, budget);
+        total = total == null ? arrangement::seen : total;
+        return arrangement;
     }
 
     /** Processes the row of a document, and returns whether more are needed. */
@@ -117,6 +120,6 @@ final class Pipeline {
             int next = stage + 1;
             stages.get(stage).finish(row -> push(row, next));
         }
-        return new Aggregation(rows, lastLimit == null ? rows.size() : lastLimit.seen(), cursor, memoryBytes);
+        return new Aggregation(rows, total == null ? rows.size() : total.getAsLong(), cursor, memoryBytes);
     }
 }

@@ -56,6 +56,7 @@ class AggregateCommandTest {
             * LOAD 1 __key LIMIT 1 1 => [2 {__key=b}]
             * LOAD 1 __key LIMIT 1 1 WITHCOUNT => [4 {__key=b}]
             * LIMIT 0 0 => [4]
+            * GROUPBY 1 @color APPLY 1 AS n LIMIT 0 1 => [3 {color=red n=1}]
             * GROUPBY 1 @color REDUCE COUNT 0 AS n => [3 {color=red n=2} {color=yellow n=1} {color=nil n=1}]
             * GROUPBY 1 @color REDUCE COUNT 0 AS n FILTER @n<2 GROUPBY 0 REDUCE SUM 1 @n AS n => [1 {n=2}]
             * SORTBY 2 @price DESC MAX 2 GROUPBY 0 REDUCE AVG 1 price AS mean => [1 {mean=9}]
