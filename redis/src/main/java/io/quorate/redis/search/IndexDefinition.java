@@ -89,19 +89,20 @@ public record IndexDefinition(
             }
         }
         prefixes = prefixes.isEmpty() ? List.of(Bytes.EMPTY) : List.copyOf(prefixes);
-        return new IndexDefinition(
-                        create.at(1),
-                        isJson,
-                        prefixes,
-                        filter,
-                        language,
-                        languageField,
-                        score,
-                        scoreField,
-                        stopWords,
-                        Collections.unmodifiableSet(hints),
-                        List.of())
-                .withFields(options);
+        IndexDefinition definition = new IndexDefinition(
+                create.at(1),
+                isJson,
+                prefixes,
+                filter,
+                language,
+                languageField,
+                score,
+                scoreField,
+                stopWords,
+                Collections.unmodifiableSet(hints),
+                readFields(options, isJson));
+        definition.check();
+        return definition;
     }
 
     private static boolean readIsJson(OptionReader options) throws CommandException {
@@ -142,14 +143,20 @@ public record IndexDefinition(
         if (!options.accept("ADD")) {
             throw new CommandException("Unknown action passed to ALTER SCHEMA");
         }
-        return withFields(options);
+        List<Bytes> command = new ArrayList<>(toCommand().argv());
+        command.addAll(alter.from(4));
+        IndexDefinition altered = parse(new Arguments(command));
+        if (altered.fields.size() == fields.size() || !altered.fields.containsAll(fields)) {
+            throw new CommandException("Invalid field name `" + Errors.abbreviate(alter.at(4)) + "`");
+        }
+        return altered;
     }
 
-    private IndexDefinition withFields(OptionReader options) throws CommandException {
+    private static List<SchemaField> readFields(OptionReader options, boolean isJson) throws CommandException {
         if (!options.hasNext()) {
             throw new CommandException("Fields arguments are missing");
         }
-        List<SchemaField> all = new ArrayList<>(fields);
+        List<SchemaField> all = new ArrayList<>();
         while (options.hasNext()) {
             SchemaField added = SchemaField.read(options, isJson);
             if (all.stream().anyMatch(field -> field.name().equals(added.name()))) {
@@ -160,20 +167,7 @@ public record IndexDefinition(
             }
             all.add(added);
         }
-        IndexDefinition extended = new IndexDefinition(
-                name,
-                isJson,
-                prefixes,
-                filter,
-                language,
-                languageField,
-                score,
-                scoreField,
-                stopWords,
-                hints,
-                List.copyOf(all));
-        extended.check();
-        return extended;
+        return List.copyOf(all);
     }
 
     private void check() throws CommandException {

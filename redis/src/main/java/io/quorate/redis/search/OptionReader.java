@@ -26,11 +26,17 @@ public final class OptionReader {
 
     /** Consumes the next argument if it is this upper-case keyword, in any case. */
     public boolean accept(String keyword) {
-        boolean isNext = hasNext()
-                && arguments.get(position).length() == keyword.length()
-                && Arguments.keyword(arguments.get(position)).equals(keyword);
+        boolean isNext = isAhead(0, keyword);
         position += isNext ? 1 : 0;
         return isNext;
+    }
+
+    /** Whether the argument that is this far after the next one is an upper-case keyword, in any case. */
+    boolean isAhead(int distance, String keyword) {
+        int at = position + distance;
+        return at < arguments.size()
+                && arguments.get(at).length() == keyword.length()
+                && Arguments.keyword(arguments.get(at)).equals(keyword);
     }
 
     /** Consumes the next argument if it is the name of one of the constants. */

@@ -38,6 +38,8 @@ public record SchemaField(Bytes identifier, Bytes name, FieldType type, Set<Flag
     private static final List<Flag> TEXT_FLAGS = List.of(Flag.NOSTEM, Flag.WITHSUFFIXTRIE, Flag.INDEXEMPTY);
     private static final List<Flag> TAG_FLAGS = List.of(Flag.CASESENSITIVE, Flag.WITHSUFFIXTRIE, Flag.INDEXEMPTY);
 
+    private static final List<String> AFTER_IDENTIFIER = List.of("AS", "TEXT", "TAG", "NUMERIC", "GEO", "VECTOR");
+
     private static final double MAX_WEIGHT = 1e9;
 
     public boolean has(Flag flag) {
@@ -52,21 +54,22 @@ public record SchemaField(Bytes identifier, Bytes name, FieldType type, Set<Flag
                 type instanceof FieldType.Text ? TEXT_FLAGS : type instanceof FieldType.Tag ? TAG_FLAGS : List.of();
         Set<Flag> flags = EnumSet.noneOf(Flag.class);
         while (options.hasNext()) {
-            if (type instanceof FieldType.Text && options.accept("PHONETIC")) {
+            // A field may be called "weight". No option has a value that could follow the name of a field.
+            boolean mayHaveValue = AFTER_IDENTIFIER.stream().noneMatch(keyword -> options.isAhead(1, keyword));
+            if (mayHaveValue && type instanceof FieldType.Text && options.accept("PHONETIC")) {
                 throw OptionReader.unsupported("PHONETIC");
-            } else if (type instanceof FieldType.Text && options.accept("WEIGHT")) {
+            } else if (mayHaveValue && type instanceof FieldType.Text && options.accept("WEIGHT")) {
                 type = new FieldType.Text(weight(options));
-            } else if (type instanceof FieldType.Tag && options.accept("SEPARATOR")) {
+            } else if (mayHaveValue && type instanceof FieldType.Tag && options.accept("SEPARATOR")) {
                 type = new FieldType.Tag(separator(options));
+            } else if (flags.contains(Flag.SORTABLE) && options.accept("UNF")) {
+                flags.add(Flag.UNF);
             } else {
                 Optional<Flag> flag = options.accept(ownFlags).or(() -> options.accept(COMMON_FLAGS));
                 if (flag.isEmpty()) {
                     break;
                 }
                 flags.add(flag.get());
-                if (flag.get() == Flag.SORTABLE && options.accept("UNF")) {
-                    flags.add(Flag.UNF);
-                }
             }
         }
         if (flags.contains(Flag.SORTABLE)
@@ -77,8 +80,8 @@ public record SchemaField(Bytes identifier, Bytes name, FieldType type, Set<Flag
             throw new CommandException("'Field `" + Errors.abbreviate(name)
                     + "` cannot be defined with both `NOINDEX` and `INDEXMISSING`");
         }
-        if (isJson && !JsonPath.parse(identifier).isDefinite() && type instanceof FieldType.Vector) {
-            throw OptionReader.unsupported("a VECTOR field whose path can select several vectors");
+        if (isJson) {
+            JsonPath.parse(identifier);
         }
         return new SchemaField(identifier, name, type, Collections.unmodifiableSet(flags));
     }

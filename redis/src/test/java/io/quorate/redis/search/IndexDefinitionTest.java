@@ -70,6 +70,19 @@ class IndexDefinitionTest {
                 .isEqualTo(IndexDefinition.parse(command("FT.CREATE idx SCHEMA a TEXT b TAG")));
         assertThatThrownBy(() -> first.alter(command("FT.ALTER idx SCHEMA ADD a TAG")))
                 .hasMessage("Duplicate field in schema - a");
+        assertThatThrownBy(() -> first.alter(command("FT.ALTER idx SCHEMA ADD sortable TAG")))
+                .isInstanceOf(CommandException.class);
+        assertThatThrownBy(() -> first.alter(command("FT.ALTER idx SCHEMA ADD NOSTEM b TAG")))
+                .isInstanceOf(CommandException.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a TEXT, weight NUMERIC", "a TEXT SORTABLE, phonetic AS p TEXT", "a TAG, separator tag"})
+    void aFieldMayHaveTheNameOfAnOptionWithAValue(String first, String second) throws CommandException {
+        IndexDefinition altered = IndexDefinition.parse(command("FT.CREATE idx SCHEMA " + first))
+                .alter(command("FT.ALTER idx SCHEMA ADD " + second));
+        assertThat(altered.fields()).hasSize(2);
+        assertThat(IndexDefinition.parse(altered.toCommand())).isEqualTo(altered);
     }
 
     @ParameterizedTest
@@ -79,6 +92,7 @@ class IndexDefinitionTest {
             ON LIST SCHEMA a TEXT                        | Invalid rule type
             SCORE 2 SCHEMA a TEXT                        | Invalid score
             SCHEMA a WORD                                | Invalid field type for field `a`
+            SCHEMA a TEXT SORTABLE NOSTEM unf TAG        | Field `TAG` does not have a type
             SCHEMA a TAG SEPARATOR ab                    | Tag separator must be a single character
             SCHEMA v VECTOR FLAT 4 DIM 2 TYPE FLOAT32    | without specifying DISTANCE_METRIC
             SCHEMA v VECTOR FLAT 2 DIM 32769             | Value is outside acceptable bounds

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A field of the schema, and where the index keeps it.
  *
- * @param name the Lucene field with its tags, numbers, points or vector, and its term in {@link Layout#MISSING} and {@link
+ * @param name the Lucene field with its tags, numbers, points or vectors, and its term in {@link Layout#MISSING} and {@link
  *     Layout#EMPTY}
  * @param sortName the Lucene field with the sort key of a {@code SORTABLE} field that is not numeric
  * @param textNumber its number among the {@code TEXT} fields
@@ -40,6 +40,7 @@ public record Column(SchemaField field, Source source, String name, String sortN
         List<JsonPath.Value> selected = source.select(document);
         List<Bytes> values = new ArrayList<>();
         for (JsonPath.Value value : selected) {
+            int before = values.size();
             for (JsonPath.Value element : value.isArray() ? value.children() : List.of(value)) {
                 if (fits(element, value.isArray())) {
                     values.add(element.text());
@@ -47,7 +48,9 @@ public record Column(SchemaField field, Source source, String name, String sortN
                     throw invalid("Invalid JSON type");
                 }
             }
-            if (value.isArray() && values.isEmpty() && type() instanceof FieldType.Vector) {
+            if (value.isArray()
+                    && type() instanceof FieldType.Vector vector
+                    && values.size() - before != vector.dimensions()) {
                 throw invalid("Invalid vector length");
             }
         }

@@ -8,6 +8,9 @@ import io.quorate.redis.search.Language;
 import io.quorate.redis.search.OptionReader;
 import io.quorate.redis.search.SchemaField;
 import io.quorate.search.text.Words;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.lucene.document.BinaryDocValuesField;
@@ -174,6 +177,20 @@ final class DocumentBuilder {
     }
 
     private void addVector(Column column, FieldType.Vector type, List<Bytes> values) throws CommandException {
+        if (!column.source().isMultiple()) {
+            fields.add(new KnnFloatVectorField(column.name(), vector(column, type, values), Vectors.similarity(type)));
+            return;
+        }
+        // A vector field of Lucene has one value, so several are doc values, and in no graph.
+        ByteBuffer all = ByteBuffer.allocate(values.size() * Float.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        FloatBuffer floats = all.asFloatBuffer();
+        for (int from = 0; from < values.size(); from += type.dimensions()) {
+            floats.put(vector(column, type, values.subList(from, from + type.dimensions())));
+        }
+        fields.add(new BinaryDocValuesField(column.name(), new BytesRef(all.array())));
+    }
+
+    private static float[] vector(Column column, FieldType.Vector type, List<Bytes> values) throws CommandException {
         float[] vector =
                 column.source().isPath() ? Vectors.ofNumbers(type, values) : Vectors.ofBlob(type, values.getFirst());
         if (vector.length != type.dimensions()) {
@@ -182,6 +199,6 @@ final class DocumentBuilder {
         if (!Vectors.prepare(type, vector)) {
             throw column.invalid("Infinite or undefined vector");
         }
-        fields.add(new KnnFloatVectorField(column.name(), vector, Vectors.similarity(type)));
+        return vector;
     }
 }

@@ -131,7 +131,8 @@ public final class Layout {
         Map<String, KnnVectorsFormat> formats = new HashMap<>();
         int connections = 0;
         for (Column column : columns.values()) {
-            if (column.type() instanceof FieldType.Vector vector) {
+            if (column.type() instanceof FieldType.Vector vector
+                    && !column.source().isMultiple()) {
                 formats.put(column.name(), new VectorFormat(vector));
                 connections = Math.max(
                         connections,

@@ -31,6 +31,11 @@ public final class Source {
         return path != null;
     }
 
+    /** Whether this is a path that can select several values. */
+    public boolean isMultiple() {
+        return path != null && !path.isDefinite();
+    }
+
     public List<JsonPath.Value> select(Content.Json document) throws CommandException {
         return path == null ? List.of() : path.select(document.text());
     }

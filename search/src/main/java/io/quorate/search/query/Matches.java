@@ -91,7 +91,8 @@ public final class Matches {
         if (layout.column(name).isPresent()) {
             throw new CommandException("Property `" + Errors.abbreviate(name) + "` already exists in schema");
         }
-        if (distances.put(name, perDocument(segment -> VectorSearch.distances(segment, target, radius))) != null) {
+        if (distances.put(name, perDocument(segment -> VectorSearch.distances(segment, target, radius, limits)))
+                != null) {
             throw new CommandException("Property `" + Errors.abbreviate(name) + "` specified more than once");
         }
     }

@@ -161,18 +161,7 @@ final class QueryParser {
                 tokens.expect(Kind.CLOSE);
                 yield inner;
             }
-            case OR,
-                    ARROW,
-                    COLON,
-                    SEMICOLON,
-                    COMPARISON,
-                    STAR,
-                    CLOSE,
-                    OPEN_BRACE,
-                    CLOSE_BRACE,
-                    OPEN_BRACKET,
-                    CLOSE_BRACKET,
-                    END -> throw token.error("Syntax error");
+            default -> throw token.error("Syntax error");
         };
     }
 

@@ -6,9 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.stream.Stream;
-import org.apache.lucene.index.FloatVectorValues;
 import org.apache.lucene.index.IndexReader;
-import org.apache.lucene.index.KnnVectorValues;
 import org.apache.lucene.index.LeafReader;
 import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.ReaderUtil;
@@ -50,32 +48,27 @@ final class VectorSearch {
     /** Matches exactly the vectors within the radius. It compares each one that the rest of the query matches. */
     static Query within(Clause.VectorRange range, Limits limits) {
         return new SegmentQuery(limits, (segment, _) -> {
-            FloatVectorValues vectors =
-                    segment.reader().getFloatVectorValues(range.target().column.name());
-            if (vectors == null) {
-                return null;
-            }
-            KnnVectorValues.DocIndexIterator docs = vectors.iterator();
-            return new SegmentQuery.Hits(
-                    docs,
-                    _ -> range.target().distanceTo(vectors.vectorValue(docs.index())) <= (float) range.radius(),
-                    _ -> 0);
+            Distances distances = Distances.open(segment.reader(), range.target(), limits);
+            return distances == null
+                    ? null
+                    : new SegmentQuery.Hits(
+                            distances.docs(), _ -> distances.current() <= (float) range.radius(), _ -> 0);
         });
     }
 
     /** Reads the distance of each document that has a vector within the radius. */
-    static PerDocument.Reader<Double> distances(LeafReader segment, Clause.Target target, double radius)
+    static PerDocument.Reader<Double> distances(LeafReader segment, Clause.Target target, double radius, Limits limits)
             throws IOException {
-        FloatVectorValues vectors = segment.getFloatVectorValues(target.column.name());
-        if (vectors == null) {
+        Distances distances = Distances.open(segment, target, limits);
+        if (distances == null) {
             return _ -> null;
         }
-        KnnVectorValues.DocIndexIterator docs = vectors.iterator();
+        DocIdSetIterator docs = distances.docs();
         return doc -> {
             if ((docs.docID() < doc ? docs.advance(doc) : docs.docID()) != doc) {
                 return null;
             }
-            float distance = target.distanceTo(vectors.vectorValue(docs.index()));
+            float distance = distances.current();
             return distance <= (float) radius ? Double.valueOf(distance) : null;
         };
     }
@@ -124,20 +117,21 @@ final class VectorSearch {
 
     /** @param accepted null for all documents */
     private void search(LeafReaderContext segment, @Nullable Bits accepted, int acceptedCount) throws IOException {
-        FloatVectorValues vectors = segment.reader().getFloatVectorValues(target.column.name());
-        if (vectors == null || acceptedCount == 0) {
+        Distances distances = Distances.open(segment.reader(), target, limits);
+        if (distances == null || acceptedCount == 0) {
             return;
         }
         int candidates = Math.max(nearest.count(), nearest.candidates());
         int[] found = target.type.algorithm() == FieldType.Vector.Algorithm.HNSW
+                        && !target.column.source().isMultiple()
                         && acceptedCount > (long) VISITS_PER_CANDIDATE * candidates
                 ? searchGraph(segment.reader(), accepted, acceptedCount, candidates)
                 : null;
-        KnnVectorValues.DocIndexIterator docs = vectors.iterator();
+        DocIdSetIterator docs = distances.docs();
         if (found != null) {
             for (int doc : found) {
                 docs.advance(doc);
-                offer(segment.docBase + doc, vectors.vectorValue(docs.index()));
+                offer(segment.docBase + doc, distances.current());
             }
             return;
         }
@@ -146,7 +140,7 @@ final class VectorSearch {
                 : docs;
         for (int doc = chosen.nextDoc(); doc != DocIdSetIterator.NO_MORE_DOCS; doc = chosen.nextDoc()) {
             if (accepted == null || accepted.get(doc)) {
-                offer(segment.docBase + doc, vectors.vectorValue(docs.index()));
+                offer(segment.docBase + doc, distances.current());
             }
         }
     }
@@ -168,9 +162,8 @@ final class VectorSearch {
                 .toArray();
     }
 
-    private void offer(int doc, float[] vector) throws IOException {
+    private void offer(int doc, float distance) throws IOException {
         limits.step();
-        float distance = target.distanceTo(vector);
         if (best.size() == nearest.count() && distance < best.element().distance) {
             best.remove();
         }

@@ -293,6 +293,23 @@ class SearchCommandTest {
         assertThat(search(documents, "*", "RETURN 1 g DIALECT 3")).hasToString("[1, a, [g, [true,\"x,y\"]]]");
     }
 
+    @ParameterizedTest
+    @CsvSource({"FLAT", "HNSW"})
+    void theNearestOfSeveralVectorsCounts(String algorithm) throws CommandException {
+        MemoryCorpus documents = MemoryCorpus.of("ON JSON SCHEMA $.n AS n NUMERIC $.v[*] AS v VECTOR " + algorithm
+                + " 6 TYPE INT8 DIM 2 DISTANCE_METRIC L2");
+        documents.json("a", "{\"n\":1,\"v\":[[0,0],null,[65,67],[65,68]]}");
+        documents.json("b", "{\"n\":2,\"v\":[[65,66]]}");
+        documents.json("none", "{\"v\":[]}");
+        documents.json("uneven", "{\"v\":[[65],[65,65,65]]}");
+        String options = "RETURN 1 d PARAMS 2 p AA DIALECT 2";
+        assertThat(search(documents, "*", "NOCONTENT")).hasToString("[3, a, b, none]");
+        assertThat(search(documents, "*=>[KNN 9 @v $p AS d]", options)).hasToString("[2, b, [d, 1], a, [d, 4]]");
+        assertThat(search(documents, "@n:[1 1]=>[KNN 1 @v $p AS d]", options)).hasToString("[1, a, [d, 4]]");
+        assertThat(search(documents, "@v:[VECTOR_RANGE 3 $p]=>{$YIELD_DISTANCE_AS: d}", options))
+                .hasToString("[1, b, [d, 1]]");
+    }
+
     @Test
     void resp3HasMaps() throws CommandException {
         Reply reply = SearchCommand.run(MemoryCorpus.command("FT.SEARCH", "idx", "lazy", "RETURN", 1, "n"), corpus);
