@@ -17,12 +17,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.lucene.index.DirectoryReader;
@@ -50,6 +53,12 @@ final class DerivedIndex {
     private static final int BLIND_KEYS = 512;
 
     private static final IndexedKeys.State OUTDATED = new IndexedKeys.State(0, 0, Long.MIN_VALUE);
+    /** On a full disk, a repair pauses once it has added this many documents. One that only compares keys continues. */
+    private static final int FULL_DISK_DOCUMENTS = 500;
+
+    /** If the heap runs out while a key of this size is indexed, that key fails, and no longer the index. */
+    private static final int LARGE_KEY_BYTES = 1 << 20;
+
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(4);
 
     /** @param key the last one that could not be indexed */
@@ -102,11 +111,20 @@ final class DerivedIndex {
 
     private final LuceneSearch.Settings settings;
     private final boolean hasVectors;
+
+    /** The permits of a worker to keep small segments in memory. */
+    private final Semaphore caches;
+
+    private boolean isCached;
+
+    /** The versions of the keys that have exhausted the heap. */
+    private final Map<Bytes, Long> oversized = new HashMap<>();
+
     private volatile @Nullable IndexFiles files;
     private volatile boolean isSuspect;
     private @Nullable DirectoryReader reader;
     private Optional<String> failure = Optional.empty();
-    private long failedNanos;
+    private long retryNanos;
     private Failures failures = new Failures(0, Optional.empty(), Optional.empty());
 
     /** No document expires earlier. */
@@ -116,16 +134,18 @@ final class DerivedIndex {
     private Optional<Bytes> repairFrom = Optional.empty();
 
     private long repairedKeys;
+    private long addedDocuments;
     private long sizeBytes;
     private boolean isMerging;
 
-    DerivedIndex(int database, IndexDefinition definition, Path path, LuceneSearch.Settings settings)
+    DerivedIndex(int database, IndexDefinition definition, Path path, LuceneSearch.Settings settings, Semaphore caches)
             throws CommandException {
         this.database = database;
         this.layout = new Layout(definition);
         this.path = path;
         this.hasVectors = definition.fields().stream().anyMatch(field -> field.type() instanceof FieldType.Vector);
         this.settings = settings;
+        this.caches = caches;
         for (Bytes prefix : new TreeSet<>(definition.prefixes())) {
             if (prefixes.isEmpty() || !prefix.startsWith(prefixes.getLast())) {
                 prefixes.add(prefix);
@@ -144,12 +164,13 @@ final class DerivedIndex {
      * @throws CorruptionException if the snapshot is unreadable
      */
     State update(Snapshot snapshot, SearchEngine.Changes changes, long deadlineNanos) {
+        int oversizedKeys = oversized.size();
         try {
             if (isSuspect) {
                 isSuspect = false;
                 close();
             }
-            if (files == null && (failure.isEmpty() || System.nanoTime() - failedNanos > RETRY_NANOS)) {
+            if (files == null && (failure.isEmpty() || System.nanoTime() - retryNanos >= 0)) {
                 open();
             }
             if (files != null) {
@@ -166,7 +187,7 @@ final class DerivedIndex {
                 LOG.warn("The search index in {} has failed, and will be repaired", path, cause);
             }
             failure = Optional.of("it has failed on this worker, and will be repaired: " + cause);
-            failedNanos = System.nanoTime();
+            retryNanos = System.nanoTime() + (oversized.size() > oversizedKeys ? 0 : RETRY_NANOS);
             close();
         }
         if (reader != null) {
@@ -175,7 +196,7 @@ final class DerivedIndex {
         boolean isBuilding = repairFrom.isPresent() || reader == null;
         Optional<String> problem = reader == null
                 ? failure
-                : isBuilding && !changes.hasSpace()
+                : isBuilding && lacksSpace(changes)
                         ? Optional.of("the disk is too full to build it")
                         : Optional.empty();
         long pendingKeys = isBuilding ? Math.max(snapshot.countKeys(database) - repairedKeys, REPAIR_KEYS) : 0;
@@ -191,8 +212,13 @@ final class DerivedIndex {
                 isMerging);
     }
 
+    private boolean lacksSpace(SearchEngine.Changes changes) {
+        return !changes.hasSpace() && addedDocuments >= FULL_DISK_DOCUMENTS;
+    }
+
     private void open() throws IOException {
-        IndexFiles opened = IndexFiles.open(path, layout, settings);
+        isCached = caches.tryAcquire();
+        IndexFiles opened = IndexFiles.open(path, layout, settings, isCached);
         files = opened;
         reader = DirectoryReader.open(opened.writer);
         sizeBytes = IndexFiles.sizeBytes(reader);
@@ -203,6 +229,7 @@ final class DerivedIndex {
     private void startRepair() {
         repairFrom = Optional.of(prefixes.getFirst());
         repairedKeys = 0;
+        addedDocuments = 0;
     }
 
     /** Saves the next start from indexing everything again. Thread-safe. */
@@ -221,6 +248,8 @@ final class DerivedIndex {
         IOUtils.closeWhileHandlingException(reader, files);
         reader = null;
         files = null;
+        caches.release(isCached ? 1 : 0);
+        isCached = false;
     }
 
     /** One update. The reader has everything that earlier ones have written, and nothing of this one. */
@@ -256,7 +285,7 @@ final class DerivedIndex {
             }
             // An index that is new or small is complete after its first update, even on a slow machine.
             while (repairFrom.isPresent()
-                    && (repairedKeys == 0 || (changes.hasSpace() && System.nanoTime() < deadlineNanos))) {
+                    && (repairedKeys == 0 || (!lacksSpace(changes) && System.nanoTime() < deadlineNanos))) {
                 repairFrom = repair(repairFrom.get(), changes.keys());
             }
             isMerging = opened.isMerging();
@@ -332,22 +361,42 @@ final class DerivedIndex {
             if (valid.isPresent() && valid.get().version() == version) {
                 return true;
             }
-            StoredContent stored = StoredContent.load(
-                            snapshot, record, layout.definition().isJson(), settings.maxKeyBytes())
-                    .orElse(null);
-            switch (stored == null ? new Indexed.Skipped() : layout.extract(key, stored.content())) {
+            if (Objects.equals(oversized.get(key), version)) {
+                throw new CommandException("the heap is too small for the key: raise QUORATE_JAVA_OPTS=-Xmx");
+            }
+            Optional<StoredContent> stored = Optional.empty();
+            try {
+                stored =
+                        StoredContent.load(snapshot, record, layout.definition().isJson(), settings.maxKeyBytes());
+                return stored.isPresent() && add(key, known.isPresent() ? term : null, version, stored.get(), valid);
+            } catch (OutOfMemoryError exhausted) {
+                if ((stored.isPresent() ? stored.get().bytes() : record.bytes()) >= LARGE_KEY_BYTES) {
+                    oversized.put(key, version);
+                }
+                throw exhausted;
+            }
+        }
+
+        private boolean add(
+                Bytes key,
+                @Nullable Term replaced,
+                long version,
+                StoredContent stored,
+                Optional<IndexedKeys.State> valid)
+                throws IOException, CommandException {
+            switch (layout.extract(key, stored.content())) {
                 case Indexed.Skipped _ -> {
                     return false;
                 }
                 case Indexed.Failed(String reason) -> throw new CommandException(reason);
                 case Indexed.Fields(long fingerprint, List<IndexableField> fields) -> {
-                    var state = new IndexedKeys.State(
-                            version, fingerprint, Objects.requireNonNull(stored).expiresMillis());
+                    var state = new IndexedKeys.State(version, fingerprint, stored.expiresMillis());
                     // After a renewed TTL, or a change of other fields, the document stays as it is.
                     if (valid.isEmpty()
                             || valid.get().fingerprint() != fingerprint
                             || valid.get().expiresMillis() > state.expiresMillis()) {
-                        writer.updateDocument(known.isPresent() ? term : null, state.addTo(fields));
+                        writer.updateDocument(replaced, state.addTo(fields));
+                        addedDocuments++;
                         expiresMillis = Math.min(expiresMillis, state.expiresMillis());
                     }
                     return true;

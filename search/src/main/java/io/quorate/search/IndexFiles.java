@@ -46,20 +46,25 @@ final class IndexFiles implements Closeable {
     private final Directory directory;
     private final Merges merges;
 
-    private IndexFiles(Path path, Layout layout, LuceneSearch.Settings settings) throws IOException {
-        directory = new NRTCachingDirectory(
-                new MMapDirectory(path, NoLockFactory.INSTANCE), CACHED_SEGMENT_MEGABYTES, CACHED_MEGABYTES);
+    private IndexFiles(Path path, Layout layout, LuceneSearch.Settings settings, boolean isCached) throws IOException {
+        Directory stored = new MMapDirectory(path, NoLockFactory.INSTANCE);
+        directory = isCached ? new NRTCachingDirectory(stored, CACHED_SEGMENT_MEGABYTES, CACHED_MEGABYTES) : stored;
         merges = new Merges(path, settings);
-        IndexWriterConfig config = layout.configure(new IndexWriterConfig(), settings.maxKeyBytes())
+        IndexWriterConfig config = layout.configure(new IndexWriterConfig(), settings.spareBytes())
                 .setCommitOnClose(false)
                 .setMaxFullFlushMergeWaitMillis(0)
                 .setRAMBufferSizeMB(BUFFER_MEGABYTES)
                 .setMergeScheduler(merges);
+        if (!isCached) {
+            // The worker has many indexes, and a process can map only so many files.
+            config.getMergePolicy().setNoCFSRatio(1);
+        }
         writer = new IndexWriter(directory, config);
     }
 
     /** Opens the last commit if all its checksums are right, and otherwise starts an empty index. */
-    static IndexFiles open(Path path, Layout layout, LuceneSearch.Settings settings) throws IOException {
+    static IndexFiles open(Path path, Layout layout, LuceneSearch.Settings settings, boolean isCached)
+            throws IOException {
         try (Directory stored = new MMapDirectory(path, NoLockFactory.INSTANCE)) {
             if (DirectoryReader.indexExists(stored)) {
                 try (DirectoryReader reader = DirectoryReader.open(stored)) {
@@ -72,7 +77,7 @@ final class IndexFiles implements Closeable {
             LOG.warn("The search index in {} is unreadable, and will be built again: {}", path, corrupted.toString());
             IOUtils.rm(path);
         }
-        return new IndexFiles(path, layout, settings);
+        return new IndexFiles(path, layout, settings, isCached);
     }
 
     boolean isMerging() {

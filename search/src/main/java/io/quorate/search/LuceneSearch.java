@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -20,11 +21,15 @@ public final class LuceneSearch implements SearchEngine {
 
     private static final long IDLE_SECONDS = 60;
 
+    /** One index for each such part of {@link Settings#spareBytes} may keep its small segments in memory. */
+    private static final long BYTES_PER_CACHE = 8 << 20;
+
     /**
-     * @param maxKeyBytes the memory for one key that is indexed or returned, for one graph that is built, and for all cursors
+     * @param maxKeyBytes the memory for one key that is indexed or returned
+     * @param spareBytes the memory for one graph that is built, and as much for all cursors
      * @param reserveBytes the disk space that merges leave free
      */
-    public record Settings(long maxKeyBytes, long reserveBytes) {}
+    public record Settings(long maxKeyBytes, long spareBytes, long reserveBytes) {}
 
     /**
      * The indexes of a worker, as of their last updates.
@@ -58,6 +63,7 @@ public final class LuceneSearch implements SearchEngine {
     private final Path directory;
     private final Settings settings;
     private final Cursors cursors;
+    private final Semaphore caches;
     private final Map<Integer, PartitionIndexes> partitions = new ConcurrentHashMap<>();
     private final ScheduledThreadPoolExecutor maintenance;
     private final AtomicBoolean isMaintained = new AtomicBoolean();
@@ -65,7 +71,8 @@ public final class LuceneSearch implements SearchEngine {
     public LuceneSearch(Path directory, Settings settings, ThreadFactory threads) {
         this.directory = directory;
         this.settings = settings;
-        this.cursors = new Cursors(settings.maxKeyBytes());
+        this.cursors = new Cursors(settings.spareBytes());
+        this.caches = new Semaphore(Math.clamp(settings.spareBytes() / BYTES_PER_CACHE, 1, Integer.MAX_VALUE));
         this.maintenance = new ScheduledThreadPoolExecutor(1, threads, new ThreadPoolExecutor.DiscardPolicy());
         maintenance.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
         maintenance.allowCoreThreadTimeOut(true);
@@ -74,7 +81,7 @@ public final class LuceneSearch implements SearchEngine {
     private PartitionIndexes of(int partition) {
         return partitions.computeIfAbsent(
                 partition,
-                _ -> new PartitionIndexes(directory.resolve(Integer.toString(partition)), settings, cursors));
+                _ -> new PartitionIndexes(directory.resolve(Integer.toString(partition)), settings, cursors, caches));
     }
 
     @Override

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -52,6 +53,7 @@ final class PartitionIndexes {
     private final Path directory;
     private final LuceneSearch.Settings settings;
     private final Cursors cursors;
+    private final Semaphore caches;
 
     /** The indexes of each database, by their names and aliases. */
     private final Map<Integer, Map<Bytes, DerivedIndex>> names = new TreeMap<>();
@@ -62,10 +64,11 @@ final class PartitionIndexes {
     private volatile LuceneSearch.Usage usage = LuceneSearch.Usage.NONE;
     private boolean isClosed;
 
-    PartitionIndexes(Path directory, LuceneSearch.Settings settings, Cursors cursors) {
+    PartitionIndexes(Path directory, LuceneSearch.Settings settings, Cursors cursors, Semaphore caches) {
         this.directory = directory;
         this.settings = settings;
         this.cursors = cursors;
+        this.caches = caches;
     }
 
     synchronized SearchEngine.View update(Snapshot snapshot, SearchEngine.Changes changes, Executor closer) {
@@ -107,7 +110,7 @@ final class PartitionIndexes {
                         name,
                         known != null && known.path.equals(path)
                                 ? known
-                                : new DerivedIndex(database, IndexDefinition.parse(create), path, settings));
+                                : new DerivedIndex(database, IndexDefinition.parse(create), path, settings, caches));
             } catch (CommandException invalid) {
                 LOG.error("The definition of the search index {} is invalid: {}", name, invalid.getMessage());
             }

@@ -61,6 +61,15 @@ record StoredContent(Content content, long expiresMillis) {
         throw new CommandException("the key needs more than " + maxBytes + " bytes of memory, or is being written");
     }
 
+    /** Returns the size of the document, or of the values of the hash. */
+    long bytes() {
+        return switch (content) {
+            case Content.Json json -> json.text().length();
+            case Content.Hash hash ->
+                hash.fields().values().stream().mapToLong(Bytes::length).sum();
+        };
+    }
+
     private static Optional<StoredContent> hash(StoredHash hash, long keyExpiresMillis) {
         SequencedMap<Bytes, Bytes> fields = new LinkedHashMap<>();
         hash.read(0, hash.stored().length(), fields::put);

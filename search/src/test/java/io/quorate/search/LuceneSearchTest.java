@@ -18,6 +18,7 @@ import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ReservedKeys;
 import io.quorate.redis.search.IndexCatalog;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -108,7 +110,7 @@ class LuceneSearchTest {
     private static LuceneSearch open(Path directory) {
         return new LuceneSearch(
                 directory,
-                new LuceneSearch.Settings(1 << 20, 0),
+                new LuceneSearch.Settings(1 << 20, 1 << 16, 0),
                 Thread.ofPlatform().daemon().factory());
     }
 
@@ -157,7 +159,7 @@ class LuceneSearchTest {
         return new Keys(new TreeMap<>(records), nowMillis);
     }
 
-    private SearchEngine.View update(Keys keys, boolean hasSpace) {
+    private SearchEngine.View update(SearchEngine.Snapshot keys, boolean hasSpace) {
         var changes = new SearchEngine.Changes(
                 isIncomplete ? Set.of() : new LinkedHashSet<>(changed), isIncomplete, hasSpace);
         changed.clear();
@@ -282,6 +284,92 @@ class LuceneSearchTest {
                 .asString()
                 .contains("TRYAGAIN", "has failed");
         assertThat(engine.usage().failed()).isOne();
+    }
+
+    @Test
+    void anIndexIsVerifiedButNotBuiltOnAFullDisk() {
+        write(4 * KEYS);
+        define("$.color AS color TAG");
+        build().close();
+        engine.close();
+        engine = open(directory);
+        isIncomplete = true;
+        check(updateOnAFullDisk(), snapshot());
+
+        define("$.color AS color TAG $.other AS other NUMERIC");
+        assertThat(query(updateOnAFullDisk(), snapshot(), "FT.SEARCH index *").orElseThrow())
+                .asString()
+                .contains("TRYAGAIN", "too full");
+    }
+
+    /** Returns a snapshot that runs out of memory while that key is loaded, which reads the time. */
+    private SearchEngine.Snapshot exhaustedBy(String key) {
+        Keys keys = snapshot();
+        var isLoading = new AtomicBoolean();
+        return (SearchEngine.Snapshot) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {SearchEngine.Snapshot.class}, (_, method, arguments) -> {
+                    if (isLoading.getAndSet(false)) {
+                        throw new OutOfMemoryError();
+                    }
+                    isLoading.set(method.getName().equals("key")
+                            && arguments[0].equals(Databases.stored(DATABASE, Bytes.utf8(key))));
+                    return method.invoke(keys, arguments);
+                });
+    }
+
+    private SearchEngine.View updateOnAFullDisk() {
+        SearchEngine.View view = update(snapshot(), false);
+        for (int updates = 0; updates < KEYS && view.work() == SearchEngine.Work.NOW; updates++) {
+            view.close();
+            view = update(snapshot(), false);
+        }
+        return view;
+    }
+
+    @Test
+    void aLargeKeyThatExhaustsTheHeapIsLeftOutUntilItChanges() {
+        define("$.color AS color TAG");
+        put(Bytes.utf8("a:small"), Value.document("{}"), Record.NEVER);
+        build().close();
+        String large = "{\"other\":\"" + "x".repeat(1 << 20) + "\"}";
+        put(Bytes.utf8("a:large"), Value.document(large), Record.NEVER);
+        update(exhaustedBy("a:large"), true).close();
+        assertThat(engine.usage().failed()).isOne();
+
+        SearchEngine.View repaired = update(snapshot(), true);
+        assertThat(query(repaired, snapshot(), "FT.SEARCH index * NOCONTENT"))
+                .contains(Reply.array(Reply.ONE, Reply.bulk("a:small")));
+        assertThat(query(repaired, snapshot(), "FT.INFO index")).asString().contains("heap is too small", "a:large");
+
+        put(Bytes.utf8("a:large"), Value.document(large), Record.NEVER);
+        build().close();
+        assertThat(engine.usage().documents()).isEqualTo(2);
+    }
+
+    @Test
+    void cursorsHaveOnlyTheSpareMemory() {
+        write(KEYS);
+        define("$.color AS color TAG");
+        assertThat(query(build(), snapshot(), "FT.AGGREGATE index * LOAD 1 color WITHCURSOR COUNT 1"))
+                .asString()
+                .contains("OOM", "65536 bytes");
+    }
+
+    @Test
+    void onlySomeIndexesKeepSegmentsInMemory() throws IOException {
+        IndexCatalog catalog = IndexCatalog.empty();
+        for (String name : List.of("x", "y", "z")) {
+            catalog.definitions().put(Bytes.utf8(name), command("FT.CREATE " + name + " ON JSON SCHEMA $.a TAG"));
+        }
+        put(ReservedKeys.INDEXES, catalog.encode(), Record.NEVER);
+        put(Bytes.utf8("a:0"), Value.document("{}"), Record.NEVER);
+        update(snapshot(), true).close();
+        assertThat(files().stream().map(Path::getParent).distinct()).hasSize(2);
+
+        // The memory of a dropped index is free for the next one.
+        define("$.color AS color TAG");
+        update(snapshot(), true).close();
+        assertThat(files()).isEmpty();
     }
 
     @Test

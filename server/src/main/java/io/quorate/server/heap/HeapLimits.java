@@ -17,5 +17,9 @@ public final class HeapLimits {
     /** A value of up to {@link Limits#MAX_LARGE_VALUE_BYTES} is accepted whenever its own request fits into memory. */
     public static final int MAX_ARGUMENT_BYTES = (int) Math.max(AFFORDABLE_VALUE_BYTES, Limits.MAX_LARGE_VALUE_BYTES);
 
+    /** The memory for all cursors of searches, and for one vector graph. No request accounts for them. */
+    public static final long SEARCH_BYTES =
+            Math.min(MAX_ARGUMENT_BYTES, Runtime.getRuntime().maxMemory() / 8);
+
     private HeapLimits() {}
 }

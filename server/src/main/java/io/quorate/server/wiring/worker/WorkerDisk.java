@@ -75,7 +75,9 @@ public final class WorkerDisk {
         this.search = new LuceneSearch(
                 directory.internal("search"),
                 new LuceneSearch.Settings(
-                        HeapLimits.MAX_ARGUMENT_BYTES, options.settings().bytes(Setting.DISK_RESERVE)),
+                        HeapLimits.MAX_ARGUMENT_BYTES,
+                        HeapLimits.SEARCH_BYTES,
+                        options.settings().bytes(Setting.DISK_RESERVE)),
                 BackgroundThreads.named(identity.worker() + "-index"));
         this.directory = directory;
         this.identityFile = identityFile;
