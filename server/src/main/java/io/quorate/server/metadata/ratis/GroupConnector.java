@@ -88,10 +88,9 @@ final class GroupConnector {
             NettyRpcProxy proxy =
                     new NettyRpcProxy(
                             RaftPeer.newBuilder(peer).setAddress(address).build(), properties, hooked) {
-                        // Ratis would wait for the event loop while it holds a lock that the loop needs after an error.
-                        // That
-                        // stalls the connections to all controllers for 5 s. The closed channel fails the pending
-                        // requests.
+                        // Ratis would wait for the event loop while it holds a lock that the loop needs after an
+                        // error. That stalls the connections to all controllers for 5 s. The closed channel fails
+                        // the pending requests.
                         @Override
                         public void close() {
                             var _ = registered.join().close();
