@@ -78,7 +78,7 @@ function IndexRow({ index, isChosen, href }) {
         <td class="nowrap numbers">${counted(pendingKeys, "key")}</td>
         <td>
           ${building ? html`<progress value=${progress} aria-label="Build progress"></progress> ${Math.floor(100 * progress)} % built` : html`<span class="pill good">Ready</span>`}
-          ${failures > 0 && html` <span class="pill warn">${counted(failures, "key")} not indexed</span>`}
+          ${failures > 0 && html` <span class="pill warn">${counted(failures, "indexing failure")}</span>`}
           ${lastFailure && html`<p class="hint"><${Text} text=${lastFailureKey ? `${lastFailureKey}: ${lastFailure}` : lastFailure} /></p>`}
         </td>`
       : html`<td class="muted" colspan="5">Your roles do not let you read all its keys. A search finds those that you may read.</td>`}
