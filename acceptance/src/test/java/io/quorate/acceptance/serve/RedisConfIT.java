@@ -175,8 +175,8 @@ class RedisConfIT {
             List<String> all = valkey.commandList();
             List<String> differences = new ArrayList<>();
             for (String category : RedisRules.CATEGORIES) {
-                if (category.equals("json")) {
-                    // Valkey has it only with a module.
+                if (category.equals("json") || category.equals("search")) {
+                    // Valkey has them only with modules.
                     continue;
                 }
                 List<String> members = valkey.aclCat(category);

@@ -31,7 +31,7 @@ final class UserRules {
 
     /** The categories of the data types of Redis 8 that Quorate lacks. */
     private static final Set<String> EMPTY_CATEGORIES =
-            Set.of("array bloom cms cuckoo search tdigest timeseries topk".split(" "));
+            Set.of("array bloom cms cuckoo tdigest timeseries topk".split(" "));
 
     private static final List<String> ADMIN_COMMANDS = List.of(
             "ACL DRYRUN",

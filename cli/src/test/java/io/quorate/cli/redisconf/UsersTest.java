@@ -29,6 +29,7 @@ class UsersTest {
         ~* +@all                            ; redis:+@all, write:, monitor, admin
         ~* &* +@all -@admin -@dangerous -script ; redis:&* +@all -@admin -@dangerous -script, write:
         ~* +@READ +ping -@json -@bloom      ; redis:-@all +@read +ping -@json, write:
+        ~* +@all -@search                   ; redis:+@all -@search, write:, monitor, admin
         %R~* &news &chat.* +@pubsub         ; redis:&news &chat.* -@all +@pubsub, read:
         ~app:* +get                         ; redis:-@all +get, write:{redis:16}app:, write:{redis:1}app:
         %R~a* %W~a* +get                    ; redis:-@all +get, read:{redis:16}a, read:{redis:1}a, write:{redis:16}a, write:{redis:1}a

@@ -27,6 +27,7 @@ public final class RedisRules {
             "geo",
             "hyperloglog",
             "json",
+            "search",
             "read",
             "write",
             "pubsub",
