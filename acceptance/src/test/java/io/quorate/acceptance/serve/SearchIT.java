@@ -98,6 +98,16 @@ class SearchIT {
     }
 
     @Test
+    void theShardedDatabaseSaysWhyItHasNoIndex() throws IOException {
+        try (RedisConnection sharded = connect(node)) {
+            sharded.call("SELECT", "16");
+            for (String command : List.of(CREATE, "FT.SEARCH items *", "FT.INFO items")) {
+                assertThat(sharded.call(command.split(" "))).contains("this one spans all: SELECT another database");
+            }
+        }
+    }
+
+    @Test
     void keysAndFieldsAreGoneAsSoonAsTheyExpire() throws IOException {
         for (String expiry : List.of("PEXPIRE item:1 50", "HPEXPIRE item:1 50 FIELDS 1 color")) {
             call("HSET item:1 color red size 1");

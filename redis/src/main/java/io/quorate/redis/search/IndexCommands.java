@@ -80,8 +80,9 @@ public final class IndexCommands {
 
     private static IndexCatalog load(Keyspace keyspace) throws CommandException {
         if (keyspace.context().database() == 0) {
-            throw CommandException.limit("ERR an index needs a database in one partition, but database 0 spans all:"
-                    + " select a database from 1 to " + (Databases.COUNT - 1) + ", or set REDIS_PROFILE=yes");
+            throw CommandException.limit(
+                    "ERR an index needs a database in one partition, but this one spans all:"
+                            + " SELECT another database on the Redis port. With REDIS_PROFILE=yes, database 0 is in one partition");
         }
         Optional<Value> stored = keyspace.stored(ReservedKeys.INDEXES);
         return stored.isEmpty()
