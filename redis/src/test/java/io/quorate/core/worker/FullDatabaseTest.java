@@ -113,6 +113,24 @@ class FullDatabaseTest extends RedisScenario {
         assertThat(call(1, "GET more")).isEqualTo("1");
     }
 
+    /** Their TTL makes the keys candidates, and the eviction then finds that they have expired. */
+    @Test
+    void aWriteOutlastsAnEvictionThatFreesNothing() {
+        IntStream.range(0, 20).forEach(key -> call(1, "SET key" + key + " " + VALUE));
+        limits = List.of(new SizeLimit(1, 18_000, Policy.VOLATILE_TTL));
+        call(1, "SET more 1");
+        assertThat(call(1, "SET more 1")).startsWith("OOM ");
+        // The sweeper's pause ends, so that it removes the keys during the eviction.
+        run("wait 1000ms", "settle");
+        call(
+                1,
+                IntStream.range(0, 20)
+                        .mapToObj(key -> "PEXPIRE key" + key + " 1")
+                        .collect(Collectors.joining(";")));
+        run("wait 2ms");
+        assertThat(call(1, "SET more 1")).isEqualTo("OK");
+    }
+
     private String putOverHttp() {
         var put = new Command.Put(
                 Databases.stored(1, Bytes.utf8("more")),

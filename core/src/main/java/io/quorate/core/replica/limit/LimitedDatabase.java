@@ -267,7 +267,10 @@ public final class LimitedDatabase {
 
     void freed(long bytes) {
         freedBytes += bytes;
-        release();
+        // A write that would be refused has few waits, and needs one for the count after this round.
+        if (!refuses(SpaceUse.ADDS)) {
+            release();
+        }
     }
 
     void roundEnded() {
