@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.quorate.acceptance.cluster.PortBlock;
 import io.quorate.acceptance.cluster.Quorate;
 import io.quorate.acceptance.cluster.ServedNode;
 import io.quorate.client.http.CaCertificates;
@@ -72,11 +73,23 @@ class SecretIT {
                     .write(ca, ca.issue(node, List.of("127.0.0.1"), Duration.ofDays(90)));
         }
         String tls = "--tls-dir=" + directory;
-        try (ServedNode first =
-                        ServedNode.serve(tls, "--id=n1", "--password=pw", "--require-tls=yes", "--partitions=4");
-                ServedNode second = ServedNode.serve(tls, "--id=n2", "--join=" + first.address())) {
+        int port = PortBlock.free();
+        Path data = directory.resolve("data");
+        List<String> founder = List.of(
+                "serve",
+                "--port=" + port,
+                "--data-dir=" + data,
+                tls,
+                "--id=n1",
+                "--password=pw",
+                "--require-tls=yes",
+                "--partitions=4");
+        // The second node is already asking to join while the new cluster has no password yet.
+        try (ServedNode second = awaitSearching(ServedNode.serve(tls, "--id=n2", "--join=http://127.0.0.1:" + port));
+                ServedNode first = new ServedNode(port, data, founder)) {
+            assertNeverServes(second, "");
             first.awaitReady();
-            assertThat(redis(second.awaitReady().redisPort(), "GET k", "AUTH pw", "SET k v"))
+            assertThat(redis(second.redisPort(), "GET k", "AUTH pw", "SET k v"))
                     .isEqualTo("-NOAUTH Authentication required. +OK +OK");
             assertThat(redis(first.redisPort(), "AUTH pw")).contains("TLS");
             Socket secure = CaCertificates.trusted(directory.resolve("n1/ca.crt"))
@@ -85,6 +98,11 @@ class SecretIT {
             assertThat(exchange(secure, "AUTH pw\r\nGET k\r\nQUIT\r\n")).contains("$1\r\nv");
             assertThat(first.directory().resolve("secret")).doesNotExist();
         }
+    }
+
+    private static ServedNode awaitSearching(ServedNode node) {
+        node.process().await(LIMIT, () -> node.output().contains("no controller is active"));
+        return node;
     }
 
     /** Asks from the start of the process until it is ready, with a password that is not valid or with none. */

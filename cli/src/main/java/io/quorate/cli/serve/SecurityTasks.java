@@ -56,7 +56,12 @@ final class SecurityTasks {
     }
 
     NodeOptions options(Settings part) {
-        return new NodeOptions(part, tls, users.map(DeclaredUsers::access));
+        return new NodeOptions(part, tls, access());
+    }
+
+    /** Empty if the node is not secured. */
+    Optional<NodeAccess> access() {
+        return users.map(DeclaredUsers::access);
     }
 
     /**

@@ -176,6 +176,9 @@ public final class ServeNode implements Node {
         } else {
             gate.hold();
         }
+        if (prepared.isAlone()) {
+            prepared.security().access().ifPresent(access -> gate.awaitUsers(id(), access));
+        }
         prepared.security().start(knownControllers::get, message -> onExit.exited(this, message));
         startParts();
         Thread.ofPlatform().daemon().name("startup").start(this::open);

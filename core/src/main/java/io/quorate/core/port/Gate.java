@@ -1,6 +1,7 @@
 package io.quorate.core.port;
 
 import io.quorate.core.access.Caller;
+import java.util.Optional;
 
 /** Keeps clients and other workers away from a node whose data is incomplete (ADR 116). Thread-safe. */
 public interface Gate {
@@ -32,8 +33,8 @@ public interface Gate {
         return false;
     }
 
-    /** Whether the node's controller accepts the heartbeats of a worker. */
-    default boolean admitsWorker(String worker) {
-        return true;
+    /** Returns why the node's controller does not accept the heartbeats of a worker yet. */
+    default Optional<String> refusalOf(String worker) {
+        return Optional.empty();
     }
 }

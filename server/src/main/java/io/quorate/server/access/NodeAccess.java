@@ -49,6 +49,10 @@ public final class NodeAccess {
         listeners.forEach(Runnable::run);
     }
 
+    boolean isSettled() {
+        return firstValidVersion != Long.MAX_VALUE;
+    }
+
     boolean isSettledIn(AccessRules rules) {
         return rules.version() != AccessRules.UNKNOWN.version() && rules.version() >= firstValidVersion;
     }

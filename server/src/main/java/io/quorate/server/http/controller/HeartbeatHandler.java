@@ -61,11 +61,10 @@ final class HeartbeatHandler {
                     "Only worker " + heartbeat.worker()
                             + " may send its heartbeats, over TLS with its own certificate.");
         }
-        if (!gate.admitsWorker(heartbeat.worker())) {
-            respond(exchange, new HeartbeatResponse.NotReady(Gate.REASON));
-            return;
-        }
-        redis.heartbeat(heartbeat, exchange.guarded(response -> respond(exchange, response)));
+        gate.refusalOf(heartbeat.worker())
+                .ifPresentOrElse(
+                        reason -> respond(exchange, new HeartbeatResponse.NotReady(reason)),
+                        () -> redis.heartbeat(heartbeat, exchange.guarded(response -> respond(exchange, response))));
     }
 
     private static Heartbeat read(Bytes body) {
