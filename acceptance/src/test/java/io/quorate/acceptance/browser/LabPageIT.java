@@ -27,6 +27,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -143,6 +144,7 @@ class LabPageIT {
     }
 
     @Test
+    @Tag("extended")
     void everyKindOfClickShowsInBothPanesAndItsLinkReplaysInASecondProcess() {
         lab.show(page, "#seed=3");
         press("Pause");

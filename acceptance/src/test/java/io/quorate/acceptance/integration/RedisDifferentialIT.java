@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Sends the same {@linkplain RandomRedisSteps random steps} to Quorate and to the {@link Oracle}, and compares the bytes of every
  * reply and message. {@code -Dquorate.redis.seed} and {@code -Dquorate.redis.steps} choose another run.
  */
+@Tag("extended")
 class RedisDifferentialIT {
 
     private static final long SEED = Long.getLong("quorate.redis.seed", 1);

@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import redis.clients.jedis.Jedis;
 
 /** A value of more than 64 MiB, with the smallest heap that allows it and otherwise the default settings. */
 @Timeout(300)
+@Tag("extended")
 class LargestValuesIT {
     private static final int BYTES = 80 << 20;
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

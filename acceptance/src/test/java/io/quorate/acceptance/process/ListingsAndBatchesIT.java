@@ -31,10 +31,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
 /** Listings and batches of the Java client against a cluster of processes, of which some are killed. */
+@Tag("extended")
 class ListingsAndBatchesIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final Bytes PREFIX = Bytes.utf8("listed/");

@@ -70,6 +70,7 @@ class QuorumIT {
     }
 
     @Test
+    @Tag("extended")
     void with_a_write_quorum_of_three_a_lost_worker_is_replaced_and_writes_resume() {
         try (ClusterUnderTest cluster = ClusterUnderTest.up("all", "--partitions", "16", "--write-quorum", "3")) {
             cluster.kill("w3");

@@ -14,9 +14,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The section "Securing a production cluster" of {@code docs/security.md}, run as it is written, on free ports. */
+@Tag("extended")
 class SecureServersIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Pattern BLOCK = Pattern.compile("(?s)```bash\n(.*?)```");

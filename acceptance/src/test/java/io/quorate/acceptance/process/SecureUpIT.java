@@ -17,9 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Follows the instructions that {@code quorate up --secure} prints. */
+@Tag("extended")
 class SecureUpIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Path DIRECTORY = Quorate.freshDirectory("secure");

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.cluster.ClusterUnderTest;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
 
 /** A long request and the event loop compute partitions at the same time, which the simulation's one thread cannot. */
+@Tag("extended")
 class LongRequestRoutingIT {
     private static final int KEYS = 1_000;
     private static final String SCRIPT = "for n = 1, 200000 do redis.call('EXISTS', KEYS[1] .. n) end";

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
@@ -19,6 +20,7 @@ import redis.clients.jedis.resps.ScanResult;
 
 /** What rtpengine and rspamd ask of the one address that they are given, replayed at each worker of the profile. */
 @SuppressWarnings("deprecation")
+@Tag("extended")
 class PrintedAddressIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String HOST = "127.0.0.1";

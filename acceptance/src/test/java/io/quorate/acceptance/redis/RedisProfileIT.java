@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 
@@ -75,6 +76,7 @@ class RedisProfileIT {
     }
 
     @Test
+    @Tag("extended")
     void toolsUseTheClientsNumbersAndABackupRestoresTheSettings() throws IOException {
         Path backup = Quorate.freshDirectory("profile-backup").toAbsolutePath();
         try (ClusterUnderTest cluster = up("profile");

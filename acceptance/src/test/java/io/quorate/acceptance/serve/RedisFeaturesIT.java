@@ -19,11 +19,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /** What a node offers in place of the directives of {@code redis.conf}. */
+@Tag("extended")
 class RedisFeaturesIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
