@@ -84,7 +84,12 @@ public final class LockHolders implements AutoCloseable {
                 counts.merge("holders paused", 1L, Long::sum);
                 holder.pause();
                 Pause.millis(random.nextLong(2 * LockHolder.TTL.toMillis()));
+                // An interrupted thread cannot send a signal.
+                boolean isStopping = Thread.interrupted();
                 holder.resume();
+                if (isStopping) {
+                    return;
+                }
             }
         }
     }
