@@ -34,6 +34,9 @@ final class RocksOptions implements AutoCloseable {
     private static final long BLOCK_BYTES = 8L << 10;
     private static final int BLOOM_BITS_PER_KEY = 10;
 
+    /** Not left to RocksDB's default, because the previous release must be able to read the tables after a rollback. */
+    private static final int TABLE_FORMAT = 7;
+
     /** Applies once {@link RocksBlobs} is enabled. Smaller values stay in the tables, where the block cache serves them. */
     private static final long MIN_BLOB_BYTES = 16L << 10;
 
@@ -155,6 +158,7 @@ final class RocksOptions implements AutoCloseable {
 
     private ColumnFamilyOptions options(RocksMemory memory, long bufferBytes) {
         BlockBasedTableConfig table = new BlockBasedTableConfig()
+                .setFormatVersion(TABLE_FORMAT)
                 .setBlockCache(memory.cache())
                 .setBlockSize(BLOCK_BYTES)
                 .setFilterPolicy(bloom)
