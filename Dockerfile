@@ -1,6 +1,6 @@
 # Quorate in a container, from a clone or from an unpacked archive.
 # The default target, "quorate", runs a controller or a worker. The target "redis" stands in for Redis and Valkey.
-ARG BASE=maven:3-eclipse-temurin-25
+ARG BASE=maven:3.10-eclipse-temurin-25
 FROM ${BASE} AS build
 RUN apt-get update && apt-get install -y --no-install-recommends busybox ca-certificates zip
 COPY . /quorate

@@ -70,13 +70,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.gaul</groupId>
-      <artifactId>s3proxy</artifactId>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.apache.jclouds.api</groupId>
-      <artifactId>s3</artifactId>
+      <groupId>org.gaul</groupId>
+      <artifactId>s3proxy</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -126,6 +126,7 @@
         <directory>src/main/resources</directory>
         <excludes>
           <exclude>openapi/**</exclude>
+          <exclude>**/*.d.ts</exclude>
         </excludes>
       </resource>
       <resource>

@@ -29,14 +29,16 @@ jobs:
       - name: Install what the build needs
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends bzip2 ca-certificates e2fsprogs gcc git libc6-dev maven openssl procps
+          apt-get install -y --no-install-recommends bzip2 ca-certificates e2fsprogs gcc git libc6-dev openssl procps
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with: { fetch-depth: 0, persist-credentials: false }
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: 25, cache: maven }
+      - uses: stCarolas/setup-maven@v5
+        with: { maven-version: 3.10.3 }
       - uses: actions/setup-node@v5
-        with: { node-version: 20 }
+        with: { node-version: 26 }
       - uses: mamba-org/setup-micromamba@v2
         with: { init-shell: none }
       - if: github.ref_type == 'tag'
@@ -66,6 +68,8 @@ jobs:
         with: { persist-credentials: false }
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: 25 }
+      - uses: stCarolas/setup-maven@v5
+        with: { maven-version: 3.10.3 }
       - run: ./quorate package
       - run: .ci/release images target/release ${{ matrix.architecture }}
       - uses: actions/upload-artifact@v4

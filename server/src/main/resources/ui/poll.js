@@ -47,7 +47,7 @@ export function usePoll(load, minPauseMillis, inputs = [], isPaced = false) {
       clearTimeout(timer);
       loading = true;
       const started = performance.now();
-      let pauseMillis = minPauseMillis;
+      let pauseMillis;
       try {
         const value = await load();
         // One slow load says little: it may have met a failover, or code that was not compiled yet.

@@ -26,6 +26,7 @@ class ExtendedRecordTest {
         for each in $(grep '^ *need_programs ' quorate) chromium python3 php; do mock "../bin/${each%:*}"; done
         for each in nice chrt; do mock "../bin/$each" 'shift 2; exec "$@"'; done
         mock ../bin/mvn "$MAVEN"
+        mock ../bin/node "echo 26"
         mock "../.cache/quorate/$(sed -n 's/^LAST_RELEASE=//p' quorate)/bin/quorate"
         mkdir -p api lua docs acceptance/src/test/java/io
         touch pom.xml api/Api.java lua/Lua.java README.md docs/read.md docs/unread.md

@@ -41,7 +41,7 @@ record ParsedSource(String path, List<Declaration> types, List<Declaration> meth
             declarations.scan(unit, null);
             parsed.add(declarations.inFile(files.get(parsed.size()).path()));
         }
-        return parsed;
+        return List.copyOf(parsed);
     }
 
     private static Iterable<? extends CompilationUnitTree> parse(JavacTask task) {

@@ -48,21 +48,19 @@ final class MessagePack {
     }
 
     private static void write(Object value, Buffer packed, int depth) {
-        if (value instanceof String text) {
-            if (text.length() >= 32 && text.length() <= 0xff) {
-                packed.addByte(0xd9).addByte(text.length());
-            } else {
-                writeLength(text.length(), 0xa0, 32, 0xda, packed);
+        switch (value) {
+            case String text -> {
+                if (text.length() >= 32 && text.length() <= 0xff) {
+                    packed.addByte(0xd9).addByte(text.length());
+                } else {
+                    writeLength(text.length(), 0xa0, 32, 0xda, packed);
+                }
+                packed.add(text);
             }
-            packed.add(text);
-        } else if (value instanceof Double number) {
-            writeNumber(number, packed);
-        } else if (value instanceof Boolean flag) {
-            packed.addByte(flag ? 0xc3 : 0xc2);
-        } else if (value instanceof Table table && depth < MAX_PACKED_DEPTH) {
-            writeTable(table, packed, depth + 1);
-        } else {
-            packed.addByte(0xc0);
+            case Double number -> writeNumber(number, packed);
+            case Boolean flag -> packed.addByte(flag ? 0xc3 : 0xc2);
+            case Table table when depth < MAX_PACKED_DEPTH -> writeTable(table, packed, depth + 1);
+            case null, default -> packed.addByte(0xc0);
         }
     }
 

@@ -384,10 +384,8 @@ final class DerivedIndex {
                 StoredContent stored,
                 Optional<IndexedKeys.State> valid)
                 throws IOException, CommandException {
-            switch (layout.extract(key, stored.content())) {
-                case Indexed.Skipped _ -> {
-                    return false;
-                }
+            return switch (layout.extract(key, stored.content())) {
+                case Indexed.Skipped _ -> false;
                 case Indexed.Failed(String reason) -> throw new CommandException(reason);
                 case Indexed.Fields(long fingerprint, List<IndexableField> fields) -> {
                     var state = new IndexedKeys.State(version, fingerprint, stored.expiresMillis());
@@ -399,9 +397,9 @@ final class DerivedIndex {
                         addedDocuments++;
                         expiresMillis = Math.min(expiresMillis, state.expiresMillis());
                     }
-                    return true;
+                    yield true;
                 }
-            }
+            };
         }
     }
 }

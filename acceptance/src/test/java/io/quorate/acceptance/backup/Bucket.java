@@ -3,14 +3,11 @@ package io.quorate.acceptance.backup;
 import io.quorate.acceptance.cluster.PortBlock;
 import java.net.URI;
 import java.util.List;
-import org.gaul.s3proxy.AuthenticationType;
 import org.gaul.s3proxy.S3Proxy;
-import org.jclouds.ContextBuilder;
-import org.jclouds.blobstore.BlobStore;
-import org.jclouds.blobstore.BlobStoreContext;
-import org.jclouds.blobstore.TransientApiMetadata;
-import org.jclouds.blobstore.domain.StorageMetadata;
-import org.jclouds.blobstore.options.ListContainerOptions;
+import org.gaul.s3proxy.auth.AuthenticationType;
+import org.gaul.s3proxy.blobstore.BlobStore;
+import org.gaul.s3proxy.nio2blob.TransientNio2BlobStore;
+import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** A bucket in memory, behind an S3 server on the loopback address that checks every signature. */
 final class Bucket {
@@ -19,9 +16,7 @@ final class Bucket {
     private static final String ID = "made-up-id";
 
     private final URI endpoint = URI.create("http://127.0.0.1:" + PortBlock.free());
-    private final BlobStore store = ContextBuilder.newBuilder(new TransientApiMetadata())
-            .build(BlobStoreContext.class)
-            .getBlobStore();
+    private final BlobStore store = new TransientNio2BlobStore();
 
     /** Can be stopped and restarted without losing its files. */
     final S3Proxy server = S3Proxy.builder()
@@ -31,7 +26,7 @@ final class Bucket {
             .build();
 
     Bucket() {
-        store.createContainerInLocation(null, NAME);
+        store.createContainer(NAME);
     }
 
     /** The text of a BACKUP_S3_FILE. */
@@ -41,9 +36,9 @@ final class Bucket {
     }
 
     List<String> filesLargerThan(long bytes) {
-        return store.list(NAME, ListContainerOptions.Builder.recursive()).stream()
-                .filter(file -> file.getSize() > bytes)
-                .map(StorageMetadata::getName)
+        return store.list(NAME).contents().stream()
+                .filter(file -> file.size() > bytes)
+                .map(S3Object::key)
                 .toList();
     }
 }

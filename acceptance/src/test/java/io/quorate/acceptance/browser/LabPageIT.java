@@ -1,6 +1,7 @@
 package io.quorate.acceptance.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
@@ -110,7 +111,7 @@ class LabPageIT {
                 .first()
                 .click();
         Locator button = PageBrowser.button(page.getByRole(AriaRole.DIALOG), choice);
-        String kind = button.getAttribute("value").replaceAll("\\..*", "");
+        String kind = requireNonNull(button.getAttribute("value")).replaceAll("\\..*", "");
         button.click();
         RunningLab.settle(page);
         return kind;
@@ -167,11 +168,10 @@ class LabPageIT {
         page.context().grantPermissions(List.of("clipboard-read", "clipboard-write"));
         press("Copy link");
         page.getByText("Copied").waitFor();
-        try (RunningLab second =
-                new RunningLab(page.evaluate("navigator.clipboard.readText()").toString())) {
+        try (RunningLab second = new RunningLab(String.valueOf(page.evaluate("navigator.clipboard.readText()")))) {
             second.show(page, "");
             assertThat(page.url()).doesNotStartWith(lab.address);
-            assertThat(page.locator(".traces")).hasText(traces);
+            assertThat(page.locator(".traces")).hasText(requireNonNull(traces));
             assertThat(page.getByRole(AriaRole.ALERT)).isHidden();
         }
         press("Write");

@@ -47,13 +47,13 @@ final class RunningLab implements AutoCloseable {
 
     /** Drags the timeline to this fraction of the run, and returns the time in milliseconds. */
     static double drag(Page page, double share) {
-        return Double.parseDouble(page.evaluate("""
+        return Double.parseDouble(String.valueOf(page.evaluate("""
         share => {
           const slider = document.querySelector(".time-line input");
           slider.value = share * slider.max;
           slider.dispatchEvent(new Event("input"));
           return document.querySelector("main").dataset.time;
-        }""", share).toString());
+        }""", share)));
     }
 
     @Override

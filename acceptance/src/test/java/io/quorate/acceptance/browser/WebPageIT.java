@@ -1,6 +1,7 @@
 package io.quorate.acceptance.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
@@ -161,7 +162,7 @@ class WebPageIT {
      * Returns the colour, headline and condition shown after the partition has been in its state for the given time.
      */
     private static String headline(Page page, String partition, int lastedMillis, String worker) {
-        return page.evaluate("""
+        return String.valueOf(page.evaluate("""
             async () => {
               const { conditionsOf, headlineOf } = await import("/ui/cluster.js");
               const summary = { workersRegistered: 4, partitions: 1, replicas: 3, writeQuorum: 2 };
@@ -171,7 +172,7 @@ class WebPageIT {
               const { tone, text } = headlineOf({ ...cluster, counts });
               return `${tone}: ${text}; ${Object.entries(counts).find(([, count]) => count > 0)[0]}`;
             }\
-            """.formatted(worker, partition, lastedMillis)).toString();
+            """.formatted(worker, partition, lastedMillis)));
     }
 
     @Test
@@ -225,7 +226,7 @@ class WebPageIT {
             assertThat(timeline.evaluate("all => all.scrollWidth <= all.clientWidth"))
                     .isEqualTo(true);
             page.setViewportSize(390, 800);
-            assertThat(page.locator(".figures").boundingBox().y).isLessThan(200);
+            assertThat(requireNonNull(page.locator(".figures").boundingBox()).y).isLessThan(200);
         }
     }
 

@@ -5,6 +5,7 @@ import static io.quorate.acceptance.browser.PageBrowser.button;
 import static io.quorate.acceptance.browser.PageBrowser.card;
 import static io.quorate.acceptance.browser.PageBrowser.field;
 import static io.quorate.acceptance.browser.PageBrowser.link;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -250,7 +251,8 @@ class WebPageKeysIT {
             assertThat(link(card, "\\u202efdp.exe")).isVisible();
             assertThat(link(card, "\\nline\\u0001")).isVisible();
             assertThat(found(page).all())
-                    .allSatisfy(item -> assertThat(item.boundingBox().height).isLessThan(80));
+                    .allSatisfy(item -> assertThat(requireNonNull(item.boundingBox()).height)
+                            .isLessThan(80));
         }
     }
 

@@ -159,7 +159,7 @@ final class LocalPods {
         Path source = root.resolve(secret.getName());
         List<KeyToPath> items = secret.getItems().isEmpty()
                 ? Stream.of(Objects.requireNonNull(source.toFile().list()))
-                        .map(key -> new KeyToPath(key, null, key))
+                        .map(key -> new KeyToPath(key, null, key, null))
                         .toList()
                 : secret.getItems();
         for (KeyToPath item : items) {

@@ -286,6 +286,6 @@ final class Reconciler {
         }
         ledger.save(base);
         copied.addAndGet((long) steps.size() - conflicts.size());
-        return conflicts;
+        return List.copyOf(conflicts);
     }
 }

@@ -142,7 +142,7 @@ public final class NodeOptions {
         for (int number = 1; number <= count; number++) {
             loops.add(loop(id, number, process, MemoryBudget.ofLoop(count, settings)));
         }
-        return loops;
+        return List.copyOf(loops);
     }
 
     private boolean holdsReplicas(Optional<ProcessId> id, int number)

@@ -34,7 +34,7 @@ class ForeignFormatsTest {
             }
             found.addAll(source.warnings());
         }
-        return found;
+        return List.copyOf(found);
     }
 
     @ParameterizedTest

@@ -88,7 +88,7 @@ public final class BulkWriter {
             }
         }
         groups.add(mixed);
-        return groups;
+        return List.copyOf(groups);
     }
 
     private void enqueue(List<Item> group) {

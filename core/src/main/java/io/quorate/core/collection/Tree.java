@@ -420,7 +420,7 @@ public final class Tree {
                 page.isLeaf()
                         ? split(shortestSeparator(page.key(cut - 1), page.key(cut)), right, Growth.MIDDLE)
                         : split(page.key(cut), right.withFirstKey(Bytes.EMPTY), Growth.MIDDLE));
-        return parts;
+        return List.copyOf(parts);
     }
 
     static Bytes shortestSeparator(Bytes below, Bytes above) {

@@ -99,6 +99,6 @@ public record KeyspaceEvents(String flags, long version) {
             messages.add(new Publication(
                     Bytes.utf8("__keyevent@" + database + "__:" + event), key, false, Optional.empty()));
         }
-        return messages;
+        return List.copyOf(messages);
     }
 }

@@ -178,7 +178,7 @@ public final class CommandCodecV1 {
         for (int i = 0; i < count; i++) {
             commands.add(read(reader, reader.u8()));
         }
-        return commands;
+        return List.copyOf(commands);
     }
 
     private static Command read(ByteReader reader, int kind) {

@@ -253,7 +253,7 @@ final class FakeWorker {
             replica.follows = false;
         }
         responses.add(new DirectiveReply.Fenced(fence.partition(), fence.term(), member(), incarnation, replica.last));
-        return responses;
+        return List.copyOf(responses);
     }
 
     private List<DirectiveReply> lead(Replica replica, Directive.Lead lead) {

@@ -204,7 +204,7 @@ public record CommandSpec<H>(
             keys.add(arguments.at(index));
         }
         movableKeys.ifPresent(finder -> keys.addAll(finder.apply(arguments)));
-        return keys;
+        return List.copyOf(keys);
     }
 
     /**

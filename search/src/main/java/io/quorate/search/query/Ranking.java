@@ -67,21 +67,21 @@ final class Ranking {
     /** As in Redis, a match that lacks the field comes last in both directions, and ties follow the direction. */
     Top byField(Bytes name, boolean isDescending, boolean needsScores) throws IOException, CommandException {
         SortKeys keys = sortKeys(name);
-        int sign = isDescending ? -1 : 1;
         return count == 0
                 ? byScore(false)
                 : top(needsScores, keys, (first, second) -> {
                     int order =
                             Boolean.compare(first.sortKey instanceof Value.Null, second.sortKey instanceof Value.Null);
-                    if (order == 0) {
-                        order = sign
-                                * (first.sortKey instanceof Value.Numeric(double left)
-                                                && second.sortKey instanceof Value.Numeric(double right)
-                                        ? Double.compare(left, right)
-                                        : first.sortKey.toText().compareTo(second.sortKey.toText()));
-                    }
-                    return order != 0 ? order : sign * Long.compare(first.arrival, second.arrival);
+                    return order != 0 ? order : isDescending ? ascending(second, first) : ascending(first, second);
                 });
+    }
+
+    private static int ascending(Hit first, Hit second) {
+        int order = first.sortKey instanceof Value.Numeric(double left)
+                        && second.sortKey instanceof Value.Numeric(double right)
+                ? Double.compare(left, right)
+                : first.sortKey.toText().compareTo(second.sortKey.toText());
+        return order != 0 ? order : Long.compare(first.arrival, second.arrival);
     }
 
     private Top top(boolean needsScores, SortKeys keys, Comparator<Hit> order) throws IOException, CommandException {

@@ -91,7 +91,7 @@ final class CollectionWorkload {
                         random.nextBoolean() ? CollectionCall.Form.SCRIPT : CollectionCall.Form.TRANSACTION, commands));
             }
         }
-        return calls;
+        return List.copyOf(calls);
     }
 
     private CollectionCall onFields(CollectionLog log) {

@@ -49,6 +49,6 @@ record CacheKey(String name, boolean isHash, long ttlMillis) {
         if (ttl > 0) {
             commands.add("PEXPIRE " + name + " " + ttl);
         }
-        return commands;
+        return List.copyOf(commands);
     }
 }

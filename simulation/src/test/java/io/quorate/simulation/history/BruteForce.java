@@ -76,26 +76,23 @@ final class BruteForce {
 
     private static boolean run(Operation operation, List<Written> versions) {
         Written now = versions.getLast();
-        switch (operation.result()) {
+        return switch (operation.result()) {
             case Result.ReadValue(Optional<String> value, Optional<Revision> revision) -> {
                 revision.ifPresent(now.said::add);
-                return value.isPresent() == now.exists && value.orElse("").equals(now.value);
+                yield value.isPresent() == now.exists && value.orElse("").equals(now.value);
             }
-            case Result.ConditionFailed(Version current) -> {
-                return !expected(operation.call()).equals(current) && is(current, now);
-            }
+            case Result.ConditionFailed(Version current) ->
+                !expected(operation.call()).equals(current) && is(current, now);
             case Result.Applied(Optional<Revision> revision, Optional<Boolean> existed, Optional<Long> total) -> {
                 boolean fits = existed.orElse(now.exists) == now.exists && write(operation.call(), versions);
                 revision.ifPresent(versions.getLast().said::add);
-                return fits
+                yield fits
                         && total.map(sum -> versions.getLast().value.equals(Long.toString(sum)))
                                 .orElse(true);
             }
-            case Result.Unknown _ -> {
-                return write(operation.call(), versions);
-            }
+            case Result.Unknown _ -> write(operation.call(), versions);
             case Result.NotApplied _ -> throw new IllegalStateException("has no place");
-        }
+        };
     }
 
     private static boolean write(Call call, List<Written> versions) {

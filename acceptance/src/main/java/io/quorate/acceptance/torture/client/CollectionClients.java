@@ -184,7 +184,7 @@ public final class CollectionClients implements AutoCloseable {
                     .forEach(elements::add);
             cursor = page.cursor();
         } while (cursor.isPresent());
-        return elements;
+        return List.copyOf(elements);
     }
 
     private static String text(Bytes bytes) {

@@ -60,7 +60,7 @@ final class LoadSpread {
                 .thenComparing(each -> targets.getOrDefault(each.to, 0.0))
                 .thenComparingInt(
                         each -> each.partition.configuration().members().indexOf(each.to)));
-        return transfers;
+        return List.copyOf(transfers);
     }
 
     /** Returns the load of a loop plus the mean of its process, without one partition. */

@@ -4,6 +4,7 @@ import io.quorate.core.cluster.Location;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.core.controller.state.RegisteredWorker;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -122,7 +123,7 @@ final class PlacementBalancer {
     private static List<Integer> byLoad(int[] loads, int direction) {
         return IntStream.range(0, loads.length)
                 .boxed()
-                .sorted((a, b) -> direction * Integer.compare(loads[a], loads[b]))
+                .sorted(Comparator.comparingInt(worker -> direction * loads[worker]))
                 .toList();
     }
 

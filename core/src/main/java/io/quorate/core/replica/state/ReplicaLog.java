@@ -160,7 +160,7 @@ public final class ReplicaLog {
             }
             entries.add(entryAt(index));
         }
-        return entries;
+        return List.copyOf(entries);
     }
 
     public void append(Entry entry, long sequence) {

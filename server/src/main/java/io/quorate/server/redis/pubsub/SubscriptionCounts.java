@@ -197,7 +197,7 @@ public final class SubscriptionCounts {
         }
         List<Topic> patterns = new ArrayList<>();
         local.index.candidates(channel).forEach(patterns::addAll);
-        return patterns;
+        return List.copyOf(patterns);
     }
 
     /** Returns how many subscriptions a message reaches. Patterns are left out while they exceed {@link #MAX_STEPS}. */
