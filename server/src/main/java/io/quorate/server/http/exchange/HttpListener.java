@@ -120,6 +120,9 @@ public final class HttpListener {
         return new HttpServerOptions()
                 .setAcceptBacklog(ACCEPT_BACKLOG)
                 .setHttp2ClearTextEnabled(false)
+                // The handler that negotiates these would close a connection with more than 128 pipelined requests.
+                .setPerFrameWebSocketCompressionSupported(false)
+                .setPerMessageWebSocketCompressionSupported(false)
                 .setMaxInitialLineLength(HttpSettings.Limit.MAX_REQUEST_LINE_BYTES)
                 .setMaxHeaderSize(HttpSettings.Limit.MAX_HEADER_BYTES);
     }
