@@ -68,7 +68,8 @@
     <tcnative.version>2.0.86.Final</tcnative.version>
     <!-- The latest version of all three modules: ratis-metrics-default 3.3.1 does not resolve. -->
     <ratis.version>3.3.0</ratis.version>
-    <rocksdb.version>11.14.0</rocksdb.version>
+    <!-- 11.14.0 does not free the space that a snapshot retained once it is released: see RocksReclaimerTest. -->
+    <rocksdb.version>11.13.2</rocksdb.version>
     <jackson.version>3.3.1</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <micrometer.version>1.18.1</micrometer.version>
