@@ -3,10 +3,12 @@ package io.quorate.server.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.Bytes;
+import io.quorate.server.http.Waiting;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -43,7 +45,10 @@ class WebIdentityTest {
             assertThatThrownBy(() -> storage.get("a"))
                     .isInstanceOf(BackupException.class)
                     .hasMessageContainingAll("role/backup", "Not trusted");
-            for (String token : List.of("brief", "lasting", "unused")) {
+            Files.writeString(directory.resolve("token"), "brief\n");
+            // The SDK remembers a refusal for up to 5 s.
+            Waiting.until(() -> catchThrowable(() -> storage.get("a")) == null);
+            for (String token : List.of("lasting", "unused")) {
                 Files.writeString(directory.resolve("token"), token + "\n");
                 assertThat(storage.get("a")).contains(Bytes.utf8("content"));
             }
