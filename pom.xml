@@ -6,7 +6,7 @@
 
   <groupId>io.quorate</groupId>
   <artifactId>quorate</artifactId>
-  <version>0.6.0</version>
+  <version>0.7.0</version>
   <packaging>pom</packaging>
   <name>Quorate</name>
   <description>A distributed key-value store: every acknowledged write is on a quorum, and the cluster heals itself.</description>

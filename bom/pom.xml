@@ -6,7 +6,7 @@
   <!-- No parent: importing this BOM must not pin the versions of the server's libraries. -->
   <groupId>io.quorate</groupId>
   <artifactId>quorate-bom</artifactId>
-  <version>0.6.0</version>
+  <version>0.7.0</version>
   <packaging>pom</packaging>
   <name>Quorate BOM</name>
 

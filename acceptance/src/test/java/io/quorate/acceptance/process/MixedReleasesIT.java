@@ -149,7 +149,7 @@ class MixedReleasesIT {
         // Both releases write to one backup.
         String backup = Quorate.freshDirectory("mixed-backup").toString();
         cluster.run("backup", "start", backup);
-        assertThat(cluster.level()).isEqualTo(FeatureLevel.V0_5);
+        assertThat(cluster.level()).isEqualTo(FeatureLevel.V0_6);
         replace(cluster, present, "w4");
         await("the level of the current release").atMost(TIMEOUT).until(() -> cluster.level() == FeatureLevel.CURRENT);
         cluster.run("backup", "stop");

@@ -36,11 +36,14 @@ public final class FeatureLevel {
     /** The feature level of release 0.6.0. */
     public static final int V0_6 = 7;
 
+    /** The feature level of release 0.7.0. */
+    public static final int V0_7 = 8;
+
     /** The feature level of this release. */
-    public static final int CURRENT = V0_6;
+    public static final int CURRENT = V0_7;
 
     /** The feature level before the current one, the oldest that may run in one cluster with this one. */
-    public static final int OLDEST_PEER = V0_5;
+    public static final int OLDEST_PEER = V0_6;
 
     private FeatureLevel() {}
 }
