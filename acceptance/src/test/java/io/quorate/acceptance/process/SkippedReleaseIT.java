@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 @Tag("extended")
 class SkippedReleaseIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
-    private static final String ADVICE = "install 0.5.0 on every node first";
+    private static final String ADVICE = "install 0.6.0 on every node first";
     private static final List<String> KEYS =
             IntStream.range(0, 32).mapToObj(number -> "k" + number).toList();
 

@@ -35,6 +35,6 @@ public record Software(String version, int level, boolean certified, String mach
     /** Says that a node {@linkplain #lacksPeerLevel is too old}, and what to do. */
     public static String tooOld(String node, String version) {
         return node + " runs release " + version + ", which is too old for a rolling upgrade to this release:"
-                + " install 0.5.0 on every node first, or stop all nodes and start them on this release";
+                + " install 0.6.0 on every node first, or stop all nodes and start them on this release";
     }
 }
