@@ -257,8 +257,8 @@ function asked(response) {
 }
 
 /** A page of the cluster's keys that begin with a prefix, and when they expire by the clock here. */
-export async function list(prefix, cursor, limit, delimiters) {
-  const response = await ask(`/ui/api/kv?${queryOf({ prefix, cursor, limit, delimiters })}`);
+export async function list(prefix, cursor, limit, delimiters, oneDatabase = false) {
+  const response = await ask(`/ui/api/kv?${queryOf({ prefix, cursor, limit, delimiters, oneDatabase: oneDatabase && "true" })}`);
   const page = await response.json();
   const aheadMillis = Date.now() - Date.parse(response.headers.get("Date"));
   const prefixes = page.prefixes?.map((group) => group.prefix ?? { keyBase64: group.prefixBase64 });
@@ -276,8 +276,8 @@ function itemOf(item, aheadMillis) {
 }
 
 /** How many keys of the cluster begin with a prefix. */
-export async function count(prefix) {
-  return (await (await ask(`/ui/api/kv?${queryOf({ prefix, count: "true" })}`, { signal: AbortSignal.timeout(COUNTING_MILLIS) })).json()).count;
+export async function count(prefix, oneDatabase = false) {
+  return (await (await ask(`/ui/api/kv?${queryOf({ prefix, count: "true", oneDatabase: oneDatabase && "true" })}`, { signal: AbortSignal.timeout(COUNTING_MILLIS) })).json()).count;
 }
 
 /** A page of the keys that the replicas of one worker have, by name alone. */

@@ -64,6 +64,8 @@ export function DataView({ workers, rights, query }) {
   const here = (/** @type {Record<string, Key>} */ changed) => hrefOf("data", { prefix, key: selected, worker, flat: query.get("flat") ?? "", ...changed });
   const database = databaseOf(prefix);
   const parts = typeof prefix === "string" ? (prefix.slice(database.length).match(new RegExp(`[^${DELIMITERS}]*[${DELIMITERS}]`, "g")) ?? []) : [];
+  // A deletion keeps the databases that such a prefix matches without naming them, so the list omits them too.
+  const oneDatabase = prefix !== "" && (DATABASES.startsWith(nameOf(prefix)) || /^\{redis:\d+$/.test(nameOf(prefix)));
   const hasNavigated = useRef(false);
   const identity = JSON.stringify([prefix, isTree, worker]);
   return html`
@@ -74,9 +76,9 @@ export function DataView({ workers, rights, query }) {
           ${rights.reads.map((granted) => html` <a href=${here({ prefix: granted })}><code><${Text} text=${granted} /></code></a>`)}
         </p>`}
         ${worker && html`<p class="hint">Keys in the replicas on ${worker}.</p>`}
-        <${Listing} key=${identity} prefix=${prefix} isTree=${isTree} worker=${worker} selected=${selected} changes=${changes} takesFocus=${hasNavigated.current} hrefOf=${here}
+        <${Listing} key=${identity} prefix=${prefix} isTree=${isTree} oneDatabase=${oneDatabase} worker=${worker} selected=${selected} changes=${changes} takesFocus=${hasNavigated.current} hrefOf=${here}
           omitted=${database + (isTree ? parts.join("") : "")} hidden=${used.length > 0 ? [DATABASES, database] : []} />
-        ${!worker && html`<${PrefixActions} key=${`+${identity}`} prefix=${prefix} onChanged=${onChanged}
+        ${!worker && html`<${PrefixActions} key=${`+${identity}`} prefix=${prefix} oneDatabase=${oneDatabase} onChanged=${onChanged}
           mayDelete=${prefix !== database && covers(rights.writes, prefix)} />`}
       <//>
       <div class="state">

@@ -20,16 +20,16 @@ const MAX_PAGES_BACK = 1_000;
  */
 
 /**
- * @param {{ prefix: Key, isTree: boolean, worker: string, omitted: string, hidden: string[], selected: Key, changes: number,
+ * @param {{ prefix: Key, isTree: boolean, oneDatabase: boolean, worker: string, omitted: string, hidden: string[], selected: Key, changes: number,
  *   takesFocus: boolean, hrefOf: (changes: { prefix?: Key, key?: Key }) => string }} properties
  *   `omitted` is cut from the start of each name, and the `hidden` keys and prefixes get no row
  */
-export function Listing({ prefix, isTree, worker, omitted, hidden, selected, changes, takesFocus, hrefOf }) {
+export function Listing({ prefix, isTree, oneDatabase, worker, omitted, hidden, selected, changes, takesFocus, hrefOf }) {
   const [trail, setTrail] = useState([{ cursor: "", before: 0 }]);
   const { cursor, before } = trail[trail.length - 1];
   /** @type {import("./poll.js").Polled<Page>} */
   const polled = usePoll(
-    () => (worker ? keysOf(worker, prefix, cursor, PAGE_SIZE) : list(prefix, cursor, PAGE_SIZE, isTree && DELIMITERS)),
+    () => (worker ? keysOf(worker, prefix, cursor, PAGE_SIZE) : list(prefix, cursor, PAGE_SIZE, isTree && DELIMITERS, oneDatabase)),
     POLL_MILLIS,
     [cursor, changes],
     true,

@@ -5,8 +5,8 @@ import { count, nameOf, Problem, removeSome } from "./api.js";
 import { counted } from "./format.js";
 import { Failure, Results, Text, useRequest } from "./parts.js";
 
-/** @param {{ prefix: import("./route.js").Key, mayDelete: boolean, onChanged: () => void }} properties */
-export function PrefixActions({ prefix, mayDelete, onChanged }) {
+/** @param {{ prefix: import("./route.js").Key, oneDatabase: boolean, mayDelete: boolean, onChanged: () => void }} properties */
+export function PrefixActions({ prefix, oneDatabase, mayDelete, onChanged }) {
   const [state, run] = useRequest();
   const [deleted, setDeleted] = useState(/** @type {number | null} */ (null));
   const stopped = useRef(false);
@@ -14,7 +14,7 @@ export function PrefixActions({ prefix, mayDelete, onChanged }) {
 
   const countKeys = (/** @type {boolean} */ toDelete) => {
     setDeleted(null);
-    run(async () => ({ keys: await count(prefix), toDelete }));
+    run(async () => ({ keys: await count(prefix, oneDatabase), toDelete }));
   };
   const deleteKeys = () => run(async () => {
     stopped.current = false;

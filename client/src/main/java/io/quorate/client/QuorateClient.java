@@ -404,9 +404,10 @@ public final class QuorateClient implements AutoCloseable {
 
     /**
      * Deletes up to {@value ListOptions#PAGE_SIZE} keys with a prefix, not atomically. Repeat the call with the returned
-     * cursor until there is none.
+     * cursor until there is none. The keys of a Redis database are deleted only if the prefix begins with its whole prefix,
+     * such as <code>{redis:1}</code>.
      *
-     * @param prefix empty for all keys
+     * @param prefix empty for all keys outside those databases
      * @param cursor empty for the first call
      */
     public DeletePrefixResult deletePrefix(Bytes prefix, Optional<String> cursor) {

@@ -3,6 +3,7 @@ package io.quorate.cli.collection;
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.api.Revision;
+import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.client.BulkResult;
@@ -48,6 +49,19 @@ public final class DatabaseMarkers {
     public DatabaseMarkers(QuorateClient client, boolean isDryRun) {
         this.client = client;
         this.isDryRun = isDryRun;
+    }
+
+    /**
+     * Rejects a {@code --prefix} that would let a command replace or delete keys in databases that it matches by accident. The
+     * empty prefix names all databases, and their common prefix all but the sharded one.
+     */
+    public static void requireNamedDatabases(String prefix) throws CommandFailedException {
+        Bytes bytes = Bytes.utf8(prefix);
+        if (!bytes.isEmpty() && !bytes.equals(Databases.COMMON_PREFIX) && Databases.spansDatabases(bytes)) {
+            throw CommandFailedException.usage(
+                    "--prefix '" + prefix + "' also matches the keys of Redis databases that it"
+                            + " does not name. Nothing was changed. Use a longer prefix, '{redis:N}' for one database, or '' for all keys.");
+        }
     }
 
     /** Returns the state of a database from 1 on. It reads the first key under the prefix, once. */

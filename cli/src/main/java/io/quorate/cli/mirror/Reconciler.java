@@ -107,6 +107,11 @@ final class Reconciler {
                     continue;
                 }
             }
+            if ((atFrom.isEmpty() || atTo.isEmpty()) && isMarker(key, bothWays ? atFrom.or(() -> atTo) : atTo)) {
+                // Without its marker, the keys that only this cluster has in the database would fall to database 0.
+                before = CommonAncestor.NONE;
+                updates.put(key, before);
+            }
             if (bothWays || atFrom.isPresent() || !before.equals(CommonAncestor.NONE)) {
                 Side target = bothWays ? before.winner(atFrom, atTo).other() : Side.TO;
                 Optional<Record> version = target.pick(atTo, atFrom);
@@ -146,6 +151,10 @@ final class Reconciler {
             evictingUntilMillis = clock.getAsLong() + LIMITS_MILLIS;
         }
         return evicting;
+    }
+
+    private static boolean isMarker(Bytes key, Optional<Record> record) {
+        return record.filter(found -> Databases.isMarker(key, found.value())).isPresent();
     }
 
     private static boolean isCollection(Optional<Record> record) {

@@ -16,6 +16,7 @@ import io.quorate.cli.collection.EvictingDatabase;
 import io.quorate.cli.collection.WholeKey;
 import io.quorate.client.ListedKey;
 import io.quorate.core.cluster.SizeLimit;
+import io.quorate.core.redis.Databases;
 import io.quorate.redis.transfer.StringElements;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -142,6 +143,17 @@ class ReconcilerTest {
     @AfterEach
     void close() {
         ledger.close();
+    }
+
+    @Test
+    void aMarkerIsNotDeletedBecauseTheTargetMayHaveItsOwnKeysInTheDatabase() {
+        Bytes marker = Databases.prefix(1);
+        from.store(marker, Optional.of(Databases.MARKER), Record.NEVER);
+        pass(false);
+        from.set(marker, "");
+        pass(false);
+
+        assertThat(to.at(marker).map(Record::value)).contains(Databases.MARKER);
     }
 
     /** Runs a mirror's initial comparison, and returns whether the clusters were already in sync. */

@@ -77,6 +77,20 @@ public final class Databases {
         return database < COUNT && storedKey.startsWith(prefix(database)) ? database : 0;
     }
 
+    /**
+     * Whether a stored key with this prefix is in the database that the prefix names, and is not its marker. A prefix that
+     * does not begin with that of a database names database 0.
+     */
+    public static boolean selects(Bytes prefix, Bytes storedKey) {
+        int database = of(prefix);
+        return of(storedKey) == database && !storedKey.equals(prefix(database));
+    }
+
+    /** Whether a prefix also matches the keys of a database that it does not name, as the empty prefix does. */
+    public static boolean spansDatabases(Bytes prefix) {
+        return PREFIXES.stream().anyMatch(whole -> whole.length() > prefix.length() && whole.startsWith(prefix));
+    }
+
     /** Returns the least stored key after those of a database other than 0. */
     public static Bytes end(int database) {
         byte[] end = prefix(database).toArray();

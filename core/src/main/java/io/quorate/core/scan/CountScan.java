@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Counts the keys with a prefix across all partitions. Not thread-safe. */
 public final class CountScan implements PartitionScans {
@@ -18,6 +19,7 @@ public final class CountScan implements PartitionScans {
 
     private final Bytes prefix;
     private final ScanDetail detail;
+    private final UnaryOperator<ScanOutcome.Page> filter;
     private final Deque<Step> pending = new ArrayDeque<>();
     private int inFlight;
     private long count;
@@ -30,6 +32,13 @@ public final class CountScan implements PartitionScans {
 
     /** @param detail {@link ScanDetail#KEYS} also counts the keys with a TTL, at the cost of transferring all keys */
     public CountScan(Partitioning partitioning, Bytes prefix, ScanDetail detail) {
+        this(partitioning, prefix, detail, UnaryOperator.identity());
+    }
+
+    /** @param filter applied to the page of each partition */
+    public CountScan(
+            Partitioning partitioning, Bytes prefix, ScanDetail detail, UnaryOperator<ScanOutcome.Page> filter) {
+        this.filter = filter;
         this.prefix = prefix;
         this.detail = detail;
         for (int partition : PartitionScans.partitionsWith(prefix, partitioning)) {
@@ -56,7 +65,8 @@ public final class CountScan implements PartitionScans {
             return;
         }
         switch (outcome) {
-            case ScanOutcome.Page page -> {
+            case ScanOutcome.Page whole -> {
+                ScanOutcome.Page page = filter.apply(whole);
                 count += page.count();
                 expiring += page.records().stream()
                         .filter(each -> each.record().expiresMillis() != Record.NEVER)

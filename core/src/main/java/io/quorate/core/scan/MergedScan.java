@@ -14,6 +14,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +69,7 @@ public final class MergedScan implements PartitionScans {
     private final int limit;
     private final ScanDetail detail;
     private final Delimiters delimiters;
+    private final UnaryOperator<ScanOutcome.Page> filter;
     private final int requestLimit;
     private final int requestBytes;
     private final Cursor[] cursors;
@@ -100,12 +102,23 @@ public final class MergedScan implements PartitionScans {
      * @param detail anything but {@link ScanDetail#COUNT}
      */
     public MergedScan(Partitioning partitioning, Bytes prefix, Bytes from, int limit, ScanDetail detail) {
-        this(partitioning, prefix, from, limit, detail, Delimiters.NONE);
+        this(partitioning, prefix, from, limit, detail, Delimiters.NONE, UnaryOperator.identity());
     }
 
-    /** Creates a scan that emits only the first key of each group, without reading the others. */
+    /**
+     * Creates a scan that emits only the first key of each group, without reading the others.
+     *
+     * @param filter applied to the page of each partition
+     */
     public MergedScan(
-            Partitioning partitioning, Bytes prefix, Bytes from, int limit, ScanDetail detail, Delimiters delimiters) {
+            Partitioning partitioning,
+            Bytes prefix,
+            Bytes from,
+            int limit,
+            ScanDetail detail,
+            Delimiters delimiters,
+            UnaryOperator<ScanOutcome.Page> filter) {
+        this.filter = filter;
         this.delimiters = delimiters;
         int[] asked = PartitionScans.partitionsWith(prefix, partitioning);
         this.prefix = prefix;
@@ -144,7 +157,7 @@ public final class MergedScan implements PartitionScans {
             return;
         }
         switch (outcome) {
-            case ScanOutcome.Page page -> add(cursors[partition], page);
+            case ScanOutcome.Page page -> add(cursors[partition], filter.apply(page));
             case ScanOutcome.NotServed notServed -> {
                 failure = Optional.of(notServed);
                 finished = true;

@@ -125,8 +125,8 @@ final class MergedScanTest {
         Bytes prefix = Bytes.utf8("p:");
         List<String> rows = new ArrayList<>();
         for (Optional<Bytes> from = Optional.of(Bytes.EMPTY); from.isPresent(); ) {
-            MergedScan scan =
-                    new MergedScan(new Partitioning(4), prefix, from.get(), (int) seed, ScanDetail.KEYS, delimiters);
+            MergedScan scan = new MergedScan(
+                    new Partitioning(4), prefix, from.get(), (int) seed, ScanDetail.KEYS, delimiters, page -> page);
             run(scan, random);
             scan.records()
                     .forEach(each -> rows.add(delimiters

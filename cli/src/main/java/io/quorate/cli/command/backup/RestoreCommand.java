@@ -6,6 +6,7 @@ import io.quorate.cli.ExitCode;
 import io.quorate.cli.Sentence;
 import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.collection.DatabaseMarkers;
 import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.ProgressMeter;
@@ -91,6 +92,9 @@ public final class RestoreCommand extends RemoteCommand {
         if (prefix == null && (overwrite || !keyPrefix.isEmpty())) {
             throw CommandFailedException.usage(
                     "--overwrite and --prefix-with require --prefix. Use --prefix '' for all keys.");
+        }
+        if (prefix != null) {
+            DatabaseMarkers.requireNamedDatabases(prefix);
         }
         Optional<Instant> time =
                 at == null ? Optional.empty() : Optional.of(Timestamps.parse("--at", at, ZoneId.systemDefault()));

@@ -42,7 +42,19 @@ final class DatabaseOption {
         return Databases.stored(stored, Bytes.utf8(keyOrPrefix));
     }
 
-    /** Returns no bytes for the database's marker. */
+    /** Rejects a key or prefix that would leave the database of {@code --db}. */
+    void requireInside(String keyOrPrefix) throws CommandFailedException {
+        if (isGiven() && Databases.of(storedKey(keyOrPrefix)) != stored) {
+            throw CommandFailedException.usage("'" + keyOrPrefix + "' belongs to another Redis database than --db "
+                    + number + ". Nothing was changed. Omit --db, or give that database's number and its own key.");
+        }
+    }
+
+    /** Whether a listed key is one of the database of {@code --db}, if that is given. */
+    boolean shows(Bytes storedKey) {
+        return !isGiven() || Databases.selects(Databases.prefix(stored), storedKey);
+    }
+
     Bytes clientKey(Bytes storedKey) {
         return Databases.clientKey(stored, storedKey);
     }

@@ -1,5 +1,6 @@
 package io.quorate.cli.command.key;
 
+import io.quorate.api.Bytes;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Sentence;
 import io.quorate.cli.client.AdminClient;
@@ -10,6 +11,7 @@ import io.quorate.cli.command.RemoteCommand;
 import io.quorate.client.DeletePrefixResult;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Refusal;
+import io.quorate.core.redis.Databases;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -23,12 +25,16 @@ import picocli.CommandLine.Parameters;
         name = "del-prefix",
         description = {
             "Deletes all keys with a prefix, and shows its progress.",
+            "It keeps the keys of every Redis database that neither --db nor the prefix names.",
             "The deletion is not atomic: keys deleted before a failure stay deleted, and the command can"
                     + " be run again. With -o json, the outcome is then partly_applied, or unknown if some"
                     + " deletions are in doubt."
         })
 public final class DeletePrefixCommand extends RemoteCommand {
-    @Parameters(index = "0", paramLabel = "PREFIX", description = "The key prefix; \"\" for all keys.")
+    @Parameters(
+            index = "0",
+            paramLabel = "PREFIX",
+            description = "The key prefix; \"\" for all keys of the sharded database.")
     private String prefix = "";
 
     @Option(names = "--yes", description = "Confirms the deletion.")
@@ -40,13 +46,18 @@ public final class DeletePrefixCommand extends RemoteCommand {
     @Override
     protected void execute(ControllerOption cluster, Output out) throws RequestFailedException, CommandFailedException {
         if (!yes) {
-            throw CommandFailedException.usage("This deletes every key that starts with '" + prefix
+            throw CommandFailedException.usage("This deletes every key of one database that starts with '" + prefix
                     + "'. Add --yes to confirm; 'quorate scan --count' shows how many there are.");
         }
         requireReachable(cluster);
         database.resolve(cluster);
         if (database.isGiven() && prefix.isEmpty()) {
             throw CommandFailedException.usage("To empty a Redis database, use FLUSHDB.");
+        }
+        database.requireInside(prefix);
+        if (!database.isGiven() && Databases.spansDatabases(Bytes.utf8(prefix))) {
+            out.note(
+                    "The keys of Redis databases, which begin with {redis:N}, are kept. Use --db or FLUSHDB for those.");
         }
         long deleted = 0;
         try (QuorateClient client = BulkClient.open(cluster, out::note)) {

@@ -1,5 +1,6 @@
 package io.quorate.cli.command.key;
 
+import io.quorate.api.Bytes;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Pause;
 import io.quorate.cli.client.KeyClient;
@@ -16,6 +17,7 @@ import io.quorate.client.PageResult;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
 import io.quorate.client.Refusal;
+import io.quorate.core.redis.Databases;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -85,15 +87,29 @@ public final class ScanCommand extends KeyClientCommand {
                 QuorateClient probe = client(controller, _ -> {})) {
             Thread reports = Thread.ofVirtual().start(() -> report(probe, out));
             try {
-                boolean includesMarker = prefix.isEmpty()
-                        && database.stored() > 0
-                        && new DatabaseMarkers(probe, false).state(database.stored()) == DatabaseMarkers.State.MARKED;
-                long keys = counter.count(database.storedKey(prefix)) - (includesMarker ? 1 : 0);
+                long keys = count(counter, probe);
                 out.print(Long.toString(keys), Map.of("count", keys));
             } finally {
                 reports.interrupt();
             }
         }
+    }
+
+    private long count(KeyClient counter, QuorateClient probe) throws RequestFailedException {
+        Bytes stored = database.storedKey(prefix);
+        if (database.isGiven() && Databases.spansDatabases(stored)) {
+            try {
+                return probe.list(ListOptions.of(stored)).stream()
+                        .filter(each -> database.shows(each.key()))
+                        .count();
+            } catch (ListingEndedException ended) {
+                throw RequestFailedException.notApplied(ended.why());
+            }
+        }
+        boolean includesMarker = prefix.isEmpty()
+                && database.stored() > 0
+                && new DatabaseMarkers(probe, false).state(database.stored()) == DatabaseMarkers.State.MARKED;
+        return counter.count(stored) - (includesMarker ? 1 : 0);
     }
 
     /**
@@ -122,7 +138,7 @@ public final class ScanCommand extends KeyClientCommand {
             int pageSize = limit == null ? ListOptions.PAGE_SIZE : (int) Math.min(limit, ListOptions.PAGE_SIZE);
             for (ListedKey each : client.list(
                     new ListOptions(database.storedKey(prefix), pageSize, Optional.ofNullable(from), values))) {
-                if (database.clientKey(each.key()).isEmpty()) {
+                if (!database.shows(each.key())) {
                     continue;
                 }
                 out.print(line(each), json(each));

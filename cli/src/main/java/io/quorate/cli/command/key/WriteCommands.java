@@ -34,6 +34,7 @@ public final class WriteCommands {
         /** Marks a Redis database before its first key, as the write of a Redis client does. */
         @Override
         void run(ControllerOption controller, Output out) throws RequestFailedException, CommandFailedException {
+            database.requireInside(key);
             if (database.stored() > 0) {
                 try (QuorateClient client = client(controller, _ -> {})) {
                     new DatabaseMarkers(client, false).mark(database.stored());

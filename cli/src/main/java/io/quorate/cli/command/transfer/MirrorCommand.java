@@ -7,6 +7,7 @@ import io.quorate.cli.ExitCode;
 import io.quorate.cli.Pause;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.collection.ClusterCalls;
+import io.quorate.cli.collection.DatabaseMarkers;
 import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.RemoteCommand;
@@ -98,6 +99,7 @@ public final class MirrorCommand extends RemoteCommand {
 
     @Override
     protected void execute(ControllerOption cluster, Output out) throws RequestFailedException, CommandFailedException {
+        DatabaseMarkers.requireNamedDatabases(prefix);
         ClusterSite source = site(cluster);
         ClusterSite target = targetSite();
         if (source.id().equals(target.id())) {

@@ -15,6 +15,7 @@ import io.quorate.core.redis.Databases;
 import io.quorate.core.scan.AtomicPage;
 import io.quorate.core.scan.CountRequests;
 import io.quorate.core.scan.CountScan;
+import io.quorate.core.scan.DatabaseFilter;
 import io.quorate.core.scan.Delimiters;
 import io.quorate.core.scan.MergedScan;
 import io.quorate.core.scan.OmittedValues;
@@ -37,6 +38,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import tools.jackson.core.JsonGenerator;
 
@@ -48,8 +50,11 @@ public final class KvPrefixHandler {
     /** The same for listings of one partition, which need little memory. Each request for a lock makes one. */
     private static final int MAX_TAGGED_LISTINGS = 32;
 
+    /** The parameter that limits a listing or a count to the keys that a deletion of the prefix removes. */
+    private static final String ONE_DATABASE = "oneDatabase";
+
     public static final List<String> LIST_PARAMETERS =
-            List.of("prefix", "limit", "cursor", "values", "count", "delimiters");
+            List.of("prefix", "limit", "cursor", "values", "count", "delimiters", ONE_DATABASE);
     public static final List<String> DELETE_PARAMETERS = List.of("prefix", "limit", "cursor", "confirm");
     /** The preference for a count that scans nothing, but may include expired keys. */
     public static final String APPROXIMATE = "approximate";
@@ -89,7 +94,8 @@ public final class KvPrefixHandler {
     private void page(Exchange exchange, Query query, boolean withValues) {
         Bytes prefix = RequestKeys.prefix(query);
         Cursors.Snapshot cursor = Cursors.Snapshot.of(query, service.level());
-        Supplier<MergedScan> scans = scans(query, cursor.position(), withValues ? ScanDetail.VALUES : ScanDetail.KEYS);
+        Supplier<MergedScan> scans = scans(
+                query, cursor.position(), withValues ? ScanDetail.VALUES : ScanDetail.KEYS, query.flag(ONE_DATABASE));
         if (!cursor.id().isEmpty()) {
             pageOfSnapshot(exchange, query, cursor, scans);
             return;
@@ -140,13 +146,15 @@ public final class KvPrefixHandler {
             throw ProblemException.badRequest("count=true cannot be combined with limit, cursor or delimiters.");
         }
         Bytes prefix = RequestKeys.prefix(query);
-        if (String.valueOf(exchange.header("Prefer")).contains(APPROXIMATE)
+        if (query.flag(ONE_DATABASE)) {
+            scannedCount(exchange, new CountScan(admitScan(), prefix, ScanDetail.KEYS, new DatabaseFilter(prefix)));
+        } else if (String.valueOf(exchange.header("Prefer")).contains(APPROXIMATE)
                 && prefix.equals(Databases.prefix(Databases.of(prefix)))
                 && service.level() >= FeatureLevel.V0_5
                 && service.map().partitions() > 0) {
             maintainedCount(exchange, prefix);
         } else {
-            scannedCount(exchange, prefix);
+            scannedCount(exchange, new CountScan(admitScan(), prefix));
         }
     }
 
@@ -160,7 +168,7 @@ public final class KvPrefixHandler {
                 requests, ScanDriver.host(service, settings.requestTimeoutMillis(), exchange)::send, replies -> {
                     throwIfFailed(replies.failure());
                     if (replies.counts().isEmpty()) {
-                        scannedCount(exchange, prefix);
+                        scannedCount(exchange, new CountScan(admitScan(), prefix));
                         return;
                     }
                     long keys = replies.counts().get().stream()
@@ -170,8 +178,7 @@ public final class KvPrefixHandler {
                 });
     }
 
-    private void scannedCount(Exchange exchange, Bytes prefix) {
-        CountScan scan = new CountScan(admitScan(), prefix);
+    private void scannedCount(Exchange exchange, CountScan scan) {
         run(exchange, scan, ClientRequest.Scan::new, () -> {
             throwIfFailed(scan.failure());
             exchange.with(KvHeaders.CONSISTENCY, LINEARIZABLE)
@@ -179,12 +186,13 @@ public final class KvPrefixHandler {
         });
     }
 
-    private Supplier<MergedScan> scans(Query query, Optional<String> cursor, ScanDetail detail) {
+    private Supplier<MergedScan> scans(Query query, Optional<String> cursor, ScanDetail detail, boolean inOneDatabase) {
         Bytes prefix = RequestKeys.prefix(query);
         int limit = query.number("limit", 1, ScanRequest.MAX_LIMIT, DEFAULT_LIMIT);
         Bytes from = Cursors.next(cursor);
         Delimiters delimiters = delimiters(query);
-        return () -> new MergedScan(service.map().partitioning(), prefix, from, limit, detail, delimiters);
+        UnaryOperator<ScanOutcome.Page> filter = inOneDatabase ? new DatabaseFilter(prefix) : UnaryOperator.identity();
+        return () -> new MergedScan(service.map().partitioning(), prefix, from, limit, detail, delimiters, filter);
     }
 
     private static Delimiters delimiters(Query query) {
@@ -247,7 +255,7 @@ public final class KvPrefixHandler {
                     "This request deletes every key with the prefix. Add confirm=yes to proceed. Nothing"
                             + " was deleted.");
         }
-        Supplier<MergedScan> scans = scans(query, query.text("cursor"), ScanDetail.KEYS);
+        Supplier<MergedScan> scans = scans(query, query.text("cursor"), ScanDetail.KEYS, true);
         admitScan();
         MergedScan scan = scans.get();
         run(
