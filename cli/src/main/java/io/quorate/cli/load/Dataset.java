@@ -11,6 +11,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
@@ -112,10 +113,14 @@ record Dataset(List<Path> files, boolean isAppendOnly) {
 
     /** Returns a number that changes when Redis writes to the files, but not when they are copied. */
     long digest() throws IOException {
+        return digest(files, file -> String.valueOf(file.getFileName()));
+    }
+
+    static long digest(List<Path> files, Function<Path, String> name) throws IOException {
         CRC32C crc = new CRC32C();
         for (Path file : files) {
             long size = Files.size(file);
-            crc.update(Bytes.utf8(file.getFileName() + " " + size).asBuffer());
+            crc.update(Bytes.utf8(name.apply(file) + " " + size).asBuffer());
             try (InputStream in = Files.newInputStream(file)) {
                 in.skipNBytes(Math.max(0, size - DIGESTED_BYTES));
                 crc.update(in.readNBytes(DIGESTED_BYTES));

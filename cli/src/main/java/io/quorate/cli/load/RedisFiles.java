@@ -20,4 +20,15 @@ public record RedisFiles(
     public static RedisFiles in(Path directory) {
         return new RedisFiles(directory, "dump.rdb", Optional.empty(), "appendonly.aof", "appendonlydir", true);
     }
+
+    /**
+     * Describes the Redis server for which a node stands: {@code serve}, or for the default data directory of {@code
+     * redis-server}, that word and any append-only file.
+     */
+    public String owner(Path dataDirectory) {
+        if (appendOnly.isEmpty() || !directory.toAbsolutePath().normalize().equals(dataDirectory.getParent())) {
+            return "serve";
+        }
+        return "redis-server" + (appendOnly.get() ? " " + appendDirname + "/" + appendFilename : "");
+    }
 }
