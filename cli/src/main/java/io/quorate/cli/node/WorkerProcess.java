@@ -1,5 +1,6 @@
 package io.quorate.cli.node;
 
+import io.quorate.server.net.LocalSockets;
 import io.quorate.server.telemetry.Telemetry;
 import io.quorate.server.wiring.Release;
 import io.quorate.server.wiring.StartupException;
@@ -70,6 +71,9 @@ public final class WorkerProcess implements Node {
 
     /** Otherwise a port in use could go unnoticed until the feature level rises, and then stop all workers at once. */
     private static void checkPeerPort(WorkerOptions loop) throws StartupException {
+        if (LocalSockets.PROCESS.isEnabled()) {
+            return;
+        }
         try (ServerSocket socket = new ServerSocket()) {
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(loop.host(), loop.peerPort()));

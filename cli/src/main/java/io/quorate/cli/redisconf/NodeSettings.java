@@ -52,7 +52,10 @@ public final class NodeSettings {
                         config.directory().resolve(instance.equals("dump") ? "quorate" : "quorate-" + instance))
                 .with(config.files())
                 .withUsers(users)
-                .withOtherPorts(OtherPorts.httpPorts(settings));
+                .withOtherPorts(
+                        config.port(Directive.PORT, 1) == 0 && !values.containsKey(Setting.REDIS_TLS_PORT)
+                                ? List.of()
+                                : OtherPorts.httpPorts(settings));
     }
 
     private void listeners() throws InvalidSettingsException {

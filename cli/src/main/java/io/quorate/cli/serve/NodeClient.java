@@ -1,6 +1,7 @@
 package io.quorate.cli.serve;
 
 import io.quorate.server.net.HttpAddress;
+import io.quorate.server.net.LocalSockets;
 import io.quorate.server.tls.NodeTls;
 import io.quorate.server.tls.Subject;
 import io.quorate.server.tls.TlsConnector;
@@ -9,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -52,10 +54,13 @@ final class NodeClient {
     Response send(String method, String node, String path, String json) throws IOException {
         HttpAddress address = HttpAddress.parse(node)
                 .orElseThrow(() -> new ProtocolException("'" + node + "' is not an HTTP address"));
-        try (Socket plain = new Socket()) {
-            plain.connect(new InetSocketAddress(address.host(), address.port()), TIMEOUT_MILLIS);
-            plain.setSoTimeout(TIMEOUT_MILLIS);
-            plain.setTcpNoDelay(true);
+        Optional<Path> local = LocalSockets.PROCESS.path(address.port());
+        try (Socket plain = local.isPresent() ? new UnixSocket(local.get(), TIMEOUT_MILLIS) : new Socket()) {
+            if (local.isEmpty()) {
+                plain.connect(new InetSocketAddress(address.host(), address.port()), TIMEOUT_MILLIS);
+                plain.setSoTimeout(TIMEOUT_MILLIS);
+                plain.setTcpNoDelay(true);
+            }
             Socket socket = connector.isPresent() ? connector.get().secure(plain) : plain;
             // Every node allows the host name localhost, but not necessarily the one in JOIN.
             String request = method + " " + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n"

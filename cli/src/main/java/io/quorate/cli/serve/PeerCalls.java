@@ -1,6 +1,7 @@
 package io.quorate.cli.serve;
 
 import io.quorate.cli.node.NodeOptions;
+import io.quorate.server.net.LocalSockets;
 import io.quorate.server.peer.link.Greeting;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -23,6 +24,9 @@ final class PeerCalls {
 
     /** Returns the first call of a node within the time. */
     static Optional<Call> await(String host, int port, Duration time) {
+        if (LocalSockets.PROCESS.isEnabled()) {
+            return Optional.empty();
+        }
         try (ServerSocket server = new ServerSocket()) {
             server.setReuseAddress(true);
             server.bind(new InetSocketAddress(host, port));

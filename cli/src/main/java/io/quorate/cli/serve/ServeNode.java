@@ -14,6 +14,7 @@ import io.quorate.server.config.InvalidSettingsException;
 import io.quorate.server.files.Directories;
 import io.quorate.server.files.LockFile;
 import io.quorate.server.metadata.ControllerPeer;
+import io.quorate.server.net.LocalSockets;
 import io.quorate.server.redis.LoaderConnection;
 import io.quorate.server.wiring.StartupException;
 import io.quorate.server.wiring.controller.ControllerOptions;
@@ -92,6 +93,9 @@ public final class ServeNode implements Node {
             LockFile lock = lock(directory.resolve("node.lock"))
                     .orElseThrow(() -> new StartupException("The data directory " + directory + " is in use by another"
                             + " process. Stop that process, or choose another directory with --data-dir or DATA_DIR."));
+            if (wanted.hasNoPorts()) {
+                turnTcpOff(directory);
+            }
             NodeSecurity given = NodeSecurity.read(wanted);
             NodeFile file = Founding.identify(wanted);
             ServePlan plan = file.isAlone() ? wanted.onFreePorts() : wanted;
@@ -131,6 +135,15 @@ public final class ServeNode implements Node {
                 && Files.notExists(plan.controllerDirectory())
                 && Files.notExists(plan.workerDirectory());
         return !file.isFounder() ? Load.Node.JOINER : isNew ? Load.Node.NEW_FOUNDER : Load.Node.FOUNDER;
+    }
+
+    private static void turnTcpOff(Path directory) throws IOException, StartupException {
+        if (!NodeFile.read(directory).map(NodeFile::isAlone).orElse(true)) {
+            throw new StartupException(
+                    "The node in " + directory + " belongs to a cluster of several nodes, but 'port 0'"
+                            + " leaves it no port for them. Add --http-port with the port that it had.");
+        }
+        LocalSockets.PROCESS.enable(directory.resolve("sockets"));
     }
 
     /** Waits a moment, because {@code redis-cli shutdown} returns before the previous process has exited. */

@@ -3,6 +3,7 @@ package io.quorate.cli.serve;
 import io.quorate.cli.cluster.ClusterPlan;
 import io.quorate.cli.load.RedisFiles;
 import io.quorate.cli.node.NodeOptions;
+import io.quorate.server.access.Authenticator;
 import io.quorate.server.access.DeclaredUser;
 import io.quorate.server.config.InvalidSettingsException;
 import io.quorate.server.config.Setting;
@@ -75,9 +76,19 @@ public record ServePlan(
         return new ServePlan(settings, directory, host, port, advertisedPort, redisFiles, users, List.copyOf(ports));
     }
 
+    /** Whether Redis clients have only a Unix socket, and nothing asks for another port. Then the node uses no TCP. */
+    public boolean hasNoPorts() {
+        return !otherPorts.isEmpty()
+                && Stream.of(Setting.REDIS_PORT, Setting.REDIS_TLS_PORT)
+                        .allMatch(each -> Settings.port(settings.text(each)).isEmpty())
+                && seeds().isEmpty()
+                && !settings.isGiven(Setting.ADDRESS)
+                && !Authenticator.isExposed(settings.text(Setting.HOST));
+    }
+
     /** Returns this plan, unless one of its HTTP and peer ports is in use and there are others. */
     ServePlan onFreePorts() {
-        if (otherPorts.isEmpty() || !seeds().isEmpty() || areFree(port)) {
+        if (otherPorts.isEmpty() || hasNoPorts() || !seeds().isEmpty() || areFree(port)) {
             return this;
         }
         return otherPorts.stream()

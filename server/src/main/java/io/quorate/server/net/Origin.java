@@ -1,7 +1,9 @@
 package io.quorate.server.net;
 
+import io.netty.channel.unix.DomainSocketAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.net.UnixDomainSocketAddress;
 
 /** Tells where a connection comes from, for PROTECTED_MODE. */
 public final class Origin {
@@ -20,6 +22,8 @@ public final class Origin {
     /** Unlike {@link #isLoopback}, this includes the parts of a node, which connect to the address that it advertises. */
     public static boolean isThisMachine(SocketAddress remote, SocketAddress local) {
         return isLoopback(remote)
+                || local instanceof DomainSocketAddress
+                || local instanceof UnixDomainSocketAddress
                 || (remote instanceof InetSocketAddress from
                         && local instanceof InetSocketAddress to
                         && from.getAddress().equals(to.getAddress()));

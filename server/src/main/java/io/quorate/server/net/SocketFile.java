@@ -1,6 +1,10 @@
 package io.quorate.server.net;
 
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.ValueLayout;
 import java.net.ConnectException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
@@ -13,6 +17,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +28,8 @@ public final class SocketFile {
     /** The size of {@code sun_path} on Linux, without the terminating zero. */
     private static final int MAX_PATH_BYTES = 107;
 
+    private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
+    private static final int O_PATH = 0x200000;
     private static final int TYPE_BITS = 0xF000;
     private static final int TYPE_SOCKET = 0xC000;
     private static final int RANDOM_DIGITS = 5;
@@ -41,23 +48,54 @@ public final class SocketFile {
 
     /** Checks that the path is free or has only the socket of a process that has ended, and creates the directory. */
     public static SocketFile prepare(Path path) throws IOException {
-        SocketFile file = new SocketFile(path);
-        if (Math.max(bytes(path), bytes(file.bindPath())) > MAX_PATH_BYTES) {
-            throw new IOException("the path is too long for a socket");
-        }
         if (!Files.isDirectory(path.toAbsolutePath().resolveSibling(""))) {
             throw new IOException("its directory does not exist");
         }
+        SocketFile file = new SocketFile(addressable(path));
         if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
-            requireStale(path);
+            requireStale(file.path);
         }
         Files.createDirectory(
                 file.directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         return file;
     }
 
-    private static int bytes(Path path) {
-        return path.toString().getBytes(StandardCharsets.UTF_8).length;
+    /**
+     * Returns a name for the path that fits into a socket's address. On Linux, a descriptor stands for a directory whose path
+     * is too long; it stays open for the life of the process.
+     */
+    static Path addressable(Path path) throws IOException {
+        Path name = path;
+        if (!fits(name) && Files.isDirectory(DESCRIPTORS)) {
+            name = DESCRIPTORS.resolve(open(path.toAbsolutePath().resolveSibling("")) + "/" + path.getFileName());
+        }
+        if (!fits(name)) {
+            throw new IOException("the path is too long for a socket");
+        }
+        return name;
+    }
+
+    private static boolean fits(Path path) {
+        return Stream.of(path, path.resolveSibling("." + "0".repeat(RANDOM_DIGITS) + "/s"))
+                .allMatch(each -> each.toString().getBytes(StandardCharsets.UTF_8).length <= MAX_PATH_BYTES);
+    }
+
+    @SuppressWarnings("restricted") // The launcher enables native access, which RocksDB needs too.
+    private static int open(Path directory) throws IOException {
+        Linker linker = Linker.nativeLinker();
+        int descriptor;
+        try (Arena arena = Arena.ofConfined()) {
+            descriptor = (int) linker.downcallHandle(
+                            linker.defaultLookup().findOrThrow("open"),
+                            FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT))
+                    .invokeExact(arena.allocateFrom(directory.toString()), O_PATH);
+        } catch (Throwable e) {
+            throw new IllegalStateException("cannot call the C library", e);
+        }
+        if (descriptor < 0) {
+            throw new IOException("its directory cannot be opened");
+        }
+        return descriptor;
     }
 
     private static void requireStale(Path path) throws IOException {

@@ -80,16 +80,24 @@ public final class Serve implements Callable<Integer> {
 
     private static void printAddresses(ServePlan plan, ServeNode node, Output output) {
         String redis = redisUrls(plan.settings(), node.redisAddress());
+        String http = plan.hasNoPorts() ? "off" : node.httpAddress();
+        String console = plan.hasNoPorts() ? "off" : plan.address() + "/";
         output.print(
-                "node           %s%nredis          %s%nhttp           %s%nweb console    %s/%ndata           %s"
-                        .formatted(node.id(), redis, node.httpAddress(), plan.address(), plan.directory()),
+                "node           %s%nredis          %s%nhttp           %s%nweb console    %s%ndata           %s"
+                        .formatted(node.id(), redis, http, console, plan.directory()),
                 Map.of(
-                        "event", "started",
-                        "id", node.id(),
-                        "redis", redis,
-                        "http", node.httpAddress(),
-                        "controller", plan.address(),
-                        "data", plan.directory().toString()));
+                        "event",
+                        "started",
+                        "id",
+                        node.id(),
+                        "redis",
+                        redis,
+                        "http",
+                        http,
+                        "controller",
+                        plan.hasNoPorts() ? "off" : plan.address(),
+                        "data",
+                        plan.directory().toString()));
     }
 
     /** @param address that of REDIS_PORT, or else of REDIS_TLS_PORT */

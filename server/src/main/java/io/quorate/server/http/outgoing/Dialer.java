@@ -3,13 +3,13 @@ package io.quorate.server.http.outgoing;
 import io.quorate.server.fault.InjectedFaults;
 import io.quorate.server.net.HostResolver;
 import io.quorate.server.net.HttpAddress;
+import io.quorate.server.net.LocalSockets;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.ClientSSLOptions;
-import io.vertx.core.net.SocketAddress;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -44,7 +44,7 @@ public interface Dialer {
         String host = options.getHost();
         serverName().ifPresent(name -> options.setHost(name).putHeader("Host", address.replaceFirst("^\\w+://", "")));
         return HostResolver.SYSTEM.connect(context, host, options.getPort(), timeoutMillis, ip -> {
-            options.setServer(SocketAddress.inetSocketAddress(options.getPort(), ip));
+            options.setServer(LocalSockets.PROCESS.address(ip, options.getPort()));
             return dial(
                     address,
                     tls -> client.request(options.setSsl(tls.isPresent()).setSslOptions(tls.orElse(null))));

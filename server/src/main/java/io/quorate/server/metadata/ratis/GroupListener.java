@@ -2,6 +2,7 @@ package io.quorate.server.metadata.ratis;
 
 import io.quorate.server.metadata.GroupTls;
 import io.quorate.server.metadata.MetadataLogLimits;
+import io.quorate.server.net.LocalSockets;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -90,6 +91,10 @@ final class GroupListener {
     }
 
     void start() throws IOException {
+        if (LocalSockets.PROCESS.isEnabled()) {
+            // The only member of a group gets no calls.
+            return;
+        }
         try {
             channel = Optional.of(new ServerBootstrap()
                     .group(acceptorGroup, handlerGroup)

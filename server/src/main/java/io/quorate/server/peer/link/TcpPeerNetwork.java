@@ -2,6 +2,7 @@ package io.quorate.server.peer.link;
 
 import io.quorate.server.net.HostPort;
 import io.quorate.server.net.HostResolver;
+import io.quorate.server.net.LocalSockets;
 import io.quorate.server.peer.PeerEvents;
 import io.quorate.server.peer.PeerIdentity;
 import io.quorate.server.peer.PeerLinks;
@@ -78,6 +79,10 @@ public final class TcpPeerNetwork implements PeerNetwork {
             links.onClosed(() -> listening.remove(address.toString()));
         }
         NetServer server = vertx.createNetServer(new NetServerOptions().setTcpNoDelay(true));
+        if (LocalSockets.PROCESS.isEnabled()) {
+            links.onListening(server, address);
+            return Future.succeededFuture(links);
+        }
         server.connectHandler(socket -> links.accept(TcpTransport.accepted(socket, tls)));
         return environment
                 .onContext(HostResolver.SYSTEM

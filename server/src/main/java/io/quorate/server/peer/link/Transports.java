@@ -2,6 +2,7 @@ package io.quorate.server.peer.link;
 
 import io.quorate.server.net.HostPort;
 import io.quorate.server.net.HostResolver;
+import io.quorate.server.net.LocalSockets;
 import io.quorate.server.peer.PeerSettings;
 import io.quorate.server.peer.PeerTls;
 import io.vertx.core.Context;
@@ -12,7 +13,6 @@ import io.vertx.core.net.ConnectOptions;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
-import io.vertx.core.net.SocketAddress;
 import io.vertx.core.shareddata.LocalMap;
 import io.vertx.core.shareddata.Shareable;
 import java.util.Optional;
@@ -63,7 +63,7 @@ final class Transports {
 
     private Future<NetSocket> connect(HostPort address, String ip, Optional<ClientSSLOptions> options) {
         return client.connect(new ConnectOptions()
-                .setRemoteAddress(SocketAddress.inetSocketAddress(address.port(), ip))
+                .setRemoteAddress(LocalSockets.PROCESS.address(ip, address.port()))
                 .setHost(address.host())
                 .setPort(address.port())
                 .setSsl(options.isPresent())
