@@ -81,7 +81,7 @@ class AccessScenarioTest {
         assertThat(cluster.run(1_000).access(FIRST)).isEmpty();
 
         assertThat(cluster.access(rotating.succeeding(FIRST)))
-                .hasValueSatisfying(reason -> assertThat(reason).contains("older release"));
+                .hasValueSatisfying(reason -> assertThat(reason).contains("Every node must first report"));
         assertThat(upgraded().access(rotating)).isEmpty();
     }
 

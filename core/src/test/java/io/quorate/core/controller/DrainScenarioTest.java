@@ -158,7 +158,7 @@ class DrainScenarioTest {
 
         Map<String, Software> oldLeaver = Map.of("c1", current, "c2", current, "c3", Software.FIRST_RELEASE);
         assertThat(cluster.controller.groupProblem(removal, oldLeaver).orElseThrow())
-                .contains("c3 runs release 0.1.0", "install 0.5.0");
+                .contains("c3 runs release 0.1.0", "install 0.6.0");
     }
 
     @Test

@@ -49,9 +49,9 @@ class UpgradeScenarioTest {
     @Test
     void thePreviousReleaseIsAcceptedAndKeepsTheClusterAtItsLevel() {
         TestCluster cluster = TestCluster.withOldData(3, 3, 2);
-        run(cluster, "w3", new Software("0.5.0", FeatureLevel.V0_5));
+        run(cluster, "w3", new Software("0.6.0", FeatureLevel.V0_6));
         controllersRun(cluster, NEW);
-        assertThat(cluster.run(1_000).state().level()).isEqualTo(FeatureLevel.V0_5);
+        assertThat(cluster.run(1_000).state().level()).isEqualTo(FeatureLevel.V0_6);
         assertThat(cluster.response(cluster.heartbeat(cluster.worker("w3"))))
                 .isInstanceOf(HeartbeatResponse.Accepted.class);
 
@@ -160,9 +160,9 @@ class UpgradeScenarioTest {
         assertThat(cluster.response(cluster.heartbeat(cluster.worker("w1"))))
                 .isInstanceOfSatisfying(
                         HeartbeatResponse.NotReady.class,
-                        response -> assertThat(response.reason()).contains("w1 runs release 0.4.0", "install 0.5.0"));
+                        response -> assertThat(response.reason()).contains("w1 runs release 0.4.0", "install 0.6.0"));
         assertThat(cluster.logLines)
-                .filteredOn(line -> line.contains("install 0.5.0"))
+                .filteredOn(line -> line.contains("install 0.6.0"))
                 .hasSize(1);
     }
 

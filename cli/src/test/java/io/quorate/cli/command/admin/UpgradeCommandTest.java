@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class UpgradeCommandTest {
-    private static final String CONTROLLER = "{\"controllers\":[{\"id\":\"c1\",\"version\":\"0.5.0\",\"level\":6}]}";
-    private static final String WORKER = "[{\"id\":\"w1\",\"status\":\"up\",\"version\":\"0.5.0\",\"level\":6}]";
+    private static final String CONTROLLER = "{\"controllers\":[{\"id\":\"c1\",\"version\":\"0.6.0\",\"level\":7}]}";
+    private static final String WORKER = "[{\"id\":\"w1\",\"status\":\"up\",\"version\":\"0.6.0\",\"level\":7}]";
     private static final String PARTITIONS = "{\"partitions\":64,\"replicas\":3,\"writeQuorum\":2}";
 
     private static List<String> blockers(String health, String workers, String partitions) {
@@ -34,7 +34,7 @@ class UpgradeCommandTest {
 
     @Test
     void everyBlockerIsListed() {
-        assertThat(blockers(CONTROLLER.replace("0.5.0", "").replace("6", "0"), WORKER, PARTITIONS))
+        assertThat(blockers(CONTROLLER.replace("0.6.0", "").replace("7", "0"), WORKER, PARTITIONS))
                 .containsExactly("controller c1 is not responding: start it");
         assertThat(blockers(CONTROLLER, WORKER.replace("up", "down"), PARTITIONS))
                 .containsExactly("worker w1 is down: start it, or forget it");
@@ -54,9 +54,9 @@ class UpgradeCommandTest {
 
     @Test
     void aReleaseBeforeThePreviousOneBlocks() {
-        assertThat(blockers(CONTROLLER, WORKER.replace("0.5.0", "0.4.0").replace("6", "5"), PARTITIONS))
+        assertThat(blockers(CONTROLLER, WORKER.replace("0.6.0", "0.5.0").replace("7", "6"), PARTITIONS))
                 .singleElement()
                 .asString()
-                .contains("worker w1 runs release 0.4.0", "install 0.5.0");
+                .contains("worker w1 runs release 0.5.0", "install 0.6.0");
     }
 }
