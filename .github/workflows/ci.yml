@@ -1,4 +1,4 @@
-# Tests every change, and publishes a release for a tag such as v0.7.0: docs/install.md#publishing-a-release
+# Tests every change, runs all tests every night, and publishes a release for a tag such as v0.7.0: docs/install.md#publishing-a-release
 name: CI
 
 on:
@@ -6,21 +6,25 @@ on:
     branches: [main]
     tags: ["v*"]
   pull_request:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.ref }}
+  group: ${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 env:
   CONTAINER_REGISTRY: ${{ vars.CONTAINER_REGISTRY }}
+  ALL_TESTS: ${{ github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' }}
 
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 150
+    timeout-minutes: 360
     # The tests install Debian's packages, and create namespaces and mounts.
     container:
       image: debian:12
@@ -43,7 +47,13 @@ jobs:
         with: { init-shell: none }
       - if: github.ref_type == 'tag'
         run: .ci/release check
-      - run: .ci/run ${{ github.ref_type == 'tag' && '--all' || '' }}
+      - run: .ci/run ${{ (github.ref_type == 'tag' || env.ALL_TESTS == 'true') && '--all' || '' }}
+      - name: Run the long tests
+        if: env.ALL_TESTS == 'true'
+        run: ./quorate test -DexcludedGroups='!long'
+      - name: Run the randomized tests with new seeds
+        if: env.ALL_TESTS == 'true'
+        run: ./quorate explore --minutes 30
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
@@ -51,6 +61,7 @@ jobs:
           path: |
             */target/*-reports
             acceptance/target/clusters/*/*.txt
+            target/explore
 
   # Each architecture has its own machine, because the runtime and the AOT cache are made by running the JVM.
   build:
