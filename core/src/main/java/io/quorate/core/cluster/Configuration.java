@@ -29,6 +29,11 @@ public record Configuration(List<Member> members, int writeQuorum) {
         return members.size() - writeQuorum + 1;
     }
 
+    /** Whether these settings would leave committed data on one disk that this configuration has on more. */
+    public boolean needsVerification(int nextReplicas, int nextWriteQuorum) {
+        return nextWriteQuorum == 1 && (writeQuorum > 1 || members.size() > nextReplicas);
+    }
+
     /** Whether the worker is a member with exactly this disk. */
     public boolean contains(Member member) {
         return members.contains(member);

@@ -103,6 +103,7 @@ final class ReportProcessor {
                 || before.role() != after.role()
                 || before.established() != after.established()
                 || before.damaged() != after.damaged()
+                || before.verified() != after.verified()
                 || !learners(before).equals(learners(after));
     }
 

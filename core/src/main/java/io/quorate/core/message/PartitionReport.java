@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * @param termEnds the last entries of the terms before that of {@code last}, from the commit index on; may be incomplete
  * @param sizeBytes the estimated size in the store, including unflushed data
  * @param damaged whether part of its state is unreadable and must be replaced by the leader's
+ * @param verified whether all of its stored state was readable in this term; checked only before the write quorum becomes 1
  * @param peers a leader's view of the other replicas; empty for other roles
  */
 public record PartitionReport(
@@ -27,6 +28,7 @@ public record PartitionReport(
         long appliedIndex,
         long sizeBytes,
         boolean damaged,
+        boolean verified,
         List<PeerProgress> peers) {
     public PartitionReport {
         termEnds = List.copyOf(termEnds);

@@ -14,6 +14,7 @@ import io.quorate.core.replica.follow.CorruptionRepair;
 import io.quorate.core.replica.follow.Fencing;
 import io.quorate.core.replica.follow.Follower;
 import io.quorate.core.replica.follow.SnapshotReceiver;
+import io.quorate.core.replica.follow.Verification;
 import io.quorate.core.replica.index.ReplicaIndexes;
 import io.quorate.core.replica.lead.Leader;
 import io.quorate.core.replica.resource.WorkerResources;
@@ -40,6 +41,7 @@ public final class ReplicaRoles implements Replica.Role {
     private final ConsistencyCheck consistencyCheck;
     private final SnapshotReceiver receiver;
     private final CorruptionRepair corruptionRepair;
+    private final Verification verification;
     private final ReplicaIndexes indexes;
     private @Nullable Leader leader;
     private long storedBytes;
@@ -54,6 +56,7 @@ public final class ReplicaRoles implements Replica.Role {
         this.consistencyCheck = new ConsistencyCheck(replica, context, follower);
         this.receiver = new SnapshotReceiver(replica, context, follower, consistencyCheck, fencing);
         this.corruptionRepair = new CorruptionRepair(replica, context, follower, receiver);
+        this.verification = new Verification(replica, context);
         this.indexes = new ReplicaIndexes(replica, context, worker.backpressure());
         replica.committed(context.rules.committedAtStart(
                 recovered.commitIndex(), replica.log().last().index()));
@@ -83,6 +86,10 @@ public final class ReplicaRoles implements Replica.Role {
         return corruptionRepair;
     }
 
+    public Verification verification() {
+        return verification;
+    }
+
     public ReplicaIndexes indexes() {
         return indexes;
     }
@@ -110,6 +117,7 @@ public final class ReplicaRoles implements Replica.Role {
         follower.termRaised();
         fencing.termRaised();
         receiver.cancel();
+        verification.poll();
         context.reports.changed(partition);
     }
 
@@ -161,6 +169,7 @@ public final class ReplicaRoles implements Replica.Role {
         follower.termRaised();
         fencing.termRaised();
         receiver.cancel();
+        verification.close();
         indexes.close();
         replica.close();
     }
@@ -259,6 +268,7 @@ public final class ReplicaRoles implements Replica.Role {
                 replica.table().applied().index(),
                 sizeBytes(),
                 replica.isCorrupted(),
+                verification.isComplete(),
                 leader == null ? List.of() : leader.quorum().peers());
     }
 }

@@ -157,8 +157,9 @@ public final class WorkerCore {
     }
 
     private void install(ClusterMap map) {
-        if (context.partitioning().isEmpty() && map.partitions() > 0) {
-            context.partitioning(map.partitioning());
+        if (map.supersedes(context.map())) {
+            context.map(map);
+            replicas.all().forEach(replica -> replica.verification().poll());
         }
         gateway.map(map);
     }
@@ -331,7 +332,10 @@ public final class WorkerCore {
     /** Part of a replica's stored state is unreadable. */
     public void corrupted(int partition, Now now) {
         context.at(now);
-        replicas.find(partition).ifPresent(replica -> replica.corruptionRepair().found());
+        replicas.find(partition).ifPresent(replica -> {
+            replica.corruptionRepair().found();
+            replica.verification().poll();
+        });
     }
 
     /** A memtable was flushed to the store. */
@@ -354,6 +358,7 @@ public final class WorkerCore {
     /** A snapshot chunk was read. */
     public void chunkRead(int partition, long transfer, Bytes chunk, boolean last, long estimatedBytes, Now now) {
         context.at(now);
+        replicas.find(partition).ifPresent(replica -> replica.verification().chunkRead(transfer, last));
         replicas.leader(partition)
                 .ifPresent(leader -> leader.quorum().replicator.chunkRead(transfer, chunk, last, estimatedBytes));
     }
@@ -367,7 +372,10 @@ public final class WorkerCore {
     /** A snapshot became the stored state. */
     public void snapshotInstalled(int partition, long transfer, Now now) {
         context.at(now);
-        replicas.find(partition).ifPresent(replica -> replica.receiver().installed(transfer));
+        replicas.find(partition).ifPresent(replica -> {
+            replica.receiver().installed(transfer);
+            replica.verification().poll();
+        });
     }
 
     /** A digest of the stored state was computed. */
@@ -445,6 +453,7 @@ public final class WorkerCore {
             replica.indexes().tick();
             replica.fencing().poll();
             replica.corruptionRepair().poll();
+            replica.verification().poll();
         }
         gateway.tick();
         resources.redis().simple().tick();

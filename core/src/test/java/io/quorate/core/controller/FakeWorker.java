@@ -41,6 +41,7 @@ final class FakeWorker {
         List<Member> learners = List.of();
         boolean established;
         boolean corrupted;
+        boolean isVerifying;
 
         Replica(long term) {
             this.term = term;
@@ -184,6 +185,7 @@ final class FakeWorker {
                 replica.last.index() - replica.uncommitted,
                 replicaBytes,
                 replica.corrupted,
+                !replica.corrupted && !replica.isVerifying,
                 replica.leading == null ? List.of() : peers(partition, replica, replica.leading, stage))));
         return reports;
     }

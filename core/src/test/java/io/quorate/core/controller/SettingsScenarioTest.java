@@ -2,12 +2,14 @@ package io.quorate.core.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.cluster.Configuration;
 import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.message.Directive;
 import io.quorate.core.port.ControllerService.SettingsProgress;
 import io.quorate.core.port.ControllerService.SettingsProgress.InForce;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +72,28 @@ class SettingsScenarioTest {
                         .map(PartitionState::configuration)
                         .allMatch(each -> each.members().size() == replicas && each.writeQuorum() == writeQuorum));
         cluster.until(1_000, TestCluster::allHealthy);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 3", "2, 1", "1, 2"})
+    void redundancyIsGivenUpOnlyAfterTheRemainingReplicasAreVerified(int writeQuorum, int replicas) {
+        TestCluster cluster = TestCluster.of(3, 3, writeQuorum).run(10_000);
+        Configuration before = cluster.partition(0).configuration();
+        FakeWorker.Replica leader = Objects.requireNonNull(
+                cluster.worker(cluster.leader(0).orElseThrow()).replicas.get(0));
+        leader.isVerifying = true;
+        cluster.run(3_000);
+
+        cluster.configure(Optional.of(replicas), Optional.of(1));
+        cluster.run(90_000);
+        assertThat(cluster.partition(0).configuration()).isEqualTo(before);
+        assertThat(cluster.allWritable()).isTrue();
+
+        leader.isVerifying = false;
+        cluster.until(
+                5_000,
+                all -> all.members(0).size() == replicas
+                        && all.partition(0).configuration().writeQuorum() == 1);
     }
 
     @Test

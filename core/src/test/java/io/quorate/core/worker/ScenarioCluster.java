@@ -149,6 +149,12 @@ final class ScenarioCluster {
                 configuration.writeQuorum(),
                 Map.of(PARTITION, route),
                 addresses);
+        settings(map.replicas(), map.writeQuorum());
+    }
+
+    /** Gives every worker a partition map with these settings for new configurations. */
+    void settings(int replicas, int writeQuorum) {
+        map = new ClusterMap(map.version() + 1, map.cluster(), 1, replicas, writeQuorum, map.routes(), map.workers());
         all().forEach(worker -> worker.act(core -> core.map(map, worker.now())));
     }
 

@@ -90,6 +90,7 @@ final class ScenarioExpectations {
             case "committed" -> Long.toString(report.commitIndex());
             case "term" -> Long.toString(report.term());
             case "role" -> report.role().name().toLowerCase(Locale.ROOT);
+            case "verified" -> Boolean.toString(report.verified());
             case "established" -> Boolean.toString(report.established());
             default -> throw new IllegalArgumentException("unknown expectation \"" + aspect + "\"");
         };

@@ -55,6 +55,7 @@ public final class ScenarioScript {
             case "fence" -> fence(words);
             case "lead" -> lead(words);
             case "established" -> established(words.number());
+            case "settings" -> cluster.settings((int) words.number(), (int) words.number());
             case "feed" -> feed(words);
             case "open" -> writes.open(words);
             case "put" -> writes.put(words);

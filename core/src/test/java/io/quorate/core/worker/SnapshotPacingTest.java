@@ -41,6 +41,14 @@ class SnapshotPacingTest {
     }
 
     @Test
+    void aCopyThatAddsAReplicaDoesNotPause() {
+        run("settings 4 2");
+        startTransfer();
+
+        run("release w4; settle; expect w4 holds b=2");
+    }
+
+    @Test
     void aMoveDoesNotPauseWhileNewEntriesAccumulate() {
         startTransfer();
         run("put c=" + "3".repeat(600) + " at w1; settle");

@@ -67,6 +67,7 @@ final class ClusterSamples {
                 117,
                 4_096,
                 true,
+                true,
                 List.of(new PeerProgress(member(2), 119, false, -1, true)));
         return new Heartbeat(
                 worker,

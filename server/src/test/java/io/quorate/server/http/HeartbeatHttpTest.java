@@ -95,7 +95,7 @@ class HeartbeatHttpTest {
                         + "\"mapVersion\":9,\"quietMillis\":800,\"sequence\":41,\"full\":false,\"reports\":[{\"partition\":3,\"term\":5,"
                         + "\"role\":\"LEADER\",\"established\":true,\"last\":{\"term\":5,\"index\":120},"
                         + "\"termEnds\":[{\"term\":4,\"index\":118}],"
-                        + "\"commitIndex\":118,\"appliedIndex\":117,\"sizeBytes\":4096,\"damaged\":true,\"peers\":[{\"member\":"
+                        + "\"commitIndex\":118,\"appliedIndex\":117,\"sizeBytes\":4096,\"damaged\":true,\"verified\":true,\"peers\":[{\"member\":"
                         + "{\"worker\":\"w2\",\"disk\":\"00000000-0000-0007-0000-000000000002\"},\"matchIndex\":119,"
                         + "\"learner\":false,\"snapshotPercent\":-1,\"close\":true}]}],\"unreachable\":[\"w3\"],"
                         + "\"stalled\":[12],\"software\":{\"version\":\"1.2.3\",\"level\":1,\"certified\":false},\"stopped\":0,\"diskLow\":false,"
@@ -126,12 +126,13 @@ class HeartbeatHttpTest {
                         + ",\"accessVersion\":0,\"watermark\":{\"confirmed\":2,\"sequence\":700}";
         String whole = json(ClusterSamples.heartbeat("w1"));
         Bytes ofFirstRelease = Bytes.utf8(whole.replace(later, "")
-                .replace("\"damaged\":true,", "")
+                .replace("\"damaged\":true,\"verified\":true,", "")
                 .replace("\"termEnds\":[{\"term\":4,\"index\":118}],", ""));
         assertThat(HeartbeatJson.readHeartbeat(ofFirstRelease).map(Heartbeat::software))
                 .contains(Software.FIRST_RELEASE);
         assertThat(HeartbeatJson.readHeartbeat(ofFirstRelease).orElseThrow().reports())
                 .noneMatch(PartitionReport::damaged)
+                .noneMatch(PartitionReport::verified)
                 .allMatch(report -> report.termEnds().isEmpty());
     }
 
@@ -374,6 +375,6 @@ class HeartbeatHttpTest {
                         .orElseThrow())
                 .isInstanceOfSatisfying(
                         Rejected.class,
-                        rejected -> assertThat(rejected.detail()).contains("install 0.5.0"));
+                        rejected -> assertThat(rejected.detail()).contains("install 0.6.0"));
     }
 }

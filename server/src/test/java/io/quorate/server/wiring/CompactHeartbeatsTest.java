@@ -29,7 +29,7 @@ class CompactHeartbeatsTest {
     private static final UUID CLUSTER = new UUID(1, 2);
     private static final UUID DISK = new UUID(3, 4);
     private static final PartitionReport REPORT = new PartitionReport(
-            1, 2, PartitionReport.Role.FOLLOWER, false, LogPosition.START, List.of(), 0, 0, 0, false, List.of());
+            1, 2, PartitionReport.Role.FOLLOWER, false, LogPosition.START, List.of(), 0, 0, 0, false, false, List.of());
 
     private final List<Message> toController = new ArrayList<>();
     private final List<Message> toWorker = new ArrayList<>();

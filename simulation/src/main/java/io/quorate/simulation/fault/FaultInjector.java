@@ -16,7 +16,9 @@ import io.quorate.simulation.machine.SimulatedClock;
 import io.quorate.simulation.machine.Timeline;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /** Injects the planned faults at their scheduled times. */
@@ -30,8 +32,7 @@ public final class FaultInjector {
     private static final long SHORT_OUTAGE_MICROS = 1_500_000;
     private static final long TIMEOUT_NANOS = 3_000 * Now.NANOS_PER_MILLI;
 
-    /** A requested write quorum of 1 may commit this much later, and then leave a corrupt replica as the only one. */
-    private static final long SETTINGS_COMMIT_NANOS = 2_000_000_000L;
+    private static final double SHRINK_PROBABILITY = 0.25;
 
     private final SimulatedCluster cluster;
     private final Timeline time;
@@ -40,7 +41,10 @@ public final class FaultInjector {
     private final LinkFaults links;
     private final Operator operator;
     private final List<Armed> waiting = new ArrayList<>();
-    private long singleCopyUntilNanos;
+
+    /** Each partition's term when the cluster's write quorum was last 1. */
+    private final Map<Integer, Long> singleCopyTerms = new TreeMap<>();
+
     private boolean stopped;
 
     private record Armed(FaultPlan.Planned planned, Coverage.Step step, RandomGenerator random) {}
@@ -168,6 +172,10 @@ public final class FaultInjector {
 
     /** Fires armed faults whose step a metadata commit has started, before the workers learn of it. */
     public void afterMetadataCommit() {
+        ClusterState state = cluster.controllers().committedState();
+        if (state.settings().filter(each -> each.effectiveWriteQuorum() == 1).isPresent()) {
+            state.partitions().forEach((number, partition) -> singleCopyTerms.put(number, partition.term()));
+        }
         if (waiting.isEmpty()) {
             return;
         }
@@ -226,13 +234,14 @@ public final class FaultInjector {
     private void settings(RandomGenerator random) {
         int replicas = random.nextInt(1, Math.min(MAX_REPLICAS, cluster.processes()) + 1);
         int writeQuorum = random.nextInt(1, replicas + 1);
-        if (writeQuorum > 1 || isNothingCorrupted()) {
-            singleCopyUntilNanos = writeQuorum == 1 ? time.nanos() + SETTINGS_COMMIT_NANOS : singleCopyUntilNanos;
-            cluster.controllers()
-                    .active()
-                    .ifPresent(active ->
-                            active.configure(new SettingChange(Optional.of(replicas), Optional.of(writeQuorum))));
-        }
+        configure(replicas, writeQuorum);
+    }
+
+    private void configure(int replicas, int writeQuorum) {
+        cluster.controllers()
+                .active()
+                .ifPresent(
+                        active -> active.configure(new SettingChange(Optional.of(replicas), Optional.of(writeQuorum))));
     }
 
     private static void clock(SimulatedWorker worker, RandomGenerator random) {
@@ -264,15 +273,26 @@ public final class FaultInjector {
         }
     }
 
-    /** Corrupts a store, unless it could become the only replica while the corruption is undetected. */
+    /**
+     * Corrupts a store, unless its replicas may already have been verified for a write quorum of 1, after which one fault
+     * can lose data. Sometimes an operator then asks for that quorum, without knowing of the corruption.
+     */
     private void corruptStore(SimulatedWorker worker, RandomGenerator random) {
-        boolean replicated = cluster.controllers()
-                .committedState()
-                .settings()
-                .filter(settings -> settings.effectiveWriteQuorum() > 1)
-                .isPresent();
-        if (replicated && time.nanos() >= singleCopyUntilNanos && mayLose(worker)) {
+        boolean replicated = cluster.controllers().committedState().partitions().values().stream()
+                .allMatch(each -> each.term() > singleCopyTerms.getOrDefault(each.partition(), -1L));
+        if (replicated && mayLose(worker)) {
             worker.disk().corruptStore(random);
+            if (cluster.nodes().isEmpty() && random.nextDouble() < SHRINK_PROBABILITY) {
+                int replicas = random.nextInt(1, 3);
+                configure(replicas, 1);
+                later(random, 2_000_000, 6_000_000, () -> {
+                    if (!stopped) {
+                        configure(
+                                cluster.topology().replicas(),
+                                cluster.topology().writeQuorum());
+                    }
+                });
+            }
         }
     }
 

@@ -104,7 +104,7 @@ public final class Replacement {
             return;
         }
         desired(partition, batch)
-                .filter(target -> haveRepairSlots(target, partition, batch))
+                .filter(target -> haveRepairSlots(target, partition, batch) && isVerified(target, partition, tracker))
                 .ifPresent(target -> startMove(
                         partition, tracker, new Move(Move.Kind.REPAIR, target), "re-replication has started", batch));
     }
@@ -120,6 +120,16 @@ public final class Replacement {
                         .map(Member::worker)
                         .allMatch(
                                 worker -> index.repairs(worker) + batch.repairs(worker) < rules.maxConcurrentRepairs());
+    }
+
+    /** Before one disk may have the only copy, each member that stays must have read its whole store. */
+    private boolean isVerified(Configuration target, PartitionState partition, PartitionTracker tracker) {
+        Configuration current = partition.configuration();
+        return !current.needsVerification(replicas(), settings().effectiveWriteQuorum())
+                || target.members().stream()
+                        .filter(member -> current.contains(member) && !workers.lost(member))
+                        .map(member -> tracker.reports.get(member.worker()))
+                        .allMatch(report -> report != null && report.term() == partition.term() && report.verified());
     }
 
     /** Whether only one member is missing, which is expected back, and the others can commit meanwhile (ADR 77). */

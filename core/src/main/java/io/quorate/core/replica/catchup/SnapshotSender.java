@@ -148,12 +148,13 @@ public final class SnapshotSender {
         }
     }
 
-    /** A repair never pauses, because that would prolong the time in which a second failure loses data. */
+    /** A copy that replaces a failed replica or adds one never pauses: until it ends, fewer failures lose data. */
     private boolean mayPause(List<Progress> members) {
         Retention.Pin pin = progress.pin;
         // What the pin may borrow counts only as the transfer advances, which spreads the pauses over all of it.
         long earnedBytes = Math.min(totalBytes, context.settings.spareBytes()) * percent() / 100;
         return progress.learner
+                && members.size() + 1 >= context.map().replicas()
                 && pin != null
                 && replica.log().bytesAfter(pin.after()) < (pin.bytes() + earnedBytes) / PIN_DIVISOR
                 && context.nanos() - percentChangedNanos < MAX_NANOS_PER_PERCENT

@@ -1,6 +1,6 @@
 package io.quorate.core.replica.context;
 
-import io.quorate.api.Partitioning;
+import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
@@ -41,8 +41,11 @@ public final class MutableContext extends WorkerContext {
         }
     }
 
-    public void partitioning(Partitioning ofCluster) {
-        partitioning = Optional.of(ofCluster);
+    public void map(ClusterMap latest) {
+        map = latest;
+        if (partitioning.isEmpty() && latest.partitions() > 0) {
+            partitioning = Optional.of(latest.partitioning());
+        }
     }
 
     public void attach(RedisEnvironment environment) {

@@ -2,6 +2,7 @@ package io.quorate.core.replica.context;
 
 import io.quorate.api.Partitioning;
 import io.quorate.core.backup.RoundId;
+import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
@@ -42,6 +43,7 @@ public abstract sealed class WorkerContext permits MutableContext {
     long wakeAtNanos = Long.MAX_VALUE;
     Now now = new Now(0, 0);
     int level = FeatureLevel.FIRST;
+    ClusterMap map = ClusterMap.EMPTY;
     Optional<Partitioning> partitioning = Optional.empty();
     RedisEnvironment redis = RedisEnvironment.NONE;
     Optional<SearchEngine> search = Optional.empty();
@@ -78,6 +80,11 @@ public abstract sealed class WorkerContext permits MutableContext {
     /** The cluster's feature level as last reported by a controller. Nothing of a higher level may be written. */
     public int level() {
         return level;
+    }
+
+    /** The latest partition map. */
+    public ClusterMap map() {
+        return map;
     }
 
     /** How the cluster maps keys to partitions; empty until this worker has a partition map. */

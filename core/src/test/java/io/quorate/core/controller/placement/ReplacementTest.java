@@ -37,6 +37,7 @@ class ReplacementTest {
                 9_000,
                 0,
                 corrupted,
+                false,
                 List.of(
                         new PeerProgress(MEMBERS.get(1), 9_000, false, -1, true),
                         new PeerProgress(MEMBERS.get(2), 10, false, -1, lastIsClose)));

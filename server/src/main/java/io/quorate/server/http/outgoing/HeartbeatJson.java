@@ -55,8 +55,8 @@ public final class HeartbeatJson {
             .set("watermark", MAPPER.valueToTree(Watermark.NONE))
             .set("software", MAPPER.valueToTree(Software.FIRST_RELEASE));
 
-    /** An optional member of a replica report; defaults to false. */
-    private static final String DAMAGED = "damaged";
+    /** The optional members of a replica report that default to false. */
+    private static final List<String> REPORT_FLAGS = List.of("damaged", "verified");
 
     /** An optional member of a replica report; defaults to an empty list. */
     private static final String TERM_ENDS = "termEnds";
@@ -170,7 +170,7 @@ public final class HeartbeatJson {
     private static ObjectNode withDefaults(ObjectNode received) {
         for (JsonNode report : received.path("reports")) {
             if (report instanceof ObjectNode members) {
-                members.putIfAbsent(DAMAGED, members.booleanNode(false));
+                REPORT_FLAGS.forEach(flag -> members.putIfAbsent(flag, members.booleanNode(false)));
                 members.putIfAbsent(TERM_ENDS, members.arrayNode());
             }
         }
