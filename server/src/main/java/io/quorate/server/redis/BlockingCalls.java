@@ -107,6 +107,8 @@ final class BlockingCalls {
     private void tried(Consumer<Reply> callback) {
         if (found.isEmpty() && client.gateway().disconnect().isAbandoned()) {
             callback.accept(UNKNOWN);
+        } else if (found.isEmpty() && client.gateway().disconnect().isInputClosed()) {
+            callback.accept(RedisConnection.CLOSING);
         } else {
             start(callback);
             onTried.run();

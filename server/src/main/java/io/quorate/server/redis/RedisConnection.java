@@ -8,12 +8,14 @@ import io.quorate.core.port.WorkerService;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
 import io.quorate.server.heap.ClientMemory;
+import io.quorate.server.net.HalfClose;
 import io.quorate.server.net.Origin;
 import io.quorate.server.redis.client.ClientRegistry;
 import io.quorate.server.redis.client.ClientState;
 import io.quorate.server.redis.command.PubSubCommands;
 import io.quorate.server.redis.discovery.ServerMode;
 import io.quorate.server.redis.execution.Deliveries;
+import io.quorate.server.redis.execution.Disconnect;
 import io.quorate.server.redis.execution.GatewayClient;
 import io.quorate.server.redis.execution.Redelivery;
 import io.quorate.server.redis.execution.RedisLimits;
@@ -41,7 +43,8 @@ import org.slf4j.LoggerFactory;
  * paused while the client does not read its replies or sends faster than it is served, and while {@link ClientMemory} is
  * short. Confined to the event loop.
  */
-final class RedisConnection implements ClientMemory.Holder, SocketWriter.Listener, Subscriber.Output {
+final class RedisConnection
+        implements ClientMemory.Holder, SocketWriter.Listener, Subscriber.Output, HalfClose.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(RedisConnection.class);
 
     /** A paused connection reads this far ahead, so that it usually notices when the client closes it. */
@@ -52,7 +55,13 @@ final class RedisConnection implements ClientMemory.Holder, SocketWriter.Listene
     private static final long START_POLL_MILLIS = 5;
 
     /** Ends a blocked command, and is not sent: clients reconnect when a connection closes, but may give up on an error. */
-    private static final Reply CLOSING = new Reply.ErrorReply("UNBLOCKED the connection is closing");
+    static final Reply CLOSING = new Reply.ErrorReply("UNBLOCKED the connection is closing");
+
+    private static final Reply ABANDONED = new Reply.ErrorReply(
+            "ERR the client closed its sending side while it waited, as after a timeout; the outcome of its remaining commands is unknown");
+
+    /** How long a client that has probably given up still gets the replies to its commands in flight. */
+    private static final long LAST_REPLY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** The most that one read from a socket returns. */
     static final int INPUT_BYTES = 64 << 10;
@@ -83,6 +92,7 @@ final class RedisConnection implements ClientMemory.Holder, SocketWriter.Listene
     private final CommandDispatcher dispatcher;
     private final Deliveries deliveries;
     private final SocketWriter out;
+    private final HalfClose halfClose;
     private final Consumer<RedisConnection> whenClosed;
     private final CommandPermits.Holder permits;
     private boolean paused;
@@ -92,7 +102,16 @@ final class RedisConnection implements ClientMemory.Holder, SocketWriter.Listene
     private boolean isConnected = true;
 
     private boolean closesWhenWritten;
+
+    /** Whether a client that has closed its sending side gets no further replies. */
+    private boolean isCutShort;
+
+    private boolean isClosing;
     private boolean isProcessing;
+
+    /** Whether complete commands may be waiting in the decoder. */
+    private boolean hasBacklog;
+
     private boolean awaitsStart;
 
     private boolean isReading = true;
@@ -101,6 +120,9 @@ final class RedisConnection implements ClientMemory.Holder, SocketWriter.Listene
     private boolean needsMemory;
 
     private long stalledSinceNanos = System.nanoTime();
+
+    /** The time of the last output, or of the input that the oldest pending command came with. */
+    private long waitingSinceNanos = stalledSinceNanos;
 
     /** @param ofPort the settings of the port that has accepted the socket */
     RedisConnection(Shared shared, RedisSettings ofPort, NetSocket socket, Consumer<RedisConnection> whenClosed) {
@@ -129,12 +151,16 @@ final class RedisConnection implements ClientMemory.Holder, SocketWriter.Listene
         this.deliveries = new Deliveries(shared.redelivery());
         this.dispatcher = new CommandDispatcher(client, pipeline, deliveries, this::processLater);
         this.out = new SocketWriter(this.socket, shared.context(), deliveries, this);
+        this.halfClose = new HalfClose(RedisPorts.channelOf(socket), this);
         shared.clients().add(client);
         this.socket.messageHandler(this::received);
         socket.exceptionHandler(this::socketFailed);
         socket.closeHandler(_ -> {
             isConnected = false;
             client.gateway().disconnect().closed(stalledSinceNanos);
+            if (client.gateway().disconnect().hasWrittenAfterInput()) {
+                deliveries.abandon();
+            }
             out.closed();
             processInput();
         });
@@ -194,12 +220,33 @@ final class RedisConnection implements ClientMemory.Holder, SocketWriter.Listene
         chunk.readBytes(input, 0, length);
         decoder.add(input, length);
         needsMemory = true;
+        boolean wasIdle = pipeline.isEmpty();
         try {
             processInput();
         } finally {
             decoder.detach();
             progressed();
+            waitingSinceNanos = wasIdle ? stalledSinceNanos : waitingSinceNanos;
         }
+    }
+
+    @Override
+    public boolean isIdle() {
+        return pipeline.isEmpty() && out.isIdle() && !hasBacklog;
+    }
+
+    /** A client that closes with unread replies resets the connection, so one that holds up a write is still there. */
+    @Override
+    public void inputClosed() {
+        Disconnect disconnect = client.gateway().disconnect();
+        if (!disconnect.isInputClosed()) {
+            disconnect.inputClosed(
+                    !isIdle() && !out.isWriting() && halfClose.mayHaveTimedOut(waitingSinceNanos), stalledSinceNanos);
+            if (disconnect.isAbandoned()) {
+                pipeline.queues().abandon();
+            }
+        }
+        processInput();
     }
 
     private void progressed() {
@@ -258,6 +305,8 @@ final class RedisConnection implements ClientMemory.Holder, SocketWriter.Listene
             if (!more) {
                 permits.stopWaiting();
             }
+            hasBacklog = more || decoder.isJoining();
+            closesWhenWritten |= halfClose.isDrained() && !hasBacklog;
             pipeline.advance();
             shared.permits().charge(nanos, System.nanoTime());
         } catch (RuntimeException failure) {
@@ -367,11 +416,15 @@ final class RedisConnection implements ClientMemory.Holder, SocketWriter.Listene
         if (!open) {
             return;
         }
-        if (!isConnected) {
+        if (!isConnected || isCutShort) {
             processLater();
             return;
         }
         if (reply.equals(CLOSING) || version == Pipeline.SILENT) {
+            if (reply.equals(CLOSING) && client.gateway().disconnect().isInputClosed()) {
+                isCutShort = true;
+                pipeline.queues().abandon();
+            }
             deliveries.discarded(reply);
             // No write follows, whose completion would resume the input or close the socket.
             processLater();
@@ -405,10 +458,12 @@ final class RedisConnection implements ClientMemory.Holder, SocketWriter.Listene
     public void writing(int bytes) {
         shared.clients().stats().outputBytes += bytes;
         progressed();
+        waitingSinceNanos = stalledSinceNanos;
     }
 
     @Override
     public void written() {
+        client.gateway().disconnect().written();
         pipeline.advance();
         processInput();
     }
@@ -420,11 +475,40 @@ final class RedisConnection implements ClientMemory.Holder, SocketWriter.Listene
                         || client.gateway().disconnect().isAbandoned())) {
             closed();
         }
-        if (closesWhenWritten) {
+        Disconnect disconnect = client.gateway().disconnect();
+        if (isConnected && disconnect.isInputClosed() && disconnect.isAbandoned() && out.isIdle()) {
+            closeIfStopped();
+        }
+        if (closesWhenWritten || disconnect.isInputClosed()) {
             client.blocking().unblock(CLOSING);
         }
         if (open && closesWhenWritten && pipeline.isEmpty() && out.isIdle()) {
+            close();
+        } else if (isIdle()) {
+            halfClose.resume();
+        }
+    }
+
+    /** No further command starts for a client that has probably given up. As in Redis, a blocked one gets no reply. */
+    private void closeIfStopped() {
+        if (isCutShort || client.blocking().isBlocked()) {
+            close();
+        } else if (!isIdle()
+                && (pipeline.isEmpty()
+                        || pipeline.queues().isStopped()
+                        || System.nanoTime() - stalledSinceNanos > LAST_REPLY_NANOS)) {
+            out.add(ABANDONED, client.protocol, 0, 1);
+            isCutShort = true;
+        }
+    }
+
+    /** An element that was written after the end of the input is delivered only if the client has not rejected it. */
+    private void close() {
+        if (deliveries.isEmpty() || !client.gateway().disconnect().hasWrittenAfterInput()) {
             socket.close();
+        } else if (!isClosing) {
+            isClosing = true;
+            halfClose.closeVerified(deliveries::closed);
         }
     }
 
@@ -437,7 +521,7 @@ final class RedisConnection implements ClientMemory.Holder, SocketWriter.Listene
     void tick(long nowNanos) {
         deliveries.tick();
         closeIfRevoked();
-        if (!isConnected) {
+        if (!isConnected || client.gateway().disconnect().isInputClosed()) {
             processInput();
         }
         if (needsMemory) {

@@ -357,8 +357,9 @@ class AccessHttpTest {
         try (RawConnection connection = new RawConnection(controller)) {
             connection.send(HttpFixture.head("DELETE", "/admin/users/ann", basic("root", "secret")) + "\r\n");
             Waiting.until(decision::isDone);
-            assertThat(connection.endSending().isClosed()).isTrue();
+            connection.resetOnClose();
         }
+        HttpFixture.send(controller, "GET", "/livez");
 
         decision.join().run();
 

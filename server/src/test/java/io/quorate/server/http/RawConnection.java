@@ -35,6 +35,11 @@ final class RawConnection implements AutoCloseable {
         return this;
     }
 
+    /** Makes {@link #close} reset the connection. */
+    void resetOnClose() throws IOException {
+        socket.setSoLinger(true, 0);
+    }
+
     /** Closes the sending side. */
     RawConnection endSending() throws IOException {
         socket.shutdownOutput();

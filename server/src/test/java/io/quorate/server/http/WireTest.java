@@ -21,6 +21,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Connection handling for clients that are fast, slow, demanding or disconnected. */
 class WireTest {
@@ -261,5 +263,28 @@ class WireTest {
             HttpFixture.await(closed);
         }
         assertThatThrownBy(() -> new RawConnection(port)).isInstanceOf(IOException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 200})
+    void aClientThatHasClosedItsSendingSideGetsAllResponses(int reads) throws IOException {
+        ConcurrentLinkedQueue<Runnable> held = new ConcurrentLinkedQueue<>();
+        worker.held = Optional.of(held::add);
+        int port = port();
+        try (RawConnection connection = new RawConnection(port)) {
+            connection
+                    .send(head("PUT", "/kv/k") + "Content-Length: 1\r\n\r\nx"
+                            + (head("GET", "/kv/k") + "\r\n").repeat(reads) + "GET /kv")
+                    .endSending();
+            Waiting.until(() -> !held.isEmpty());
+            assertThat(send(port, "GET", "/health").status()).isEqualTo(200);
+            fixture.onWorkerLoop(held.remove());
+
+            assertThat(connection.response().json().path("key").stringValue()).isEqualTo("k");
+            for (int i = 0; i < reads; i++) {
+                assertThat(connection.response().text()).isEqualTo("x");
+            }
+            assertThat(connection.isClosed()).isTrue();
+        }
     }
 }

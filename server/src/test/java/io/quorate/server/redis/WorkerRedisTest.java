@@ -2,6 +2,7 @@ package io.quorate.server.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.Bytes;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.server.heap.ClientMemory;
@@ -357,6 +358,12 @@ class WorkerRedisTest {
 
     @Test
     void identicalPopsDoNotBlockForAClientThatHasLeft() throws IOException {
+        // Loading the classes would use up the turn in which the pops have to be dispatched.
+        try (Socket socket = connect()) {
+            send(socket, "RPUSH q a b c\r\n" + POP.repeat(3));
+            receive(socket, 4 + 3 * 18);
+        }
+        cluster.runs.clear();
         Deque<Runnable> steps = new ConcurrentLinkedDeque<>();
         cluster.held = Optional.of(steps);
         try (Socket socket = connect()) {
@@ -394,5 +401,30 @@ class WorkerRedisTest {
             assertThat(receiveAll(socket)).isEmpty();
         }
         assertThat(cluster.writes).isEmpty();
+    }
+
+    @Test
+    void aClientThatHasClosedItsSendingSideGetsAllReplies() throws IOException {
+        Deque<Runnable> steps = new ConcurrentLinkedDeque<>();
+        cluster.held = Optional.of(steps);
+        vertx.setPeriodic(
+                1,
+                _ -> context.runOnContext(_ -> Optional.ofNullable(steps.poll()).ifPresent(Runnable::run)));
+        try (Socket socket = connect()) {
+            send(socket, "SET k v\r\nGET k\r\n".repeat(200) + "PING\r\n*2\r\n$3\r\nGET");
+            socket.shutdownOutput();
+            assertThat(receiveAll(socket)).isEqualTo("+OK\r\n$1\r\nv\r\n".repeat(200) + "+PONG\r\n");
+        }
+    }
+
+    @Test
+    void theEndOfTheInputEndsABlockedCommandThatFindsNothing() throws IOException {
+        try (Socket socket = connect()) {
+            send(socket, "RPUSH q a\r\nBLPOP q 0\r\nPING\r\nBLPOP q 0\r\nSET k v\r\n");
+            socket.shutdownOutput();
+            assertThat(receiveAll(socket)).isEqualTo(":1\r\n*2\r\n$1\r\nq\r\n$1\r\na\r\n+PONG\r\n");
+        }
+        Waiting.until(() -> server.connections() == 0 && server.blockedClients() == 0);
+        assertThat(cluster.records).doesNotContainKey(Bytes.utf8("k"));
     }
 }

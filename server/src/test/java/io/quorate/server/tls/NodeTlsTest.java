@@ -3,10 +3,13 @@ package io.quorate.server.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.netty.channel.Channel;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.OpenSslContext;
 import io.quorate.api.Bytes;
+import io.quorate.server.net.HalfClose;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetServer;
 import java.io.IOException;
@@ -133,6 +136,38 @@ class NodeTlsTest {
         try (SSLSocket socket = secure(port, "TLSv1.3")) {
             socket.startHandshake();
             return ((X509Certificate) socket.getSession().getPeerCertificates()[0]).getSerialNumber();
+        }
+    }
+
+    @Test
+    void aReplyCanFollowTheClientsCloseNotify() throws Exception {
+        put(issued("localhost", "127.0.0.1"));
+        NodeTls encryption = NodeTls.with(directory, Optional.of("localhost"));
+        NetServer server = vertx.createNetServer().connectHandler(socket -> {
+            Channel channel =
+                    ((NetSocketInternal) socket).channelHandlerContext().channel();
+            encryption.addTlsDetector(channel.pipeline(), Bytes.utf8("TLS!"));
+            Buffer received = Buffer.buffer();
+            socket.handler(received::appendBuffer);
+            new HalfClose(channel, new HalfClose.Listener() {
+                @Override
+                public boolean isIdle() {
+                    return false;
+                }
+
+                @Override
+                public void inputClosed() {
+                    socket.end(received);
+                }
+            });
+        });
+        int port = server.listen(0, "127.0.0.1").await().actualPort();
+
+        try (SSLSocket socket = secure(port, "TLSv1.3")) {
+            socket.setSoTimeout(10_000);
+            socket.getOutputStream().write("hello".getBytes(StandardCharsets.US_ASCII));
+            socket.shutdownOutput();
+            assertThat(socket.getInputStream()).hasContent("hello");
         }
     }
 

@@ -38,6 +38,9 @@ final class ClientConnection implements ClientMemory.Holder {
     private long receivedBytes;
     private long unsentBytes;
 
+    /** Whether the client has closed its sending side so late that it may have timed out. */
+    boolean mayHaveLeft;
+
     /**
      * @param abort closes the connection without flushing
      * @param source the client's address

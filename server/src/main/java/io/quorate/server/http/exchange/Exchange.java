@@ -226,7 +226,7 @@ public final class Exchange {
 
             @Override
             public boolean withdraws(int command) {
-                return response.closed();
+                return response.closed() || connection.mayHaveLeft;
             }
         };
     }

@@ -153,6 +153,7 @@ public final class HttpListener {
         });
         settings.connectionHook().accept(channel.pipeline());
         ProtocolVersionGuard.install(channel.pipeline());
+        LastResponse.install(channel, client);
         if (!tryAdmit(connection)) {
             DescriptorBudget.PROCESS.reject(channel);
         }

@@ -93,6 +93,7 @@ final class AckWait {
             remaining.clear();
             if (remainingMillis() > 0
                     && gateway.disconnect().isOpen()
+                    && (hasTimeout || !gateway.disconnect().isInputClosed())
                     && gateway.writes().all().stream().anyMatch(this::needsMoreAcks)) {
                 gateway.after(Math.min(PAUSE_MILLIS, remainingMillis()), this::start);
             } else {

@@ -114,6 +114,11 @@ public final class Deliveries {
         this.redelivery = redelivery;
     }
 
+    /** Whether no pop awaits its delivery. */
+    public boolean isEmpty() {
+        return open.isEmpty();
+    }
+
     /** Whether the command is a pop from a database with redelivery. */
     public boolean covers(int database, String commandName) {
         return redelivery.tracker(database) != null && DeliveryTracker.isPop(commandName);

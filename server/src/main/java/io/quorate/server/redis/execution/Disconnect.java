@@ -1,5 +1,6 @@
 package io.quorate.server.redis.execution;
 
+import io.quorate.server.net.HalfClose;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -7,13 +8,12 @@ import java.util.function.LongSupplier;
 /**
  * Decides whether the commands that a client has left behind still run. A client that closes right after sending expects
  * that they do. One that has given up waiting may have sent a newer write elsewhere, which they must not overwrite. So they
- * run only while they make progress: after the first refusal or stall, all that remain are <em>abandoned</em>. Confined to the
- * event loop.
+ * run only while they make progress: after the first refusal or stall, all that remain are <em>abandoned</em>.
+ *
+ * <p>A client that has closed only its sending side counts as connected, unless it may have timed out. Confined to the event
+ * loop.
  */
 public final class Disconnect {
-    /** A client that closes after this long without input or output has given up. */
-    private static final long GIVE_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-
     /** The longest wait for the next reply after the close. */
     private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -21,6 +21,9 @@ public final class Disconnect {
     private final LongSupplier nanos;
     private long progressNanos;
     private boolean isAbandoned;
+    private boolean isInputClosed;
+    private boolean mayHaveLeft;
+    private int writesAfterInput;
 
     Disconnect(BooleanSupplier isOpen, LongSupplier nanos) {
         this.isOpen = isOpen;
@@ -29,13 +32,36 @@ public final class Disconnect {
 
     /** Whether the client is still connected. */
     public boolean isOpen() {
-        return isOpen.getAsBoolean();
+        return isOpen.getAsBoolean() && !(isInputClosed && isAbandoned);
+    }
+
+    public boolean isInputClosed() {
+        return isInputClosed;
+    }
+
+    /** @param activeNanos the time of the connection's last input or output */
+    public void inputClosed(boolean mayHaveTimedOut, long activeNanos) {
+        isInputClosed = true;
+        mayHaveLeft = mayHaveTimedOut;
+        isAbandoned |= mayHaveTimedOut && nanos.getAsLong() - activeNanos > HalfClose.GIVE_UP_NANOS;
+    }
+
+    /** A write has succeeded. A client that has left answers the first one with a reset. */
+    public void written() {
+        if (isInputClosed && writesAfterInput < 2 && ++writesAfterInput == 2) {
+            mayHaveLeft = false;
+        }
+    }
+
+    /** Whether something was written that a client that has left would have rejected. */
+    public boolean hasWrittenAfterInput() {
+        return writesAfterInput > 0;
     }
 
     /** @param activeNanos the time of the connection's last input or output */
     public void closed(long activeNanos) {
         progressNanos = nanos.getAsLong();
-        isAbandoned |= progressNanos - activeNanos > GIVE_UP_NANOS;
+        isAbandoned |= progressNanos - activeNanos > HalfClose.GIVE_UP_NANOS;
     }
 
     /** A command has its reply. */
@@ -47,7 +73,7 @@ public final class Disconnect {
 
     /** A request has failed or has to be retried. Returns {@link #isAbandoned}. */
     boolean refused() {
-        isAbandoned |= !isOpen();
+        isAbandoned |= mayHaveLeft || !isOpen();
         return isAbandoned;
     }
 

@@ -77,6 +77,11 @@ public final class PartitionQueues {
         return reservedBytes;
     }
 
+    /** Whether calls are waiting, and none is in flight. */
+    public boolean isStopped() {
+        return !idle.isEmpty() && idle.size() == queues.size();
+    }
+
     /** Withdraws the calls that have not run yet, because the connection has ended. */
     public void abandon() {
         gateway.disconnect().abandon();

@@ -35,6 +35,21 @@ class DisconnectTest {
     }
 
     @Test
+    void aClientThatClosesItsSendingSideAtOnceMayWaitAndBeRefused() {
+        disconnect.inputClosed(false, nanos);
+        pass(60_000);
+        assertThat(disconnect.refused()).isFalse();
+    }
+
+    @Test
+    void aClientThatMayHaveTimedOutIsNotRetried() {
+        disconnect.inputClosed(true, nanos);
+        disconnect.written();
+        assertThat(disconnect.isAbandoned()).isFalse();
+        assertThat(disconnect.refused()).isTrue();
+    }
+
+    @Test
     void commandsRunAfterTheCloseUntilOneStalls() {
         closeAfter(1);
         for (int replies = 0; replies < 5; replies++) {
