@@ -62,8 +62,7 @@ final class LastingFault {
 
     void check() {
         List<SimulatedWorker> fitBefore = fit();
-        SimulatedWorker worker =
-                cluster.workers().get(random.nextInt(cluster.workers().size()));
+        SimulatedWorker worker = target();
         Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
         inject(kind, worker);
         cluster.time.publish(new Event.FaultInjected(-1, "lasting " + kind, Optional.of(worker.id)));
@@ -94,6 +93,16 @@ final class LastingFault {
         new LinkFaults(cluster).notifyLinksUp();
         cluster.controllers().all().forEach(controller -> controller.link(worker.id, Link.CONNECTED));
         cluster.time.runUntil(cluster.time.nanos() + RECOVERY_NANOS / 2);
+    }
+
+    /** Prefers a leader, because a cluster with many workers would otherwise often not notice the fault. */
+    private SimulatedWorker target() {
+        List<SimulatedWorker> leaders = cluster.controllers().committedState().partitions().values().stream()
+                .flatMap(partition -> partition.leader().stream())
+                .map(leader -> cluster.worker(leader.worker()))
+                .toList();
+        List<SimulatedWorker> choices = leaders.isEmpty() || random.nextInt(10) == 0 ? cluster.workers() : leaders;
+        return choices.get(random.nextInt(choices.size()));
     }
 
     private Violation violation(Kind kind, SimulatedWorker worker, String finding) {

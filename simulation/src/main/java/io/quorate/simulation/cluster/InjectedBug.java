@@ -216,7 +216,6 @@ public enum InjectedBug {
             case RESTORE_IGNORES_LARGE_WRITE, LARGE_WRITES_STARVE_BACKUP ->
                 List.of(Feature.LONG_REQUESTS, Feature.BACKUPS);
             case DELIVERY_LEASE_NEVER_ENDS -> List.of(Feature.REDELIVERY);
-            case LEASE_COUNTS_FROM_CLOCK -> List.of(Feature.REDELIVERY, Feature.LONG_REQUESTS);
             case EVICTION_IN_KEY_ORDER, EVICTION_IGNORES_SIZES -> List.of(Feature.SIZE_LIMITS);
             case EXPORT_READS_CURRENT_STATE, CHANGED_KEYS_HIDE_GAP -> List.of(Feature.EXPORT_SNAPSHOTS);
             case EXPORT_DIVIDES_WRITE -> List.of(Feature.EXPORT_SNAPSHOTS, Feature.LONG_REQUESTS);

@@ -235,15 +235,18 @@ public final class Jobs {
                     worker,
                     clients.batch(database, tracker.wrap(number, DatabaseClient.parse(pop)), true),
                     outcome -> time.within(
-                            1, MAX_TRANSIT_MICROS, whileAlive(() -> deliver(number, DatabaseClient.replyOf(outcome)))));
+                            1,
+                            MAX_TRANSIT_MICROS,
+                            whileAlive(() -> deliver(number, DatabaseClient.replyOf(outcome), isLong && isFaultFree))));
         }
 
         /** A client confirms a job with its next command, once the job has run. */
-        private void deliver(long number, Reply reply) {
-            if (tracker.popped(number, reply) && !time.chance(DISCONNECTS)) {
+        private void deliver(long number, Reply reply, boolean runsLong) {
+            if (tracker.popped(number, reply) && (runsLong || !time.chance(DISCONNECTS))) {
                 jobsIn(reply).forEach(this::receive);
                 clients.after(
-                        time.chance(isFaultFree ? 0.7 : LONG_JOBS) ? LONG_MILLIS : 0, () -> tracker.confirm(number));
+                        runsLong || time.chance(isFaultFree ? 0.7 : LONG_JOBS) ? LONG_MILLIS : 0,
+                        () -> tracker.confirm(number));
             } else {
                 tracker.abandon(number);
             }

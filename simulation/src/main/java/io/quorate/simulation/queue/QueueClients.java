@@ -53,6 +53,8 @@ public final class QueueClients extends DatabaseClient {
     public void awaitEnd() {
         if (jobs.isUsed()) {
             jobs.awaitEnd();
+        }
+        if (cluster.controllers().committedState().level() >= FeatureLevel.V0_6) {
             new Jobs(this, neighbor).runWithoutFaults();
         }
         counters.check();
