@@ -44,7 +44,8 @@ class EntryPointIT {
     void onlyTheFilesOfTheServerChangeTheirOwner() {
         Prerequisites.require(SystemCommand.isRoot(), "Mounts need root.");
         Path directory = Quorate.freshDirectory("entry");
-        String entry = Path.of("../deploy/redis/docker-entrypoint.sh").toAbsolutePath().toString();
+        String entry =
+                Path.of("../deploy/redis/docker-entrypoint.sh").toAbsolutePath().toString();
         ProcessBuilder builder =
                 new ProcessBuilder("unshare", "--mount", "bash", "-ec", SCRIPT, entry).directory(directory.toFile());
 

@@ -1,13 +1,13 @@
 package io.quorate.cli.redisconf;
 
 import io.quorate.cli.serve.ServePlan;
-import io.quorate.core.redis.Databases;
 import io.quorate.server.access.DeclaredUser;
 import io.quorate.server.config.InvalidSettingsException;
 import io.quorate.server.config.PropertiesFile;
 import io.quorate.server.config.Role;
 import io.quorate.server.config.Setting;
 import io.quorate.server.config.Settings;
+import io.quorate.server.tls.TlsOptions;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -48,14 +48,17 @@ public final class NodeSettings {
         // Instances that share a directory have different names for their files.
         String instance = config.files().dbFilename().replaceFirst("\\.rdb$", "");
         return ServePlan.of(
-                        OtherPorts.add(settings, config, users, inImage),
+                        OtherPorts.add(
+                                settings,
+                                config,
+                                users,
+                                !settings.isGiven(Setting.ADDRESS)
+                                        && !settings.text(Setting.JOIN).contains("://")),
                         config.directory().resolve(instance.equals("dump") ? "quorate" : "quorate-" + instance))
                 .with(config.files())
+                .with(values.containsKey(Setting.REDIS_TLS_PORT) ? TlsDirectives.of(config) : TlsOptions.DEFAULT)
                 .withUsers(users)
-                .withOtherPorts(
-                        config.port(Directive.PORT, 1) == 0 && !values.containsKey(Setting.REDIS_TLS_PORT)
-                                ? List.of()
-                                : OtherPorts.httpPorts(settings));
+                .withOtherPorts(OtherPorts.httpPorts(settings));
     }
 
     private void listeners() throws InvalidSettingsException {
@@ -92,6 +95,7 @@ public final class NodeSettings {
         Line port = config.line(Directive.TLS_PORT).orElseThrow();
         copyPath(Directive.TLS_CERT_FILE, Setting.TLS_CERT_FILE);
         copyPath(Directive.TLS_KEY_FILE, Setting.TLS_KEY_FILE);
+        copyPath(Directive.TLS_CA_CERT_DIR, Setting.TLS_CA_FILE);
         copyPath(Directive.TLS_CA_CERT_FILE, Setting.TLS_CA_FILE);
         if (!values.containsKey(Setting.TLS_CERT_FILE) || !values.containsKey(Setting.TLS_KEY_FILE)) {
             throw port.error("needs tls-cert-file and tls-key-file.");
@@ -107,7 +111,7 @@ public final class NodeSettings {
     }
 
     private void limits() throws InvalidSettingsException {
-        config.number(Directive.DATABASES, 1, 1, Databases.COUNT);
+        config.number(Directive.DATABASES, 1, 1, Integer.MAX_VALUE);
         copyNumber(Directive.TIMEOUT, Setting.REDIS_IDLE_TIMEOUT, 0, MAX_NUMBER);
         copyNumber(Directive.MAXCLIENTS, Setting.REDIS_MAX_CLIENTS, 1, MAX_NUMBER);
         if (config.line(Directive.TCP_KEEPALIVE).isPresent()) {

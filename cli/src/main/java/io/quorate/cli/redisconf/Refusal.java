@@ -34,31 +34,21 @@ enum Refusal {
                     + " 'allow-flush no'. For other commands, use an ACL rule such as -config.",
             "rename-command"),
     LOADMODULE(
-            "(\\S*/)?((lib)?(re)?json|redisearch)\\.so( .*)?",
-            "is not supported. Remove it if the application uses neither the module's commands nor its data.",
+            "(.*/)?(lib)?(re|redis|valkey)?[-_]?(json|search|redisearch|bloom|timeseries|gears|graph|compat|cell|ai|lua|luajit"
+                    + "|ldap|rdma|tls|vset|vectorset|roaring)\\b[-.\\w]*( .*)?",
+            "names an unknown module, which may restrict or audit access. Remove it if it does not.",
             "loadmodule"),
     IMPORT_MODE("no", "is not supported, so keys would expire. Remove it.", "import-mode"),
-    TLS_KEY_PASSWORD(
+    PRELOAD_FILE(
             "",
-            "is not supported. Decrypt the key with 'openssl pkey', and remove the directive.",
-            "tls-key-file-pass"),
-    TLS_CA_DIRECTORY(
-            "",
-            "is not supported. Put the certificates into one file, and name it with tls-ca-cert-file.",
-            "tls-ca-cert-dir"),
-    TLS_PROTOCOLS(
-            "|(?=.*tlsv1\\.2)(?=.*tlsv1\\.3).*",
-            "cannot be narrowed: TLS 1.2 and 1.3 are accepted. Remove it.",
-            "tls-protocols"),
-    TLS_CIPHERS(
-            "",
-            "is not enforced: the default cipher suites are accepted. Remove it.",
-            "tls-ciphers",
-            "tls-ciphersuites"),
-    TLS_USER(
-            "off",
-            "is not supported. Remove it, and let the clients authenticate with passwords.",
-            "tls-auth-clients-user");
+            "would replace the data at every start, including acknowledged writes. Remove it, and copy the files into dir"
+                    + " under their usual names, from which they are loaded once.",
+            "preload-file"),
+    TLS_GROUPS_MODE(
+            "permissive",
+            "requires a post-quantum key exchange, which Quorate lacks. Remove it to accept the classical ones of"
+                    + " tls-groups.",
+            "tls-groups-mode");
 
     private static final String NEVER = "(?!)";
 

@@ -29,6 +29,7 @@ public final class ServiceProcess implements Lifecycle {
     private final Optional<Path> socket;
     private final String socketGroup;
     private final boolean wantsBackground;
+    private final boolean hasUpstart;
     private final boolean hasLogFile;
     private final Consumer<String> output;
     private volatile boolean hasPidFile;
@@ -37,11 +38,7 @@ public final class ServiceProcess implements Lifecycle {
     public ServiceProcess(RedisConf config, Map<String, String> environment, Consumer<String> output)
             throws InvalidSettingsException {
         String supervised = config.choice(Directive.SUPERVISED, "no", "auto", "systemd", "upstart");
-        if (supervised.equals("upstart")) {
-            throw config.line(Directive.SUPERVISED)
-                    .orElseThrow()
-                    .error("cannot report to Upstart. Use 'no', and remove 'expect stop' from the job.");
-        }
+        this.hasUpstart = supervised.matches("auto|upstart") && environment.containsKey("UPSTART_JOB");
         this.output = output;
         this.hasLogFile = config.nonEmpty(Directive.LOGFILE).isPresent();
         this.ignored = config.ignored();
@@ -51,7 +48,7 @@ public final class ServiceProcess implements Lifecycle {
         this.syslog = Syslog.of(config, Syslog.SOCKET);
         this.socket = config.path(Directive.UNIXSOCKET);
         this.socketGroup = config.text(Directive.UNIXSOCKETGROUP, "");
-        this.wantsBackground = config.isYes(Directive.DAEMONIZE, false) && notifySocket.isEmpty();
+        this.wantsBackground = config.isYes(Directive.DAEMONIZE, false) && notifySocket.isEmpty() && !hasUpstart;
     }
 
     /** The first process of a container stays in the foreground, because the container would end with it. */
@@ -108,6 +105,22 @@ public final class ServiceProcess implements Lifecycle {
         if (notifySocket.isPresent()
                 && !UnixDatagram.send(notifySocket.get(), "STATUS=Ready to accept connections\nREADY=1\n")) {
             log().warn("Cannot report readiness to systemd at {}.", notifySocket.get());
+        }
+        if (hasUpstart) {
+            suspend();
+        }
+    }
+
+    /** A job with {@code expect stop} reports readiness by stopping itself, and Upstart lets it continue. */
+    private static void suspend() {
+        try {
+            var _ = new ProcessBuilder(
+                            "sh",
+                            "-c",
+                            "kill -s STOP " + ProcessHandle.current().pid())
+                    .start();
+        } catch (IOException e) {
+            log().warn("Cannot report readiness to Upstart: {}.", FileFailure.reason(e));
         }
     }
 

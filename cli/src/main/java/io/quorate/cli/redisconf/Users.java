@@ -64,7 +64,8 @@ final class Users {
     private static List<String> databases(RedisConf config, Settings settings) throws InvalidSettingsException {
         int first = settings.givenNumber(Setting.REDIS_DATABASE)
                 .orElse(RedisConfig.NONE.withProfile(true, 0).database());
-        return IntStream.range(0, config.number(Directive.DATABASES, REDIS_DATABASES, 1, Databases.COUNT))
+        return IntStream.range(0, config.number(Directive.DATABASES, REDIS_DATABASES, 1, Integer.MAX_VALUE))
+                .limit(Databases.COUNT)
                 .map(number -> RedisConfig.swapped(number, first))
                 .filter(stored -> stored != 0)
                 .mapToObj(stored -> Databases.prefix(stored).asUtf8().orElseThrow())

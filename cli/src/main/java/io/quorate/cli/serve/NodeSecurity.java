@@ -13,6 +13,7 @@ import io.quorate.server.tls.ClusterSecret;
 import io.quorate.server.tls.InvalidCertificateException;
 import io.quorate.server.tls.NodeTls;
 import io.quorate.server.tls.Subject;
+import io.quorate.server.tls.TlsOptions;
 import io.quorate.server.wiring.StartupException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +41,7 @@ record NodeSecurity(
     /** Reads and checks the settings and their files, and changes nothing. */
     static NodeSecurity read(ServePlan plan) throws InvalidSettingsException, StartupException, IOException {
         List<DeclaredUser> users = users(plan);
-        Optional<CertificateFiles> files = files(plan.settings());
+        Optional<CertificateFiles> files = files(plan.settings(), plan.tls());
         Optional<ClusterSecret> secret = givenSecret(plan.settings(), users);
         Optional<Subject> certified = files.flatMap(CertificateFiles::nodeIdentity);
         if (secret.isEmpty() && certified.isPresent()) {
@@ -80,7 +81,8 @@ record NodeSecurity(
         return secret;
     }
 
-    private static Optional<CertificateFiles> files(Settings settings) throws InvalidSettingsException {
+    private static Optional<CertificateFiles> files(Settings settings, TlsOptions options)
+            throws InvalidSettingsException {
         ClientAuth clients = switch (settings.lowerCase(Setting.TLS_AUTH_CLIENTS)) {
             case "yes" -> ClientAuth.REQUIRE;
             case "no" -> ClientAuth.NONE;
@@ -100,7 +102,8 @@ record NodeSecurity(
                             Path.of(settings.text(Setting.TLS_CERT_FILE)),
                             Path.of(settings.text(Setting.TLS_KEY_FILE)),
                             settings.given(Setting.TLS_CA_FILE).map(Path::of),
-                            clients))
+                            clients,
+                            options))
                     : Optional.empty();
         } catch (InvalidCertificateException unusable) {
             throw new InvalidSettingsException(String.valueOf(unusable.getMessage()));

@@ -9,6 +9,7 @@ import io.quorate.server.config.InvalidSettingsException;
 import io.quorate.server.config.Setting;
 import io.quorate.server.config.Settings;
 import io.quorate.server.text.Urls;
+import io.quorate.server.tls.TlsOptions;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -37,7 +38,8 @@ public record ServePlan(
         int advertisedPort,
         RedisFiles redisFiles,
         List<DeclaredUser> users,
-        List<Integer> otherPorts) {
+        List<Integer> otherPorts,
+        TlsOptions tls) {
     private static final long MIN_LOG_BYTES = 64L << 20;
 
     /** @param defaultDirectory the data directory unless DATA_DIR is set */
@@ -60,20 +62,26 @@ public record ServePlan(
                 ofAddress > 0 ? ofAddress : port,
                 RedisFiles.in(directory.toAbsolutePath().normalize()),
                 List.of(),
-                List.of());
+                List.of(),
+                TlsOptions.DEFAULT);
     }
 
     public ServePlan with(RedisFiles files) {
-        return new ServePlan(settings, directory, host, port, advertisedPort, files, users, otherPorts);
+        return new ServePlan(settings, directory, host, port, advertisedPort, files, users, otherPorts, tls);
+    }
+
+    public ServePlan with(TlsOptions options) {
+        return new ServePlan(settings, directory, host, port, advertisedPort, redisFiles, users, otherPorts, options);
     }
 
     public ServePlan withUsers(List<DeclaredUser> declared) {
         return new ServePlan(
-                settings, directory, host, port, advertisedPort, redisFiles, List.copyOf(declared), otherPorts);
+                settings, directory, host, port, advertisedPort, redisFiles, List.copyOf(declared), otherPorts, tls);
     }
 
     public ServePlan withOtherPorts(List<Integer> ports) {
-        return new ServePlan(settings, directory, host, port, advertisedPort, redisFiles, users, List.copyOf(ports));
+        return new ServePlan(
+                settings, directory, host, port, advertisedPort, redisFiles, users, List.copyOf(ports), tls);
     }
 
     /** Whether Redis clients have only a Unix socket, and nothing asks for another port. Then the node uses no TCP. */
@@ -94,7 +102,7 @@ public record ServePlan(
         return otherPorts.stream()
                 .filter(this::areFree)
                 .findFirst()
-                .map(free -> new ServePlan(settings, directory, host, free, free, redisFiles, users, List.of()))
+                .map(free -> new ServePlan(settings, directory, host, free, free, redisFiles, users, List.of(), tls))
                 .orElse(this);
     }
 

@@ -71,7 +71,7 @@ class NodeSettingsTest {
                 "maxmemory 999999999999999999gb",
                 "maxmemory-policy lru",
                 "protected-mode true",
-                "databases 257",
+                "databases 0",
                 "notify-keyspace-events Q",
                 "password \" \"",
                 "tls-port 6380",
@@ -157,10 +157,29 @@ class NodeSettingsTest {
         bind 192.0.2.1; protected-mode no; host 0.0.0.0           | line 1: 'bind' keeps
         secret-file s; bind 127.0.0.1; host 0.0.0.0               | line 2: 'bind' keeps
         user app on >pw; bind 127.0.0.1; host 0.0.0.0             | line 2: 'bind' keeps
-        port 0; unixsocket s                                      | line 2: 'unixsocket' is the only way
+        port 0; unixsocket s; join http://127.0.0.1:8100          | line 2: 'unixsocket' is the only way
         """)
     void withoutAPasswordNoPortIsMoreExposedThanRedis(String lines, String message) {
         assertThatThrownBy(() -> settings(lines)).hasMessageContaining(message).hasMessageContaining("requirepass");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        port 0                                           | true
+        port 0; bind 0.0.0.0; requirepass x              | true
+        bind ""                                          | true
+        port 6379                                        | false
+        port 0; http-port 8000                           | false
+        port 0; requirepass x; host 0.0.0.0              | false
+        port 0; requirepass x; join http://127.0.0.1:8100 | false
+        """)
+    void aSocketAloneMeansNoPortsUnlessOneIsAskedFor(String lines, boolean hasNoPorts) throws Exception {
+        for (boolean inImage : List.of(false, true)) {
+            assertThat(new NodeSettings(Configs.ofLines("unixsocket s;" + lines), inImage)
+                            .plan()
+                            .hasNoPorts())
+                    .isEqualTo(hasNoPorts);
+        }
     }
 
     @Test

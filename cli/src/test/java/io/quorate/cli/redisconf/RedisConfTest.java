@@ -147,10 +147,19 @@ class RedisConfTest {
                 .hasMessageNotContaining("hunter2");
     }
 
-    @Test
-    void theJsonModulesAreBuiltIn() {
-        assertThatCode(() -> Configs.ofLines("loadmodule /modules/rejson.so;loadmodule libjson.so"))
-                .doesNotThrowAnyException();
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "loadmodule /modules/rejson.so;loadmodule libjson.so;loadmodule ./modules/redisearch/redisearch.so",
+                "loadmodule ./modules/redisbloom/redisbloom.so",
+                "loadmodule /lib/redistimeseries.so RETENTION_POLICY 20",
+                "loadmodule /lib/rediscompat.so;loadmodule /lib/redisgears.so v8-plugin-path /lib/v8.so",
+                "loadmodule /lib/libvalkey_bloom.so;loadmodule /lib/libsearch.so;loadmodule /lib/libvalkey_ldap.so",
+                "backupdirname b;backup-sealed-ttl 0;off-cpu-tracking yes;hash-min-template-entries 0",
+                "databases 1024;user app on ~* +@all"
+            })
+    void theDirectivesOfCurrentReleasesAndTheirModulesAreAccepted(String lines) {
+        assertThatCode(() -> Configs.settings(lines)).doesNotThrowAnyException();
     }
 
     @ParameterizedTest
@@ -166,10 +175,8 @@ class RedisConfTest {
                 "sentinel",
                 "sentinel monitor m a 1 2",
                 "import-mode yes",
-                "tls-protocols TLSv1.3",
-                "tls-ciphers HIGH",
-                "tls-key-file-pass x",
-                "tls-auth-clients-user CN"
+                "preload-file rdb:/backup/dump.rdb",
+                "tls-groups-mode strict"
             })
     void aDirectiveThatCannotBeIgnoredStopsTheStart(String line) {
         assertThatThrownBy(() -> Configs.ofLines("tls-port 1;" + line))

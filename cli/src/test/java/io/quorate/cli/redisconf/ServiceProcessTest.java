@@ -1,7 +1,6 @@
 package io.quorate.cli.redisconf;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.LoggingEvent;
@@ -49,8 +48,10 @@ class ServiceProcessTest {
         assertThat(new ServiceProcess(config, Map.of(), _ -> {}).daemonizes()).isTrue();
         assertThat(new ServiceProcess(config, Map.of("NOTIFY_SOCKET", "unused"), _ -> {}).daemonizes())
                 .isFalse();
-        assertThatThrownBy(() -> new ServiceProcess(Configs.ofLines("supervised upstart"), Map.of(), _ -> {}))
-                .hasMessageContaining("line 1: 'supervised' cannot report");
+        RedisConf upstart = Configs.ofLines("daemonize yes; supervised upstart");
+        assertThat(new ServiceProcess(upstart, Map.of(), _ -> {}).daemonizes()).isTrue();
+        assertThat(new ServiceProcess(upstart, Map.of("UPSTART_JOB", "redis"), _ -> {}).daemonizes())
+                .isFalse();
     }
 
     @Test

@@ -26,18 +26,21 @@ public final class CertificateFiles {
     private final Path key;
     private final Optional<Path> ca;
     private final ClientAuth clients;
+    private final TlsOptions options;
     private final RateLimit checks = new RateLimit(Duration.ofSeconds(1));
     private final RateLimit expiryWarnings = new RateLimit(Duration.ofDays(1));
     private List<FileTime> modifiedTimes;
     private volatile NodeCertificate certificate;
 
-    private CertificateFiles(Path location, Path chain, Path key, Optional<Path> ca, ClientAuth clients)
+    private CertificateFiles(
+            Path location, Path chain, Path key, Optional<Path> ca, ClientAuth clients, TlsOptions options)
             throws InvalidCertificateException {
         this.location = location;
         this.chain = chain;
         this.key = key;
         this.ca = ca;
         this.clients = clients;
+        this.options = options;
         this.modifiedTimes = times();
         this.certificate = read();
         certificate.validityProblem(Instant.now()).ifPresent(this::warn);
@@ -53,23 +56,33 @@ public final class CertificateFiles {
                 directory.resolve(NodeCertificate.CHAIN_FILE),
                 directory.resolve(NodeCertificate.KEY_FILE),
                 Optional.of(directory.resolve(NodeCertificate.CA_FILE)),
-                clientsNeedCertificate ? ClientAuth.REQUIRE : ClientAuth.OPTIONAL);
+                clientsNeedCertificate ? ClientAuth.REQUIRE : ClientAuth.OPTIONAL,
+                TlsOptions.DEFAULT);
     }
 
-    /** A server certificate as Redis uses it: no subject has a meaning, neither its own nor that of a client. */
-    public static CertificateFiles of(Path chain, Path key, Optional<Path> ca, ClientAuth clients)
+    /** A server certificate as Redis uses it: its subject has no meaning, and that of a client only by option. */
+    public static CertificateFiles of(Path chain, Path key, Optional<Path> ca, ClientAuth clients, TlsOptions options)
             throws InvalidCertificateException {
-        return new CertificateFiles(chain, chain, key, ca, clients);
+        return new CertificateFiles(chain, chain, key, ca, clients, options);
+    }
+
+    static CertificateFiles of(Path chain, Path key, Optional<Path> ca, ClientAuth clients)
+            throws InvalidCertificateException {
+        return of(chain, key, ca, clients, TlsOptions.DEFAULT);
     }
 
     /** A directory may lack the CA, unless clients need a certificate. */
     private NodeCertificate read() throws InvalidCertificateException {
         boolean needsCa = !isDirectory() || clients == ClientAuth.REQUIRE;
-        return NodeCertificate.read(chain, key, ca.filter(file -> needsCa || Files.exists(file)), clients);
+        return NodeCertificate.read(chain, key, ca.filter(file -> needsCa || Files.exists(file)), clients, options);
     }
 
     boolean isDirectory() {
         return !location.equals(chain);
+    }
+
+    boolean namesUsers() {
+        return options.namesUsers();
     }
 
     Path location() {

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509KeyManager;
 
@@ -51,14 +52,17 @@ record NodeCertificate(
      *
      * @param clients whether a client needs a certificate. One from an untrusted CA is rejected unless this is NONE.
      */
-    static NodeCertificate read(Path chainFile, Path keyFile, Optional<Path> caFile, ClientAuth clients)
+    static NodeCertificate read(
+            Path chainFile, Path keyFile, Optional<Path> caFile, ClientAuth clients, TlsOptions options)
             throws InvalidCertificateException {
         List<X509Certificate> chain = PemFiles.certificates(chainFile);
-        X509KeyManager keyManager = PemFiles.keyManager(chain, chainFile, keyFile);
+        X509KeyManager keyManager = PemFiles.keyManager(chain, chainFile, keyFile, options.keyPassword());
+        List<Path> authorities =
+                Stream.concat(caFile.stream(), options.caDirectory().stream()).toList();
         Optional<X509ExtendedTrustManager> trust =
-                caFile.isPresent() ? Optional.of(PemFiles.trustManager(caFile.get())) : Optional.empty();
+                authorities.isEmpty() ? Optional.empty() : Optional.of(PemFiles.trustManager(authorities));
         try {
-            return of(chain, keyManager, trust, clients);
+            return of(chain, keyManager, trust, clients, options);
         } catch (IOException | IllegalArgumentException unusable) {
             throw new InvalidCertificateException(
                     "The certificate in " + chainFile + " cannot be used (" + unusable.getMessage() + ").");
@@ -79,7 +83,8 @@ record NodeCertificate(
                     chain,
                     PemFiles.keyManager(chain, own.key(), IN_MEMORY_STORE),
                     Optional.of(PemFiles.trustManager(trusted)),
-                    ClientAuth.REQUIRE);
+                    ClientAuth.REQUIRE,
+                    TlsOptions.DEFAULT);
         } catch (IOException unusable) {
             throw new GeneralSecurityException(unusable);
         }
@@ -89,12 +94,15 @@ record NodeCertificate(
             List<X509Certificate> chain,
             X509KeyManager key,
             Optional<X509ExtendedTrustManager> trust,
-            ClientAuth clients)
+            ClientAuth clients,
+            TlsOptions options)
             throws IOException {
         PrivateKey own = key.getPrivateKey(PemFiles.KEY_ALIAS);
         // Netty's BoringSSL cannot use EdDSA keys, and accepts no client certificate with EdDSA or P-521.
-        boolean isNative =
-                (trust.isEmpty() || clients == ClientAuth.NONE) && !(own instanceof EdECKey) && OpenSsl.isAvailable();
+        boolean isNative = (trust.isEmpty() || clients == ClientAuth.NONE)
+                && !(own instanceof EdECKey)
+                && !options.restrictsAlgorithms()
+                && OpenSsl.isAvailable();
         // Given a key manager, BoringSSL would parse the key for each handshake.
         SslContextBuilder builder = isNative
                 ? SslContextBuilder.forServer(own, key.getCertificateChain(PemFiles.KEY_ALIAS))
@@ -103,7 +111,10 @@ record NodeCertificate(
                 : SslContextBuilder.forServer(key).sslProvider(SslProvider.JDK);
         trust.ifPresent(manager -> builder.trustManager(manager).clientAuth(clients));
         return new NodeCertificate(
-                chain, key, trust, builder.protocols("TLSv1.3", "TLSv1.2").build());
+                chain,
+                key,
+                trust,
+                options.restrict(builder.protocols(options.protocols()).build()));
     }
 
     Optional<Subject> subject() {

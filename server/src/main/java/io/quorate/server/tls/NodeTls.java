@@ -242,6 +242,7 @@ public final class NodeTls {
             pipeline.channel()
                     .attr(Subject.TRUSTED_KINDS)
                     .set(files.orElseThrow().isDirectory() ? Set.of(Subject.Kind.USER) : Set.of());
+            pipeline.channel().attr(Subject.NAMES_USER).set(files.orElseThrow().namesUsers());
         }
         pipeline.addFirst("tls", new TlsDetector(this, clientHandshakes, usual, ofNodes, allowsPlaintext, rejection));
     }

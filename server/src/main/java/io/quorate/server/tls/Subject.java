@@ -27,6 +27,9 @@ public record Subject(Kind kind, String name) {
     /** The identities that a connection's certificate can prove, if its CA is not the one that certifies nodes. */
     static final AttributeKey<Set<Kind>> TRUSTED_KINDS = AttributeKey.valueOf(Subject.class, "trustedKinds");
 
+    /** Set with {@link #TRUSTED_KINDS}: whether the common name is a user, whatever the other attributes are. */
+    static final AttributeKey<Boolean> NAMES_USER = AttributeKey.valueOf(Subject.class, "namesUser");
+
     public enum Kind {
         WORKER,
         CONTROLLER,
@@ -82,9 +85,22 @@ public record Subject(Kind kind, String name) {
     /** Returns the peer's identity, or empty for plaintext or if it presented no certificate. */
     public static Optional<Subject> at(ChannelPipeline pipeline) {
         Set<Kind> trusted = pipeline.channel().attr(TRUSTED_KINDS).get();
-        return Optional.ofNullable(pipeline.get(SslHandler.class))
-                .flatMap(tls -> of(tls.engine().getSession()))
-                .filter(subject -> trusted == null || trusted.contains(subject.kind));
+        Optional<SSLSession> session = Optional.ofNullable(pipeline.get(SslHandler.class))
+                .map(tls -> tls.engine().getSession());
+        if (trusted != null
+                && Boolean.TRUE.equals(pipeline.channel().attr(NAMES_USER).get())) {
+            return session.flatMap(Subject::userOfCommonName);
+        }
+        return session.flatMap(Subject::of).filter(subject -> trusted == null || trusted.contains(subject.kind));
+    }
+
+    private static Optional<Subject> userOfCommonName(SSLSession session) {
+        try {
+            return one(new LdapName(session.getPeerPrincipal().getName()), "CN")
+                    .map(name -> new Subject(Kind.USER, name));
+        } catch (SSLPeerUnverifiedException | InvalidNameException none) {
+            return Optional.empty();
+        }
     }
 
     /** Whether the owner of this identity may act as the other one. A node is its worker and its controller. */

@@ -13,6 +13,7 @@ import io.quorate.server.http.message.Problems;
 import io.quorate.server.http.message.RequestTarget;
 import io.quorate.server.net.DescriptorBudget;
 import io.quorate.server.net.HostResolver;
+import io.quorate.server.net.LocalSockets;
 import io.quorate.server.net.Origin;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -28,6 +29,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.impl.HttpServerConnection;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -94,12 +96,12 @@ public final class HttpListener {
             server = started;
             HostResolver.SYSTEM
                     .bindAddress(context, settings.host())
-                    .compose(ip -> started.listen(settings.port(), ip))
+                    .compose(ip -> started.listen(LocalSockets.PROCESS.address(ip, settings.port())))
                     .onSuccess(listening -> timeoutTimer = vertx.setPeriodic(
                             AlignedTicks.untilNextMillis(System.nanoTime(), TIMEOUT_CHECK_MILLIS),
                             TIMEOUT_CHECK_MILLIS,
                             timer -> checkTimeouts()))
-                    .map(HttpServer::actualPort)
+                    .map(listening -> LocalSockets.PROCESS.isEnabled() ? settings.port() : listening.actualPort())
                     .recover(cause -> Future.failedFuture(new IOException(cannotListen(cause), cause)))
                     .onComplete(bound);
         });
@@ -144,7 +146,9 @@ public final class HttpListener {
                 () -> abort(connection),
                 settings.limits(),
                 memory,
-                String.valueOf(connection.remoteAddress().hostAddress()));
+                channel.remoteAddress() instanceof InetSocketAddress remote
+                        ? remote.getAddress().getHostAddress()
+                        : "local");
         connections.put(connection, client);
         connection.closeHandler(_ -> {
             connections.remove(connection);
