@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.core.access.Permissions;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
@@ -32,6 +33,7 @@ public final class CommandFixture {
     public final Keyspace keyspace;
 
     public Permissions permissions = Permissions.ALL;
+    public int level = FeatureLevel.CURRENT;
     private int reportedEvents;
 
     public CommandFixture() {
@@ -48,6 +50,11 @@ public final class CommandFixture {
                     @Override
                     public Optional<Record> unexpired(Bytes storedKey) {
                         return Optional.ofNullable(stored.get(storedKey));
+                    }
+
+                    @Override
+                    public int level() {
+                        return level;
                     }
 
                     @Override

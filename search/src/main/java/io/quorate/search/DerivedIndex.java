@@ -8,6 +8,8 @@ import io.quorate.core.port.SearchEngine.Snapshot;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.PartitionView;
+import io.quorate.core.redis.ReservedKeys;
+import io.quorate.core.redis.StagingKeys;
 import io.quorate.redis.search.FieldType;
 import io.quorate.redis.search.IndexDefinition;
 import io.quorate.search.index.Indexed;
@@ -17,9 +19,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
@@ -29,6 +30,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.lucene.index.DirectoryReader;
+import org.apache.lucene.index.IndexReader;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexableField;
 import org.apache.lucene.index.Term;
@@ -56,8 +58,11 @@ final class DerivedIndex {
     /** On a full disk, a repair pauses once it has added this many documents. One that only compares keys continues. */
     private static final int FULL_DISK_DOCUMENTS = 500;
 
-    /** If the heap runs out while a key of this size is indexed, that key fails, and no longer the index. */
-    private static final int LARGE_KEY_BYTES = 1 << 20;
+    /** After the heap has run out, the index is opened again at once, but only this often before a repair has ended. */
+    private static final int QUICK_RETRIES = 3;
+
+    /** Failed queries have the checksums verified at most once in this time, because updates wait for that. */
+    private static final long VERIFY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(4);
 
@@ -73,7 +78,7 @@ final class DerivedIndex {
      */
     record State(
             DerivedIndex index,
-            @Nullable DirectoryReader reader,
+            @Nullable IndexReader reader,
             Optional<String> problem,
             long builtKeys,
             long pendingKeys,
@@ -97,6 +102,12 @@ final class DerivedIndex {
             return reader == null ? 0 : reader.numDocs();
         }
 
+        /** Returns the index as a transaction sees it. */
+        State with(IndexReader changed) {
+            return new State(
+                    index, changed, problem, builtKeys, pendingKeys, expiresMillis, sizeBytes, failures, isMerging);
+        }
+
         double fraction() {
             return isComplete() ? 1 : builtKeys / (double) (builtKeys + pendingKeys);
         }
@@ -109,6 +120,7 @@ final class DerivedIndex {
     /** Ascending, and none is a prefix of another. */
     final List<Bytes> prefixes = new ArrayList<>();
 
+    private final List<Bytes> storedPrefixes = new ArrayList<>();
     private final LuceneSearch.Settings settings;
     private final boolean hasVectors;
 
@@ -117,8 +129,9 @@ final class DerivedIndex {
 
     private boolean isCached;
 
-    /** The versions of the keys that have exhausted the heap. */
-    private final Map<Bytes, Long> oversized = new HashMap<>();
+    private final AbsentKeys absent = new AbsentKeys();
+    private int exhaustions;
+    private long verifyNanos = System.nanoTime();
 
     private volatile @Nullable IndexFiles files;
     private volatile boolean isSuspect;
@@ -149,11 +162,17 @@ final class DerivedIndex {
         for (Bytes prefix : new TreeSet<>(definition.prefixes())) {
             if (prefixes.isEmpty() || !prefix.startsWith(prefixes.getLast())) {
                 prefixes.add(prefix);
+                storedPrefixes.add(Databases.stored(database, prefix));
             }
         }
     }
 
-    /** Has the next update verify the files, because a query has failed. Thread-safe. */
+    boolean covers(Bytes storedKey) {
+        int found = Collections.binarySearch(storedPrefixes, storedKey);
+        return found >= 0 || (found < -1 && storedKey.startsWith(storedPrefixes.get(-found - 2)));
+    }
+
+    /** Has an update verify the files, because a query has failed. The index stays open unless they are damaged. Thread-safe. */
     void suspect() {
         isSuspect = true;
     }
@@ -164,17 +183,13 @@ final class DerivedIndex {
      * @throws CorruptionException if the snapshot is unreadable
      */
     State update(Snapshot snapshot, SearchEngine.Changes changes, long deadlineNanos) {
-        int oversizedKeys = oversized.size();
         try {
-            if (isSuspect) {
-                isSuspect = false;
-                close();
-            }
+            verifyIfSuspect();
             if (files == null && (failure.isEmpty() || System.nanoTime() - retryNanos >= 0)) {
                 open();
             }
             if (files != null) {
-                if (changes.isIncomplete()) {
+                if (absent.takeOverflow(snapshot.timeMillis()) || changes.isIncomplete()) {
                     startRepair();
                 }
                 new Update(snapshot).run(changes, deadlineNanos);
@@ -186,30 +201,59 @@ final class DerivedIndex {
             if (failure.isEmpty()) {
                 LOG.warn("The search index in {} has failed, and will be repaired", path, cause);
             }
-            failure = Optional.of("it has failed on this worker, and will be repaired: " + cause);
-            retryNanos = System.nanoTime() + (oversized.size() > oversizedKeys ? 0 : RETRY_NANOS);
+            boolean isBrief = cause instanceof OutOfMemoryError && ++exhaustions <= QUICK_RETRIES;
+            failure = isBrief
+                    ? Optional.empty()
+                    : Optional.of("it has failed on this worker, and will be repaired: " + cause);
+            retryNanos = System.nanoTime() + RETRY_NANOS;
             close();
         }
         if (reader != null) {
             reader.incRef();
         }
+        return state(snapshot, changes);
+    }
+
+    private void verifyIfSuspect() throws IOException {
+        if (isSuspect && reader != null && System.nanoTime() - verifyNanos >= 0) {
+            isSuspect = false;
+            verifyNanos = System.nanoTime() + VERIFY_NANOS;
+            IndexFiles.verify(reader);
+        }
+    }
+
+    private State state(Snapshot snapshot, SearchEngine.Changes changes) {
         boolean isBuilding = repairFrom.isPresent() || reader == null;
+        Optional<AbsentKeys.Deferred> deferred = absent.deferred().stream().findFirst();
         Optional<String> problem = reader == null
                 ? failure
-                : isBuilding && lacksSpace(changes)
-                        ? Optional.of("the disk is too full to build it")
-                        : Optional.empty();
-        long pendingKeys = isBuilding ? Math.max(snapshot.countKeys(database) - repairedKeys, REPAIR_KEYS) : 0;
+                : isBuilding
+                        ? Optional.of("the disk is too full to build it").filter(_ -> lacksSpace(changes))
+                        : deferred.map(key -> key.reason() + ". FT.INFO names the key");
+        long pendingKeys = isBuilding
+                ? Math.max(snapshot.countKeys(database) - repairedKeys, REPAIR_KEYS)
+                : absent.deferred().size();
         return new State(
                 this,
                 reader,
                 problem,
                 repairedKeys,
                 pendingKeys,
-                reader == null ? Record.NEVER : expiresMillis,
+                reader == null ? Record.NEVER : Math.min(expiresMillis, absent.nextExpiry()),
                 sizeBytes,
-                failures,
+                deferred.map(key -> new Failures(failures.count(), problem, Optional.of(key.key())))
+                        .orElse(failures),
                 isMerging);
+    }
+
+    /** Returns a key's record, unless no listing shows it. */
+    Optional<Record> find(Snapshot snapshot, Bytes key) {
+        if (!Databases.canHold(database, key)) {
+            return Optional.empty();
+        }
+        Bytes stored = Databases.stored(database, key);
+        return snapshot.key(stored)
+                .filter(record -> !ReservedKeys.matches(stored) && !StagingKeys.isUpload(stored, record));
     }
 
     private boolean lacksSpace(SearchEngine.Changes changes) {
@@ -274,19 +318,18 @@ final class DerivedIndex {
             if (hasExpired) {
                 indexed().visitExpired(snapshot.timeMillis(), key -> equalize(key, false));
             }
-            List<Bytes> storedPrefixes = prefixes.stream()
-                    .map(prefix -> Databases.stored(database, prefix))
-                    .toList();
             boolean isBlind = changes.keys().size() >= BLIND_KEYS && !hasVectors;
-            for (Bytes storedKey : changes.keys()) {
-                if (hasPrefix(storedKey, storedPrefixes)) {
+            Set<Bytes> changed = new LinkedHashSet<>(changes.keys());
+            absent.due(snapshot.timeMillis()).forEach(key -> changed.add(Databases.stored(database, key)));
+            for (Bytes storedKey : changed) {
+                if (covers(storedKey)) {
                     equalize(Databases.clientKey(database, storedKey), isBlind);
                 }
             }
             // An index that is new or small is complete after its first update, even on a slow machine.
             while (repairFrom.isPresent()
                     && (repairedKeys == 0 || (!lacksSpace(changes) && System.nanoTime() < deadlineNanos))) {
-                repairFrom = repair(repairFrom.get(), changes.keys());
+                repairFrom = repair(repairFrom.get(), changed);
             }
             isMerging = opened.isMerging();
             DirectoryReader after = DirectoryReader.openIfChanged(before, writer);
@@ -300,11 +343,7 @@ final class DerivedIndex {
                 expiresMillis = new IndexedKeys(Objects.requireNonNull(reader)).nextExpiry(snapshot.timeMillis());
             }
             failure = Optional.empty();
-        }
-
-        private static boolean hasPrefix(Bytes key, List<Bytes> sorted) {
-            int found = Collections.binarySearch(sorted, key);
-            return found >= 0 || (found < -1 && key.startsWith(sorted.get(-found - 2)));
+            exhaustions = repairFrom.isEmpty() ? 0 : exhaustions;
         }
 
         /** Compares the next keys of the snapshot and of the index; returns where to continue. */
@@ -338,41 +377,46 @@ final class DerivedIndex {
             Term term = new Term(Layout.KEY, new BytesRef(key.toArray()));
             Optional<IndexedKeys.State> known =
                     isBlind ? Optional.of(OUTDATED) : indexed().find(term.bytes());
-            Optional<Record> record =
-                    Databases.canHold(database, key) ? snapshot.key(Databases.stored(database, key)) : Optional.empty();
-            try {
-                if (record.isPresent() && write(key, term, record.get(), known)) {
-                    return;
-                }
-            } catch (CommandException | IllegalArgumentException invalid) {
-                failures = new Failures(
-                        failures.count() + 1, Optional.of(String.valueOf(invalid.getMessage())), Optional.of(key));
+            Optional<Record> record = find(snapshot, key);
+            if (record.isEmpty()) {
+                absent.settle(key, Record.NEVER);
+            } else if (write(key, term, record.get(), known)) {
+                return;
             }
             if (known.isPresent()) {
                 writer.deleteDocuments(term);
             }
         }
 
-        /** Returns false if the key does not belong into the index. */
+        /** Returns false if the key is to have no document. */
         private boolean write(Bytes key, Term term, Record record, Optional<IndexedKeys.State> known)
-                throws IOException, CommandException {
+                throws IOException {
             long version = StoredContent.versionOf(record);
             Optional<IndexedKeys.State> valid = known.filter(state -> state.expiresMillis() > snapshot.timeMillis());
             if (valid.isPresent() && valid.get().version() == version) {
+                absent.settle(key, Record.NEVER);
                 return true;
             }
-            if (Objects.equals(oversized.get(key), version)) {
-                throw new CommandException("the heap is too small for the key: raise QUORATE_JAVA_OPTS=-Xmx");
+            if (absent.isPaused(key, version)) {
+                return false;
             }
-            Optional<StoredContent> stored = Optional.empty();
             try {
-                stored =
-                        StoredContent.load(snapshot, record, layout.definition().isJson(), settings.maxKeyBytes());
-                return stored.isPresent() && add(key, known.isPresent() ? term : null, version, stored.get(), valid);
-            } catch (OutOfMemoryError exhausted) {
-                if ((stored.isPresent() ? stored.get().bytes() : record.bytes()) >= LARGE_KEY_BYTES) {
-                    oversized.put(key, version);
+                Optional<StoredContent> stored =
+                        StoredContent.forIndex(snapshot, record, layout, settings.maxKeyBytes());
+                boolean isAdded =
+                        stored.isPresent() && add(key, known.isPresent() ? term : null, version, stored.get(), valid);
+                long dueMillis = isAdded || stored.isEmpty()
+                        ? Record.NEVER
+                        : stored.get().expiresMillis();
+                absent.settle(key, dueMillis < record.expiresMillis() ? dueMillis : Record.NEVER);
+                return isAdded;
+            } catch (CommandException | IllegalArgumentException limit) {
+                if (!absent.defer(key, version, String.valueOf(limit.getMessage()))) {
+                    throw new IllegalStateException("too many keys cannot be indexed: " + limit.getMessage(), limit);
                 }
+                return false;
+            } catch (OutOfMemoryError exhausted) {
+                absent.defer(key, version, "the heap is too small for a key: raise QUORATE_JAVA_OPTS=-Xmx");
                 throw exhausted;
             }
         }
@@ -386,7 +430,10 @@ final class DerivedIndex {
                 throws IOException, CommandException {
             return switch (layout.extract(key, stored.content())) {
                 case Indexed.Skipped _ -> false;
-                case Indexed.Failed(String reason) -> throw new CommandException(reason);
+                case Indexed.Failed(String reason) -> {
+                    failures = new Failures(failures.count() + 1, Optional.of(reason), Optional.of(key));
+                    yield false;
+                }
                 case Indexed.Fields(long fingerprint, List<IndexableField> fields) -> {
                     var state = new IndexedKeys.State(version, fingerprint, stored.expiresMillis());
                     // After a renewed TTL, or a change of other fields, the document stays as it is.

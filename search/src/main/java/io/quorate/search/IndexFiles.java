@@ -68,9 +68,7 @@ final class IndexFiles implements Closeable {
         try (Directory stored = new MMapDirectory(path, NoLockFactory.INSTANCE)) {
             if (DirectoryReader.indexExists(stored)) {
                 try (DirectoryReader reader = DirectoryReader.open(stored)) {
-                    for (LeafReaderContext leaf : reader.leaves()) {
-                        leaf.reader().checkIntegrity();
-                    }
+                    verify(reader);
                 }
             }
         } catch (IOException | RuntimeException corrupted) {
@@ -78,6 +76,12 @@ final class IndexFiles implements Closeable {
             IOUtils.rm(path);
         }
         return new IndexFiles(path, layout, settings, isCached);
+    }
+
+    static void verify(DirectoryReader reader) throws IOException {
+        for (LeafReaderContext leaf : reader.leaves()) {
+            leaf.reader().checkIntegrity();
+        }
     }
 
     boolean isMerging() {

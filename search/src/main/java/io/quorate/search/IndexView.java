@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import org.apache.lucene.index.DirectoryReader;
+import org.apache.lucene.index.IndexReader;
 import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.Terms;
 import org.apache.lucene.search.IndexSearcher;
@@ -103,6 +103,10 @@ record IndexView(
             return Optional.of(refused.reply());
         } catch (CorruptionException ofStore) {
             throw ofStore;
+        } catch (OutOfMemoryError | StackOverflowError oversized) {
+            return Optional.of(
+                    Errors.failure(
+                            "OOM the query needs more memory than the leader has free: make it smaller, or raise QUORATE_JAVA_OPTS=-Xmx"));
         } catch (IOException | RuntimeException | VirtualMachineError failure) {
             if (!allowance.isCancelled()) {
                 LOG.warn("{} failed on the search index in {}, which will be verified", name, index.path, failure);
@@ -127,7 +131,7 @@ record IndexView(
         if (!mayReadAll(state.index(), query)) {
             throw Errors.notAllowed("FT.INFO");
         }
-        DirectoryReader reader = state.reader();
+        IndexReader reader = state.reader();
         long terms = 0;
         for (LeafReaderContext leaf : reader == null ? List.<LeafReaderContext>of() : reader.leaves()) {
             terms = Math.max(terms, Terms.getTerms(leaf.reader(), Layout.WORDS).size());

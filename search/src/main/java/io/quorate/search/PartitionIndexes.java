@@ -39,7 +39,7 @@ final class PartitionIndexes {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionIndexes.class);
 
     /** Part of the name of each directory. A release that maps keys to other documents raises it, and so builds new indexes. */
-    private static final int LAYOUT_VERSION = 1;
+    private static final int LAYOUT_VERSION = 2;
 
     private static final int NAME_BYTES = 12;
 

@@ -13,9 +13,11 @@ import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.redis.collection.StoredHash;
 import io.quorate.redis.search.Content;
+import io.quorate.search.index.Layout;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param expiresMillis when the key or one of its fields expires
  */
 record StoredContent(Content content, long expiresMillis) {
+    /** Up to this size, reading a whole hash is about as fast as looking up its indexed fields. */
+    private static final long WHOLE_HASH_BYTES = 256 << 10;
 
     /** Returns a number that differs between any two versions of a key, even those of different clusters. */
     static long versionOf(Record record) {
@@ -58,16 +62,49 @@ record StoredContent(Content content, long expiresMillis) {
         } catch (PageUnavailable | IndexOutOfBoundsException unreadable) {
             // A large write changes the pages first and the key last, which has it indexed again.
         }
-        throw new CommandException("the key needs more than " + maxBytes + " bytes of memory, or is being written");
+        throw tooLarge(maxBytes);
     }
 
-    /** Returns the size of the document, or of the values of the hash. */
-    long bytes() {
-        return switch (content) {
-            case Content.Json json -> json.text().length();
-            case Content.Hash hash ->
-                hash.fields().values().stream().mapToLong(Bytes::length).sum();
-        };
+    /** Like {@link #load}, but of a large hash it reads only the fields that the index uses. */
+    static Optional<StoredContent> forIndex(Snapshot snapshot, Record record, Layout layout, long maxBytes)
+            throws CommandException {
+        boolean isJson = layout.definition().isJson();
+        if (isJson || record.expiredAt(snapshot.timeMillis()) || !Content.isOfType(record.value(), false)) {
+            return load(snapshot, record, isJson, maxBytes);
+        }
+        try {
+            Pages pages = new Pages(snapshot, Math.min(maxBytes, WHOLE_HASH_BYTES));
+            return hash(open(snapshot, record, pages), record.expiresMillis());
+        } catch (PageUnavailable | IndexOutOfBoundsException tooLarge) {
+            try {
+                return part(open(snapshot, record, new Pages(snapshot, maxBytes)), record, layout.hashFields());
+            } catch (PageUnavailable | IndexOutOfBoundsException unreadable) {
+                throw tooLarge(maxBytes);
+            }
+        }
+    }
+
+    private static StoredHash open(Snapshot snapshot, Record record, Pages pages) {
+        return new StoredHash(StoredCollection.open(record.value(), pages), snapshot.timeMillis());
+    }
+
+    private static CommandException tooLarge(long maxBytes) {
+        return new CommandException("the key needs more than " + maxBytes
+                + " bytes of memory, or is being written: raise QUORATE_JAVA_OPTS=-Xmx");
+    }
+
+    private static Optional<StoredContent> part(StoredHash hash, Record record, Set<Bytes> wanted) {
+        SequencedMap<Bytes, Bytes> fields = new LinkedHashMap<>();
+        wanted.forEach(field -> hash.get(field).ifPresent(value -> fields.put(field, value)));
+        // Without one of these fields, the expiry of any other may end the hash.
+        long fieldMillis = fields.keySet().stream()
+                .mapToLong(hash::expiresMillis)
+                .min()
+                .orElse(Math.max(hash.stored().fieldTimes().earliestMillis(), hash.nowMillis() + 1));
+        return hash.size() == 0
+                ? Optional.empty()
+                : Optional.of(
+                        new StoredContent(new Content.Hash(fields), Math.min(record.expiresMillis(), fieldMillis)));
     }
 
     private static Optional<StoredContent> hash(StoredHash hash, long keyExpiresMillis) {

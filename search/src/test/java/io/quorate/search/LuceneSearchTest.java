@@ -7,15 +7,21 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.core.access.Permissions;
+import io.quorate.core.collection.CollectionType;
 import io.quorate.core.log.KeyRanges;
+import io.quorate.core.log.PageKeys;
 import io.quorate.core.port.SearchEngine;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandEngine;
 import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.PartitionView;
+import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ReservedKeys;
+import io.quorate.redis.collection.StoredHash;
 import io.quorate.redis.search.IndexCatalog;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -31,11 +37,15 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes documents at random, and compares each view with a scan, through restarts, crashes and damaged files. */
 class LuceneSearchTest {
@@ -61,7 +71,8 @@ class LuceneSearchTest {
         }
     };
 
-    private record Keys(NavigableMap<Bytes, Record> records, long timeMillis) implements SearchEngine.Snapshot {
+    private record Keys(NavigableMap<Bytes, Record> records, long timeMillis, Runnable onList)
+            implements SearchEngine.Snapshot {
         @Override
         public Optional<Record> key(Bytes storedKey) {
             return Optional.ofNullable(records.get(storedKey));
@@ -69,11 +80,12 @@ class LuceneSearchTest {
 
         @Override
         public Optional<Record> page(Bytes pageKey) {
-            return Optional.empty();
+            return key(pageKey);
         }
 
         @Override
         public PartitionView.Page list(Bytes prefix, Bytes from) {
+            onList.run();
             List<Bytes> keys = records.tailMap(from).keySet().stream()
                     .takeWhile(key -> key.startsWith(prefix))
                     .limit(300)
@@ -100,6 +112,7 @@ class LuceneSearchTest {
     private LuceneSearch engine;
     private long nowMillis = 1_000;
     private long lastIndex;
+    private int listedPages;
     private boolean isIncomplete;
 
     LuceneSearchTest(@TempDir Path root) {
@@ -156,7 +169,7 @@ class LuceneSearchTest {
     }
 
     private Keys snapshot() {
-        return new Keys(new TreeMap<>(records), nowMillis);
+        return new Keys(new TreeMap<>(records), nowMillis, () -> listedPages++);
     }
 
     private SearchEngine.View update(SearchEngine.Snapshot keys, boolean hasSpace) {
@@ -294,10 +307,11 @@ class LuceneSearchTest {
         engine.close();
         engine = open(directory);
         isIncomplete = true;
-        check(updateOnAFullDisk(), snapshot());
+        check(settle(this::snapshot, false), snapshot());
 
         define("$.color AS color TAG $.other AS other NUMERIC");
-        assertThat(query(updateOnAFullDisk(), snapshot(), "FT.SEARCH index *").orElseThrow())
+        assertThat(query(settle(this::snapshot, false), snapshot(), "FT.SEARCH index *")
+                        .orElseThrow())
                 .asString()
                 .contains("TRYAGAIN", "too full");
     }
@@ -308,7 +322,7 @@ class LuceneSearchTest {
         var isLoading = new AtomicBoolean();
         return (SearchEngine.Snapshot) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {SearchEngine.Snapshot.class}, (_, method, arguments) -> {
-                    if (isLoading.getAndSet(false)) {
+                    if (isLoading.getAndSet(false) && method.getName().equals("timeMillis")) {
                         throw new OutOfMemoryError();
                     }
                     isLoading.set(method.getName().equals("key")
@@ -317,33 +331,138 @@ class LuceneSearchTest {
                 });
     }
 
-    private SearchEngine.View updateOnAFullDisk() {
-        SearchEngine.View view = update(snapshot(), false);
+    private SearchEngine.View settle(Supplier<SearchEngine.Snapshot> keys) {
+        return settle(keys, true);
+    }
+
+    /** Updates the indexes until they no longer make progress. */
+    private SearchEngine.View settle(Supplier<SearchEngine.Snapshot> keys, boolean hasSpace) {
+        SearchEngine.View view = update(keys.get(), hasSpace);
         for (int updates = 0; updates < KEYS && view.work() == SearchEngine.Work.NOW; updates++) {
             view.close();
-            view = update(snapshot(), false);
+            view = update(keys.get(), hasSpace);
         }
         return view;
     }
 
+    private String keys(SearchEngine.View view, String query) {
+        Reply reply = query(view, snapshot(), "FT.SEARCH index " + query + " NOCONTENT")
+                .orElseThrow();
+        return String.valueOf(reply instanceof Reply.ErrorReply(String text) ? text : Recordings.plain(reply));
+    }
+
     @Test
-    void aLargeKeyThatExhaustsTheHeapIsLeftOutUntilItChanges() {
+    void aKeyThatExhaustsTheHeapOnceIsIndexed() {
+        define("$.color AS color TAG");
+        build().close();
+        put(Bytes.utf8("a:large"), Value.document("{\"other\":\"" + "x".repeat(1 << 20) + "\"}"), Record.NEVER);
+        SearchEngine.View failed = update(exhaustedBy("a:large"), true);
+        assertThat(query(failed, snapshot(), "FT.SEARCH index *")).isEmpty();
+        assertThat(keys(settle(this::snapshot), "*")).isEqualTo("[1, a:large]");
+    }
+
+    @Test
+    void queriesFailWhileTheHeapIsTooSmallForAKey() {
         define("$.color AS color TAG");
         put(Bytes.utf8("a:small"), Value.document("{}"), Record.NEVER);
         build().close();
-        String large = "{\"other\":\"" + "x".repeat(1 << 20) + "\"}";
-        put(Bytes.utf8("a:large"), Value.document(large), Record.NEVER);
-        update(exhaustedBy("a:large"), true).close();
+        put(Bytes.utf8("a:large"), Value.document("{\"other\":\"" + "x".repeat(1 << 20) + "\"}"), Record.NEVER);
+        settle(() -> exhaustedBy("a:large")).close();
+        SearchEngine.View view = settle(this::snapshot);
+        assertThat(keys(view, "*")).contains("TRYAGAIN", "heap is too small");
+        assertThat(query(view, snapshot(), "FT.INFO index")).asString().contains("heap is too small", "a:large");
         assertThat(engine.usage().failed()).isOne();
+        put(Bytes.utf8("a:large"), null, Record.NEVER);
+        assertThat(keys(settle(this::snapshot), "*")).isEqualTo("[1, a:small]");
+    }
 
-        SearchEngine.View repaired = update(snapshot(), true);
-        assertThat(query(repaired, snapshot(), "FT.SEARCH index * NOCONTENT"))
-                .contains(Reply.array(Reply.ONE, Reply.bulk("a:small")));
-        assertThat(query(repaired, snapshot(), "FT.INFO index")).asString().contains("heap is too small", "a:large");
+    @Test
+    void aQueryThatFailsLeavesTheIndexOpen() {
+        write(KEYS);
+        define("$.color AS color TAG");
+        SearchEngine.View view = build();
+        var scope = new CommandEngine.Scope("", Permissions.ALL, Map.of(), _ -> true);
+        var query = new SearchEngine.Query(DATABASE, command("FT.SEARCH index *"), scope, true, false);
+        for (Throwable failure : List.of(new OutOfMemoryError(), new IllegalArgumentException())) {
+            var failing = (SearchEngine.Snapshot) Proxy.newProxyInstance(
+                    getClass().getClassLoader(), new Class<?>[] {SearchEngine.Snapshot.class}, (_, _, _) -> {
+                        throw failure;
+                    });
+            assertThat(view.query(query, failing, UNLIMITED)).containsInstanceOf(Reply.ErrorReply.class);
+            listedPages = 0;
+            check(update(snapshot(), true), snapshot());
+            assertThat(listedPages).isZero();
+        }
+    }
 
-        put(Bytes.utf8("a:large"), Value.document(large), Record.NEVER);
+    private void defineHashes(String definition) {
+        IndexCatalog catalog = IndexCatalog.empty();
+        catalog.add(command("FT.CREATE index " + definition));
+        put(ReservedKeys.INDEXES, catalog.encode(), Record.NEVER);
+    }
+
+    /** Stores a hash, in which the field {@code brief} expires after 100 ms. */
+    private void putHash(Bytes key, Map<String, String> fields, long expiresMillis) {
+        var keyspace = new Keyspace(
+                new Keyspace.Context(DATABASE, nowMillis, 1 << 20, KeyspaceEvents.NONE, RedisEnvironment.NONE),
+                new PartitionView() {
+                    @Override
+                    public Optional<Record> unexpired(Bytes storedKey) {
+                        return Optional.empty();
+                    }
+
+                    @Override
+                    public Bytes newCollectionId(Bytes databasePrefix) {
+                        return PageKeys.id(databasePrefix, new Revision(1, ++lastIndex), 0);
+                    }
+                });
+        var hash = new StoredHash(keyspace.newCollection(CollectionType.HASH), nowMillis);
+        fields.forEach((field, value) -> hash.put(Bytes.utf8(field), Bytes.utf8(value), false));
+        if (fields.containsKey("brief")) {
+            hash.expire(Bytes.utf8("brief"), nowMillis + 100);
+        }
+        put(key, keyspace.encode(key, hash.finish()), expiresMillis);
+        keyspace.changes()
+                .pages()
+                .forEachChange((page, content) -> records.put(
+                        page,
+                        Record.of(Value.raw(content, Value.OCTET_STREAM), Revision.NONE, nowMillis, Record.NEVER)));
+    }
+
+    @Test
+    void uploadsAndReservedKeysAreNotIndexed() {
+        defineHashes("SCHEMA t TAG");
         build().close();
-        assertThat(engine.usage().documents()).isEqualTo(2);
+        putHash(Bytes.utf8("user:7"), Map.of("t", "x"), Record.NEVER);
+        putHash(Bytes.utf8("user:7.quorate-upload." + "0".repeat(32)), Map.of("t", "x"), nowMillis + 1);
+        putHash(ReservedKeys.ofMigration(0).getFirst(), Map.of("t", "x"), Record.NEVER);
+        assertThat(keys(build(), "*")).isEqualTo("[1, user:7]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SCHEMA brief NUMERIC", "FILTER !exists(@brief) SCHEMA t TAG"})
+    void aHashIsFoundOnceTheFieldThatExcludesItExpires(String definition) {
+        defineHashes(definition);
+        putHash(Bytes.utf8("k"), Map.of("t", "x", "brief", "invalid"), Record.NEVER);
+        SearchEngine.View view = build();
+        assertThat(keys(view, "*")).isEqualTo("[0]");
+        assertThat(view.expiresMillis()).isEqualTo(nowMillis + 100);
+        nowMillis += 100;
+        assertThat(keys(build(), "*")).isEqualTo("[1, k]");
+    }
+
+    @Test
+    void aHashThatExceedsTheMemoryForAKeyIsIndexedByItsFieldsOrFailsTheQueries() {
+        Map<String, String> fields = new TreeMap<>(Map.of("t", "x"));
+        IntStream.range(0, 10_000).forEach(field -> fields.put("f" + field, "value"));
+        defineHashes("SCHEMA t TAG a TAG b TAG");
+        putHash(Bytes.utf8("wide"), fields, Record.NEVER);
+        assertThat(keys(build(), "@t:{x}")).isEqualTo("[1, wide]");
+        putHash(
+                Bytes.utf8("large"),
+                Map.of("t", "t".repeat(600_000), "a", "a".repeat(600_000), "b", "b".repeat(600_000)),
+                Record.NEVER);
+        assertThat(keys(settle(this::snapshot), "@t:{x}")).contains("TRYAGAIN", "bytes of memory");
     }
 
     @Test

@@ -83,18 +83,18 @@ public final class MemoryCorpus implements Corpus {
     private Indexed put(Bytes key, Content content) {
         contents.put(key, content);
         searcher = null;
-        Indexed indexed = definition().prefixes().stream().anyMatch(key::startsWith)
-                ? layout.extract(key, content)
-                : new Indexed.Skipped();
         try {
+            Indexed indexed = definition().prefixes().stream().anyMatch(key::startsWith)
+                    ? layout.extract(key, content)
+                    : new Indexed.Skipped();
             writer.deleteDocuments(new Term(Layout.KEY, new BytesRef(key.toArray())));
             if (indexed instanceof Indexed.Fields fields) {
                 writer.addDocument(fields.fields());
             }
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
+            return indexed;
+        } catch (IOException | CommandException failure) {
+            throw new IllegalStateException(failure);
         }
-        return indexed;
     }
 
     /** Merges all segments into one. */

@@ -136,6 +136,9 @@ public final class IndexCommands {
             throw new CommandException("Index already exists");
         }
         IndexDefinition index = permitted(IndexDefinition.parse(arguments), keyspace);
+        if (index.language() == Language.CHINESE && keyspace.partition().level() < FeatureLevel.V0_7) {
+            throw CommandException.limit("ERR LANGUAGE chinese cannot be used until every node runs release 0.7.0");
+        }
         catalog.definitions().put(index.name(), index.toCommand());
         return save(catalog, keyspace);
     }

@@ -6,12 +6,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The languages that have a stemmer. */
+/** The languages in which text can be indexed. */
 public enum Language {
     ARABIC,
     ARMENIAN,
     BASQUE,
     CATALAN,
+    CHINESE,
     DANISH,
     DUTCH,
     ENGLISH,
@@ -41,11 +42,8 @@ public enum Language {
         return new OptionReader(List.of(name)).accept(List.of(values()));
     }
 
-    /** @param error the message for a language that Redis does not know either */
+    /** @param error the message for an unknown language */
     public static Language read(OptionReader options, String error) throws CommandException {
-        if (options.accept("CHINESE")) {
-            throw OptionReader.unsupported("LANGUAGE chinese");
-        }
         return named(options.next("LANGUAGE")).orElseThrow(() -> new CommandException(error));
     }
 

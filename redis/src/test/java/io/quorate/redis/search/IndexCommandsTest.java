@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Value;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ReservedKeys;
 import io.quorate.redis.CommandFixture;
@@ -36,6 +37,17 @@ class IndexCommandsTest {
             assertThat(IndexCatalog.decode(Value.raw(golden.bytes().slice(0, position), IndexCatalog.CONTENT_TYPE)))
                     .isEmpty();
         }
+    }
+
+    @Test
+    void chineseIsStoredOnlyOnceEveryNodeCanReadIt() {
+        redis.level = FeatureLevel.V0_6;
+        assertThat(redis.call("FT.CREATE index LANGUAGE chinese SCHEMA t TEXT")).contains("0.7.0");
+        redis.level = FeatureLevel.V0_7;
+        assertThat(redis.call("FT.CREATE index LANGUAGE chinese SCHEMA t TEXT")).isEqualTo("OK");
+        assertThat(HexFormat.of().formatHex(catalog().bytes().toArray()))
+                .isEqualTo(
+                        "0101100946542e43524541544505696e646578024f4e044841534806505245464958013100084c414e4755414745076368696e6573650553434f5245013106534348454d410174045445585406574549474854013162a0b973");
     }
 
     @Test

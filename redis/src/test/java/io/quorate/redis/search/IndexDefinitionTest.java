@@ -98,7 +98,7 @@ class IndexDefinitionTest {
             SCHEMA v VECTOR FLAT 2 DIM 32769             | Value is outside acceptable bounds
             TEMPORARY 5 SCHEMA a TEXT                    | TEMPORARY is not supported
             SKIPINITIALSCAN SCHEMA a TEXT                | SKIPINITIALSCAN is not supported
-            LANGUAGE chinese SCHEMA a TEXT               | chinese is not supported
+            LANGUAGE klingon SCHEMA a TEXT               | Invalid language
             SCHEMA a TEXT PHONETIC dm:en                 | PHONETIC is not supported
             SCHEMA a GEOSHAPE                            | GEOSHAPE is not supported
             SCHEMA v VECTOR SVS-VAMANA 0                 | SVS-VAMANA is not supported

@@ -13,6 +13,7 @@ import java.nio.ByteOrder;
 import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.lucene.document.BinaryDocValuesField;
 import org.apache.lucene.document.DoubleField;
 import org.apache.lucene.document.Field;
@@ -20,7 +21,6 @@ import org.apache.lucene.document.FloatDocValuesField;
 import org.apache.lucene.document.KnnFloatVectorField;
 import org.apache.lucene.document.LatLonPoint;
 import org.apache.lucene.document.StringField;
-import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexableField;
 import org.apache.lucene.util.BytesRef;
 import org.jspecify.annotations.Nullable;
@@ -37,10 +37,7 @@ final class DocumentBuilder {
     private final List<TextTokens.Text> texts = new ArrayList<>();
     private long fingerprint;
 
-    DocumentBuilder(Bytes key) throws CommandException {
-        if (key.length() > IndexWriter.MAX_TERM_LENGTH) {
-            throw new CommandException("The key is longer than " + IndexWriter.MAX_TERM_LENGTH + " bytes");
-        }
+    DocumentBuilder(Bytes key) {
         BytesRef term = new BytesRef(key.toArray());
         fields.add(new StringField(Layout.KEY, term, Field.Store.NO));
         fields.add(new BinaryDocValuesField(Layout.KEY, term));
@@ -91,8 +88,7 @@ final class DocumentBuilder {
     Indexed build(Words words, Language language) {
         if (!texts.isEmpty()) {
             mix(language.name().hashCode());
-            fields.add(TextTokens.words(texts, words));
-            fields.add(TextTokens.stems(texts, words, language));
+            fields.addAll(TextTokens.fields(texts, words, language));
         }
         return new Indexed.Fields(fingerprint, fields);
     }
@@ -113,7 +109,7 @@ final class DocumentBuilder {
 
     private void addTexts(Column column, List<Bytes> values) throws CommandException {
         if (!TextTokens.fits(values)) {
-            throw column.invalid("Too many words");
+            throw CommandException.limit("a TEXT field has more than 32 MB: shorten or delete it");
         }
         texts.add(new TextTokens.Text(column, values));
         if (column.field().has(SchemaField.Flag.INDEXEMPTY) && values.contains(Bytes.EMPTY)) {
@@ -176,29 +172,33 @@ final class DocumentBuilder {
         }
     }
 
+    /** A vector that is not finite has no distance from any other, so only the other fields find its key. */
     private void addVector(Column column, FieldType.Vector type, List<Bytes> values) throws CommandException {
         if (!column.source().isMultiple()) {
-            fields.add(new KnnFloatVectorField(column.name(), vector(column, type, values), Vectors.similarity(type)));
+            vector(column, type, values)
+                    .ifPresent(vector -> fields.add(new KnnFloatVectorField(column.name(), vector)));
             return;
         }
         // A vector field of Lucene has one value, so several are doc values, and in no graph.
-        ByteBuffer all = ByteBuffer.allocate(values.size() * Float.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer all = ByteBuffer.allocate(values.size() / type.dimensions() * Vectors.width(type) * Float.BYTES)
+                .order(ByteOrder.LITTLE_ENDIAN);
         FloatBuffer floats = all.asFloatBuffer();
         for (int from = 0; from < values.size(); from += type.dimensions()) {
-            floats.put(vector(column, type, values.subList(from, from + type.dimensions())));
+            vector(column, type, values.subList(from, from + type.dimensions())).ifPresent(floats::put);
         }
-        fields.add(new BinaryDocValuesField(column.name(), new BytesRef(all.array())));
+        if (floats.position() > 0) {
+            fields.add(new BinaryDocValuesField(
+                    column.name(), new BytesRef(all.array(), 0, floats.position() * Float.BYTES)));
+        }
     }
 
-    private static float[] vector(Column column, FieldType.Vector type, List<Bytes> values) throws CommandException {
+    private static Optional<float[]> vector(Column column, FieldType.Vector type, List<Bytes> values)
+            throws CommandException {
         float[] vector =
                 column.source().isPath() ? Vectors.ofNumbers(type, values) : Vectors.ofBlob(type, values.getFirst());
-        if (vector.length != type.dimensions()) {
+        if (vector.length == 0) {
             throw column.invalid("Invalid vector length");
         }
-        if (!Vectors.prepare(type, vector)) {
-            throw column.invalid("Infinite or undefined vector");
-        }
-        return vector;
+        return Optional.of(vector).filter(Vectors::isFinite);
     }
 }

@@ -12,6 +12,7 @@ import io.quorate.redis.search.SchemaField;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The {@code FILTER} of an index, which decides from a key's name and content whether it is indexed. Thread-safe. */
 final class KeyFilter {
@@ -41,8 +42,12 @@ final class KeyFilter {
         }
     }
 
+    Stream<Source> sources() {
+        return properties.values().stream().map(Property::source);
+    }
+
     /** As in Redis, a key for which the expression fails, as it does on a missing field, does not pass. */
-    boolean passes(Bytes key, Content content) {
+    boolean passes(Bytes key, Content content) throws CommandException {
         Map<Bytes, Value> row = new HashMap<>();
         try {
             for (Map.Entry<Bytes, Property> property : properties.entrySet()) {
@@ -56,6 +61,9 @@ final class KeyFilter {
             }
             return expression.evaluate(row::get).isTrue();
         } catch (CommandException failed) {
+            if (failed.isLimit()) {
+                throw failed;
+            }
             return false;
         }
     }

@@ -17,6 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.lucene.codecs.KnnVectorsFormat;
 import org.apache.lucene.index.FieldInvertState;
 import org.apache.lucene.index.IndexWriterConfig;
@@ -43,6 +46,12 @@ public final class Layout {
 
     /** The stems that differ from their words, at the positions of these. */
     public static final String STEMS = "stems";
+
+    /**
+     * The words that only line breaks separate, joined as Redis indexes them, and as clients such as RedisVL therefore ask for
+     * them. Each is at the position of its first part, and its payload is the number of positions of all parts, in 4 bytes.
+     */
+    public static final String JOINED = "joined";
 
     /** The names of the {@code INDEXMISSING} columns that the key lacks. */
     public static final String MISSING = "missing";
@@ -113,8 +122,24 @@ public final class Layout {
         return Collections.unmodifiableList(textColumns);
     }
 
+    /** Returns the fields of a hash that decide whether and how it is indexed. */
+    public Set<Bytes> hashFields() {
+        return Stream.of(
+                        columns.values().stream().map(Column::source),
+                        filter.stream().flatMap(KeyFilter::sources),
+                        languageSource.stream(),
+                        scoreSource.stream())
+                .flatMap(sources -> sources.map(Source::identifier))
+                .collect(Collectors.toSet());
+    }
+
     public Words words() {
         return words;
+    }
+
+    /** Whether some keys may be indexed as Chinese. */
+    public boolean mayBeChinese() {
+        return definition.language() == Language.CHINESE || languageSource.isPresent();
     }
 
     public Similarity similarity() {
@@ -125,7 +150,7 @@ public final class Layout {
      * Sets the similarity, the codec and the merge policy. Text arrives as tokens, so the analyzer is not used. The policy
      * merges only adjacent segments, which keeps documents, and so results that tie, in the order in which they were added.
      *
-     * @param graphBytes the heap memory for the graph that a merge builds
+     * @param graphBytes the heap memory for the graph that a merge builds; 0 for an index without graphs
      */
     public IndexWriterConfig configure(IndexWriterConfig config, long graphBytes) {
         Map<String, KnnVectorsFormat> formats = new HashMap<>();
@@ -133,7 +158,7 @@ public final class Layout {
         for (Column column : columns.values()) {
             if (column.type() instanceof FieldType.Vector vector
                     && !column.source().isMultiple()) {
-                formats.put(column.name(), new VectorFormat(vector));
+                formats.put(column.name(), new VectorFormat(vector, graphBytes > 0));
                 connections = Math.max(
                         connections,
                         vector.algorithm() == FieldType.Vector.Algorithm.HNSW ? Math.max(2, vector.connections()) : 0);
@@ -144,12 +169,17 @@ public final class Layout {
         // By default, the many small segments of updates would have one of up to 16 MB rewritten again and again.
         bySize.setMinMergeMB(0);
         return config.setSimilarity(SIMILARITY)
-                .setMergePolicy(connections > 0 ? new GraphMergePolicy(connections, graphBytes) : bySize)
+                .setMergePolicy(
+                        connections > 0 && graphBytes > 0 ? new GraphMergePolicy(connections, graphBytes) : bySize)
                 .setCodec(new IndexCodec(formats));
     }
 
-    /** Maps a key that has one of the prefixes. Text is not analyzed until the fields are added to an index. */
-    public Indexed extract(Bytes key, Content content) {
+    /**
+     * Maps a key that has one of the prefixes. Text is not analyzed until the fields are added to an index.
+     *
+     * @throws CommandException if the key exceeds a limit that Redis does not have
+     */
+    public Indexed extract(Bytes key, Content content) throws CommandException {
         if (content instanceof Content.Json != definition.isJson()
                 || (filter.isPresent() && !filter.get().passes(key, content))) {
             return new Indexed.Skipped();
@@ -169,6 +199,9 @@ public final class Layout {
                     words,
                     Optional.ofNullable(language).flatMap(Language::named).orElse(definition.language()));
         } catch (CommandException invalid) {
+            if (invalid.isLimit()) {
+                throw invalid;
+            }
             return new Indexed.Failed(invalid.reply().text());
         }
     }

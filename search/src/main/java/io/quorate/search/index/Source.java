@@ -27,6 +27,10 @@ public final class Source {
         }
     }
 
+    Bytes identifier() {
+        return identifier;
+    }
+
     boolean isPath() {
         return path != null;
     }

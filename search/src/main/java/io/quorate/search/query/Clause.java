@@ -5,6 +5,7 @@ import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.redis.search.FieldType;
 import io.quorate.search.index.Column;
+import io.quorate.search.index.VectorProbe;
 import io.quorate.search.index.Vectors;
 import java.util.BitSet;
 import java.util.List;
@@ -80,25 +81,23 @@ sealed interface Clause {
     final class Target {
         final Column column;
         final FieldType.Vector type;
-        final float[] vector;
+        final VectorProbe probe;
 
         Target(Column column, FieldType.Vector type, Bytes blob) throws CommandException {
             this.column = column;
             this.type = type;
-            this.vector = Vectors.ofBlob(type, blob);
-            if (vector.length != type.dimensions()) {
+            float[] vector = Vectors.ofBlob(type, blob);
+            if (vector.length == 0) {
                 throw new CommandException("Error parsing vector similarity query: query vector blob size ("
                         + blob.length() + ") does not match index's expected size ("
                         + type.dimensions() * type.element().bytes + ").");
             }
-            if (!Vectors.prepare(type, vector)) {
+            if (!Vectors.isFinite(vector)) {
                 throw new CommandException(
                         "Error parsing vector similarity query: the vector is infinite or undefined");
             }
-        }
-
-        float distanceTo(float[] other) {
-            return Vectors.distance(type, vector, other);
+            probe = new VectorProbe(type);
+            probe.aimAt(vector);
         }
     }
 }

@@ -281,6 +281,12 @@ final class Compiler {
         for (BytesRef word : text.pattern().expand(searcher.getIndexReader(), Layout.WORDS, limits)) {
             found.add(new Occurrence(new Term(Layout.WORDS, word), fields));
         }
+        if (text.pattern() instanceof TermPattern.Exact(Bytes word)) {
+            Term joined = new Term(Layout.JOINED, new BytesRef(word.toArray()));
+            if (searcher.getIndexReader().docFreq(joined) > 0) {
+                found.add(new Occurrence(joined, fields));
+            }
+        }
         if (text.isStemmed() && !options.isVerbatim && text.pattern() instanceof TermPattern.Exact(Bytes word)) {
             addStem(word, fields, found);
         }

@@ -1,5 +1,7 @@
 package io.quorate.search.query;
 
+import io.quorate.search.index.VectorProbe;
+import io.quorate.search.index.Vectors;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -17,8 +19,8 @@ sealed interface Distances {
 
     DocIdSetIterator docs();
 
-    /** Returns the distance of the document that {@link #docs} is at. */
-    float current() throws IOException;
+    /** Returns the {@linkplain VectorProbe#measure measure} of the document that {@link #docs} is at. */
+    double current() throws IOException;
 
     /** Returns null if the segment has no vectors in the field. */
     static @Nullable Distances open(LeafReader segment, Clause.Target target, Limits limits) throws IOException {
@@ -33,25 +35,25 @@ sealed interface Distances {
     record Single(KnnVectorValues.DocIndexIterator docs, FloatVectorValues vectors, Clause.Target target)
             implements Distances {
         @Override
-        public float current() throws IOException {
-            return target.distanceTo(vectors.vectorValue(docs.index()));
+        public double current() throws IOException {
+            return target.probe.measure(vectors.vectorValue(docs.index()));
         }
     }
 
     /** As in Redis, a document is as near as the nearest of its vectors. */
     record Several(BinaryDocValues docs, Clause.Target target, Limits limits) implements Distances {
         @Override
-        public float current() throws IOException {
+        public double current() throws IOException {
             BytesRef all = docs.binaryValue();
             FloatBuffer floats = ByteBuffer.wrap(all.bytes, all.offset, all.length)
                     .order(ByteOrder.LITTLE_ENDIAN)
                     .asFloatBuffer();
-            float[] vector = new float[target.vector.length];
-            float least = Float.POSITIVE_INFINITY;
+            float[] vector = new float[Vectors.width(target.type)];
+            double least = Double.POSITIVE_INFINITY;
             while (floats.hasRemaining()) {
                 limits.step();
                 floats.get(vector);
-                least = Math.min(least, target.distanceTo(vector));
+                least = Math.min(least, target.probe.measure(vector));
             }
             return least;
         }

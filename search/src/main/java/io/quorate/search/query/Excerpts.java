@@ -7,6 +7,7 @@ import io.quorate.redis.search.OptionReader;
 import io.quorate.redis.search.SchemaField;
 import io.quorate.search.index.Column;
 import io.quorate.search.index.Layout;
+import io.quorate.search.text.Chinese;
 import io.quorate.search.text.Stemmer;
 import io.quorate.search.text.Words;
 import java.io.ByteArrayOutputStream;
@@ -39,6 +40,9 @@ final class Excerpts {
     private int fragments = 3;
     private int fragmentWords = 20;
     private @Nullable Set<Term> wanted;
+
+    /** The most words of one text so far, whose memory is accounted for. */
+    private int heldWords;
 
     /** Consumes the next option if it is one of the two. Without {@code FIELDS}, it applies to all {@code TEXT} fields. */
     boolean accept(OptionReader options) throws CommandException {
@@ -106,12 +110,21 @@ final class Excerpts {
         }
         Stemmer stemmer = column.field().has(SchemaField.Flag.NOSTEM) ? null : new Stemmer(matches.compiler.language());
         BitSet found = new BitSet();
-        for (Words.Word word = Words.nextOfAll(text, 0); word != null; word = Words.nextOfAll(text, word.end())) {
+        boolean isChinese = matches.layout.mayBeChinese();
+        for (var word = Words.next(text, 0, isChinese); word != null; word = Words.next(text, word.end(), isChinese)) {
             matches.limits.step();
+            if (words.size() == heldWords) {
+                matches.limits.hold(2L * Limits.ITEM_BYTES);
+                heldWords++;
+            }
             found.set(
                     words.size(),
                     isWanted(wanted, Layout.WORDS, word.term())
                             || (stemmer != null && isWanted(wanted, Layout.STEMS, stemmer.stem(word.term()))));
+            Bytes pair = isChinese && !words.isEmpty() ? Chinese.pair(text, words.getLast(), word) : null;
+            if (pair != null && isWanted(wanted, Layout.WORDS, pair)) {
+                found.set(words.size() - 1, words.size() + 1);
+            }
             words.add(word);
         }
         return found;
@@ -142,10 +155,16 @@ final class Excerpts {
     private void copy(Bytes text, int from, int to, List<Words.Word> words, BitSet marked, ByteArrayOutputStream out) {
         int copied = from;
         for (int index = marked.nextSetBit(0); index >= 0; index = marked.nextSetBit(index + 1)) {
-            Words.Word word = words.get(index);
-            Stream.of(text.view(copied, word.start()), openTag, text.view(word.start(), word.end()), closeTag)
+            int start = words.get(index).start();
+            // Adjacent ideographs share their tags.
+            while (marked.get(index + 1)
+                    && words.get(index + 1).start() == words.get(index).end()) {
+                index++;
+            }
+            int end = words.get(index).end();
+            Stream.of(text.view(copied, start), openTag, text.view(start, end), closeTag)
                     .forEach(part -> out.writeBytes(part.toArray()));
-            copied = word.end();
+            copied = end;
         }
         out.writeBytes(text.view(copied, to).toArray());
     }

@@ -154,7 +154,9 @@ final class FieldParser {
     private Clause.Target target(Token name) throws CommandException {
         Bytes blob = tokens.value(tokens.expect(Kind.PARAMETER));
         Column column = tokens.column(name, "VECTOR").orElseThrow(() -> name.error("Expected an indexed field"));
-        return new Clause.Target(column, (FieldType.Vector) column.type(), blob);
+        FieldType.Vector type = (FieldType.Vector) column.type();
+        tokens.hold(3L * Double.BYTES * type.dimensions());
+        return new Clause.Target(column, type, blob);
     }
 
     /** Applies and removes the attributes of a vector range. Its result is exact, so {@code $EPSILON} changes nothing. */

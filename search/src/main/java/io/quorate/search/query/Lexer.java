@@ -5,11 +5,13 @@ import io.quorate.core.redis.CommandException;
 import io.quorate.search.query.Token.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Splits a query string into tokens, each as long as possible. As in Redis, punctuation without a meaning is a space. */
 final class Lexer {
 
     private static final int MAX_TOKENS = 500_000;
+    private static final int MAX_CONTRACTION_BYTES = 3;
     private static final String SYMBOLS = "|(){}[]:;-~*%";
     private static final List<Kind> SYMBOL_KINDS = List.of(
             Kind.OR,
@@ -104,8 +106,11 @@ final class Lexer {
     /** Adds a term, a number, a parameter or a quoted text, with the stars around it. */
     private int addOperand(int start, int from, int to) throws CommandException {
         if (at(from) == '\'' && isInTerm(at(from - 1))) {
-            // An apostrophe within a word cannot open a phrase, and Redis rejects a pair of them.
-            throw new Token(Kind.QUOTED, query.view(from, to), from, false).error("Syntax error");
+            // Redis 7.4 rejects two such quotes. An apostrophe only separates words, as it does in the text.
+            if (joinsWords(from) && joinsWords(to - 1)) {
+                throw new Token(Kind.QUOTED, query.view(from, to), from, false).error("Syntax error");
+            }
+            return from + 1;
         }
         boolean isParameter = at(from) == '$';
         boolean isQuoted = at(from) == '"' || at(from) == '\'';
@@ -119,6 +124,12 @@ final class Lexer {
                 start,
                 isParameter));
         return isPrefix ? to + 1 : to;
+    }
+
+    /** Whether a quote stands between two whole words, and so is not the apostrophe of a contraction or a possessive. */
+    private boolean joinsWords(int quote) {
+        return IntStream.rangeClosed(1, MAX_CONTRACTION_BYTES + 1)
+                .allMatch(distance -> isInTerm(at(quote - distance)) && isInTerm(at(quote + distance)));
     }
 
     private int readComparison(int fieldEnd) {

@@ -2,6 +2,7 @@ package io.quorate.search.query;
 
 import io.quorate.search.index.Layout;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -9,6 +10,7 @@ import java.util.List;
 import org.apache.lucene.index.LeafReader;
 import org.apache.lucene.index.PostingsEnum;
 import org.apache.lucene.util.ArrayUtil;
+import org.apache.lucene.util.BytesRef;
 
 /** Checks that the operands of an intersection occur close to each other, as in a phrase. */
 final class Proximity implements SegmentQuery.Check {
@@ -33,7 +35,9 @@ final class Proximity implements SegmentQuery.Check {
             List<Reader> readers = new ArrayList<>();
             for (TextQueries.Occurrence word : alternatives) {
                 limits.step();
-                PostingsEnum postings = segment.postings(word.term(), PostingsEnum.POSITIONS);
+                PostingsEnum postings = segment.postings(
+                        word.term(),
+                        word.term().field().equals(Layout.JOINED) ? PostingsEnum.PAYLOADS : PostingsEnum.POSITIONS);
                 if (postings != null) {
                     readers.add(new Reader(postings, word.fields()));
                 }
@@ -45,9 +49,9 @@ final class Proximity implements SegmentQuery.Check {
     /** An operand without a position does not count: it has matched in another way, such as by a tag. */
     @Override
     public boolean passes(int doc) throws IOException {
-        List<int[]> positions = new ArrayList<>(operands.size());
+        List<long[]> positions = new ArrayList<>(operands.size());
         for (List<Reader> operand : operands) {
-            int[] found = positions(operand, doc);
+            long[] found = positions(operand, doc);
             if (found.length > 0) {
                 positions.add(found);
             }
@@ -55,8 +59,9 @@ final class Proximity implements SegmentQuery.Check {
         return positions.size() < 2 || (isInOrder ? isCloseInOrder(positions) : isClose(positions));
     }
 
-    private int[] positions(List<Reader> readers, int doc) throws IOException {
-        int[] positions = new int[0];
+    /** Returns the occurrences in order. Each has its first position in the upper half, and its number of positions below. */
+    private long[] positions(List<Reader> readers, int doc) throws IOException {
+        long[] positions = new long[0];
         int count = 0;
         for (Reader reader : readers) {
             limits.step();
@@ -64,8 +69,11 @@ final class Proximity implements SegmentQuery.Check {
             if ((postings.docID() < doc ? postings.advance(doc) : postings.docID()) == doc) {
                 positions = ArrayUtil.grow(positions, count + postings.freq());
                 for (int left = postings.freq(); left > 0; left--) {
-                    positions[count] = postings.nextPosition();
-                    count += reader.fields.get(positions[count] >>> Layout.POSITION_BITS) ? 1 : 0;
+                    int position = postings.nextPosition();
+                    BytesRef span = postings.getPayload();
+                    positions[count] = (long) position << Integer.SIZE
+                            | (span == null ? 1 : ByteBuffer.wrap(span.bytes).getInt(span.offset));
+                    count += reader.fields.get(position >>> Layout.POSITION_BITS) ? 1 : 0;
                 }
             }
         }
@@ -73,22 +81,32 @@ final class Proximity implements SegmentQuery.Check {
         return Arrays.copyOf(positions, count);
     }
 
-    private boolean isCloseInOrder(List<int[]> positions) throws IOException {
+    private static int start(long occurrence) {
+        return (int) (occurrence >>> Integer.SIZE);
+    }
+
+    private static int end(long occurrence) {
+        return start(occurrence) + (int) occurrence;
+    }
+
+    private boolean isCloseInOrder(List<long[]> positions) throws IOException {
         int[] next = new int[positions.size()];
-        for (int first : positions.getFirst()) {
+        for (long first : positions.getFirst()) {
             limits.step();
-            int last = first;
+            int end = end(first);
+            int skipped = 0;
             for (int operand = 1; operand < next.length; operand++) {
-                int[] own = positions.get(operand);
-                while (next[operand] < own.length && own[next[operand]] <= last) {
+                long[] own = positions.get(operand);
+                while (next[operand] < own.length && start(own[next[operand]]) < end) {
                     next[operand]++;
                 }
                 if (next[operand] == own.length) {
                     return false;
                 }
-                last = own[next[operand]];
+                skipped += start(own[next[operand]]) - end;
+                end = end(own[next[operand]]);
             }
-            if (last - first - (next.length - 1) <= slop) {
+            if (skipped <= slop) {
                 return true;
             }
         }
@@ -96,7 +114,7 @@ final class Proximity implements SegmentQuery.Check {
     }
 
     /** Slides a window over the positions, by advancing the operand that is furthest behind. */
-    private boolean isClose(List<int[]> positions) throws IOException {
+    private boolean isClose(List<long[]> positions) throws IOException {
         int[] next = new int[positions.size()];
         int behind = 0;
         while (next[behind] < positions.get(behind).length) {
@@ -104,7 +122,7 @@ final class Proximity implements SegmentQuery.Check {
             int first = Integer.MAX_VALUE;
             int last = 0;
             for (int operand = 0; operand < next.length; operand++) {
-                int position = positions.get(operand)[next[operand]];
+                int position = start(positions.get(operand)[next[operand]]);
                 behind = position < first ? operand : behind;
                 first = Math.min(first, position);
                 last = Math.max(last, position);

@@ -30,23 +30,21 @@ final class QueryParser {
 
     private final Tokens tokens;
     private final FieldParser fields;
-    private final Words words;
-    private final boolean keepsStopWords;
+    private final WordClauses words;
     private int depth;
 
     /** Whether the current clause is within {@code @field:}, where later dialects allow only text. */
     private boolean isTextOnly;
 
-    private QueryParser(Tokens tokens, Words words, boolean keepsStopWords) {
+    private QueryParser(Tokens tokens, WordClauses words) {
         this.tokens = tokens;
         this.fields = new FieldParser(tokens);
         this.words = words;
-        this.keepsStopWords = keepsStopWords;
     }
 
     static Parsed parse(Bytes query, QueryOptions options, Layout layout, Corpus corpus) throws CommandException {
         Tokens tokens = new Tokens(query, options, layout, corpus);
-        QueryParser parser = new QueryParser(tokens, layout.words(), options.keepsStopWords);
+        QueryParser parser = new QueryParser(tokens, new WordClauses(corpus, options.keepsStopWords));
         Clause clause =
                 tokens.isNext(Kind.END) ? Clause.NONE : parser.acceptStar() ? new Clause.All() : parser.expression(0);
         Optional<FieldParser.Nearest> nearest = Optional.empty();
@@ -150,8 +148,10 @@ final class QueryParser {
         Token token = tokens.next();
         return switch (token.kind()) {
             case TERM, NUMBER, PARAMETER -> tokens.isFirstDialect ? termList(token) : word(token);
-            case PREFIX, SUFFIX, INFIX, WILDCARD -> new Clause.Text(tokens.pattern(token, false), false);
-            case QUOTED -> phrase(token.text());
+            case PREFIX, SUFFIX, INFIX ->
+                words.orChinese(new Clause.Text(tokens.pattern(token, false), false), tokens.value(token), true);
+            case WILDCARD -> new Clause.Text(tokens.pattern(token, false), false);
+            case QUOTED -> words.phrase(token.text());
             case PERCENT -> fuzzy();
             case MINUS -> apply(expression(precedence(Kind.MINUS)), Clause.Not::new);
             case TILDE -> apply(expression(precedence(Kind.TILDE)), Clause.Preferred::new);
@@ -166,15 +166,7 @@ final class QueryParser {
     }
 
     private Clause word(Token token) throws CommandException {
-        Bytes term = Words.bounded(Words.lowerCase(tokens.unescaped(token)));
-        // Dropping a parameter that is a stop word would widen the query.
-        return token.isParameter() ? new Clause.Text(new TermPattern.Exact(term), true) : word(term, true);
-    }
-
-    private Clause word(Bytes term, boolean isStemmed) {
-        return !keepsStopWords && words.isStopWord(term)
-                ? Clause.OMITTED
-                : new Clause.Text(new TermPattern.Exact(term), isStemmed);
+        return words.word(tokens.value(token), token.isParameter());
     }
 
     /** In dialect 1, adjacent terms are one operand. */
@@ -184,19 +176,6 @@ final class QueryParser {
             operands.add(word(tokens.next()));
         }
         return combine(operands, Clause.And::new);
-    }
-
-    private Clause phrase(Bytes text) throws CommandException {
-        if (text.isEmpty()) {
-            return new Clause.Text(new TermPattern.Exact(text), false);
-        }
-        List<Clause> operands = new ArrayList<>();
-        for (Words.Word word = Words.nextOfAll(text, 0); word != null; word = Words.nextOfAll(text, word.end())) {
-            Compiler.checkClauses(operands.size());
-            operands.add(word(word.term(), false));
-        }
-        return combine(
-                operands, all -> new Clause.Attributed(new Clause.And(all), 1, Optional.of(0), Optional.of(true)));
     }
 
     private Clause fuzzy() throws CommandException {

@@ -108,7 +108,7 @@ final class TextQueries {
             if (needsScores && Double.isNaN(rarity)) {
                 // Lucene's statistics include deleted documents until a merge removes them.
                 rarity = scoring.rarity(reader.docFreq(word.term), reader.maxDoc());
-                averageLength = (double) reader.getSumTotalTermFreq(Layout.WORDS) / reader.maxDoc();
+                averageLength = (double) Math.max(1, reader.getSumTotalTermFreq(Layout.WORDS)) / reader.maxDoc();
             }
             NumericDocValues norms = needsScores ? segment.reader().getNormValues(Layout.WORDS) : null;
             double[] frequency = new double[1];
@@ -119,7 +119,7 @@ final class TextQueries {
             return new SegmentQuery.Hits(
                     postings,
                     needsPositions ? check : null,
-                    doc -> norms == null || !norms.advanceExact(doc)
+                    doc -> norms == null || !norms.advanceExact(doc) || norms.longValue() == 0
                             ? 0
                             : rarity
                                     * scoring.relevance(

@@ -36,6 +36,10 @@ final class Tokens {
         corpus.hold(2L * Limits.ITEM_BYTES * tokens.size());
     }
 
+    void hold(long bytes) throws CommandException {
+        corpus.hold(bytes);
+    }
+
     Token peek(int ahead) {
         return tokens.get(Math.min(position + ahead, tokens.size() - 1));
     }

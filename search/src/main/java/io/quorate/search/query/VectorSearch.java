@@ -6,33 +6,45 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.stream.Stream;
+import org.apache.lucene.codecs.KnnVectorsReader;
+import org.apache.lucene.codecs.hnsw.HnswGraphProvider;
+import org.apache.lucene.codecs.perfield.PerFieldKnnVectorsFormat;
+import org.apache.lucene.index.CodecReader;
+import org.apache.lucene.index.FilterLeafReader;
+import org.apache.lucene.index.FloatVectorValues;
 import org.apache.lucene.index.IndexReader;
 import org.apache.lucene.index.LeafReader;
 import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.ReaderUtil;
-import org.apache.lucene.search.AcceptDocs;
 import org.apache.lucene.search.ConjunctionUtils;
 import org.apache.lucene.search.DocIdSetIterator;
 import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.search.MatchAllDocsQuery;
 import org.apache.lucene.search.Query;
+import org.apache.lucene.search.ScoreDoc;
 import org.apache.lucene.search.TopKnnCollector;
 import org.apache.lucene.search.knn.KnnSearchStrategy;
 import org.apache.lucene.util.BitSetIterator;
 import org.apache.lucene.util.Bits;
 import org.apache.lucene.util.FixedBitSet;
+import org.apache.lucene.util.hnsw.HnswGraph;
+import org.apache.lucene.util.hnsw.HnswGraphSearcher;
+import org.apache.lucene.util.hnsw.RandomVectorScorer;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the nearest vectors, and those within a distance. */
 final class VectorSearch {
 
-    record Neighbor(int doc, float distance) {}
+    record Neighbor(int doc, double measure) {}
 
     private static final Comparator<Neighbor> NEAREST_FIRST =
-            Comparator.comparingDouble(Neighbor::distance).thenComparingInt(Neighbor::doc);
+            Comparator.comparingDouble(Neighbor::measure).thenComparingInt(Neighbor::doc);
 
     /** A search of a graph compares at least this many vectors for each candidate, so fewer are compared directly. */
     private static final int VISITS_PER_CANDIDATE = 8;
+
+    /** A distance is returned with 12 digits, and as a radius it must include its own vector. */
+    private static final double RADIUS_FACTOR = 1 + 5e-12;
 
     private final FieldParser.Nearest nearest;
     private final Clause.Target target;
@@ -52,7 +64,9 @@ final class VectorSearch {
             return distances == null
                     ? null
                     : new SegmentQuery.Hits(
-                            distances.docs(), _ -> distances.current() <= (float) range.radius(), _ -> 0);
+                            distances.docs(),
+                            _ -> range.target().probe.distanceOf(distances.current()) <= range.radius() * RADIUS_FACTOR,
+                            _ -> 0);
         });
     }
 
@@ -68,8 +82,8 @@ final class VectorSearch {
             if ((docs.docID() < doc ? docs.advance(doc) : docs.docID()) != doc) {
                 return null;
             }
-            float distance = distances.current();
-            return distance <= (float) radius ? Double.valueOf(distance) : null;
+            double distance = target.probe.distanceOf(distances.current());
+            return distance <= radius * RADIUS_FACTOR ? Double.valueOf(distance) : null;
         };
     }
 
@@ -145,30 +159,53 @@ final class VectorSearch {
         }
     }
 
-    /** Returns the documents in ascending order; null if the graph has too few, or costs more than comparing all. */
+    /**
+     * Returns the documents that may be the nearest, in ascending order; null if the graph has too few, costs more than comparing
+     * all, or cannot tell its candidates apart.
+     */
     private int @Nullable [] searchGraph(LeafReader segment, @Nullable Bits accepted, int acceptedCount, int candidates)
             throws IOException {
+        String field = target.column.name();
+        KnnVectorsReader reader = ((CodecReader) FilterLeafReader.unwrap(segment)).getVectorReader();
+        HnswGraph graph = ((HnswGraphProvider) ((PerFieldKnnVectorsFormat.FieldsReader) reader).getFieldReader(field))
+                .getGraph(field);
+        int reachable = Math.min(acceptedCount, graph.size());
+        if (reachable == 0 || HnswGraphSearcher.expectedVisitedNodes(candidates, graph.size()) >= reachable) {
+            return null;
+        }
         limits.hold((long) Long.BYTES * candidates);
+        FloatVectorValues vectors = segment.getFloatVectorValues(field);
+        RandomVectorScorer scorer = new RandomVectorScorer.AbstractRandomVectorScorer(vectors) {
+            @Override
+            public float score(int node) throws IOException {
+                limits.step();
+                return target.probe.score(vectors.vectorValue(node));
+            }
+        };
         TopKnnCollector collector = new TopKnnCollector(candidates, acceptedCount + 1, KnnSearchStrategy.Hnsw.DEFAULT);
-        segment.searchNearestVectors(
-                target.column.name(), target.vector, collector, AcceptDocs.fromLiveDocs(accepted, segment.maxDoc()));
+        HnswGraphSearcher.search(scorer, collector, graph, scorer.getAcceptOrds(accepted), reachable);
         if (collector.earlyTerminated() || collector.numCollected() < nearest.count()) {
             return null;
         }
-        return Stream.of(collector.topDocs().scoreDocs)
-                .limit(nearest.count())
-                .mapToInt(hit -> hit.doc)
+        ScoreDoc[] hits = collector.topDocs().scoreDocs;
+        float least = hits[nearest.count() - 1].score;
+        if (hits.length >= 2 * nearest.count() && hits[hits.length - 1].score == least) {
+            return null;
+        }
+        return Stream.of(hits)
+                .takeWhile(hit -> hit.score >= least)
+                .mapToInt(hit -> vectors.ordToDoc(hit.doc))
                 .sorted()
                 .toArray();
     }
 
-    private void offer(int doc, float distance) throws IOException {
+    private void offer(int doc, double measure) throws IOException {
         limits.step();
-        if (best.size() == nearest.count() && distance < best.element().distance) {
+        if (best.size() == nearest.count() && measure < best.element().measure) {
             best.remove();
         }
         if (best.size() < nearest.count()) {
-            best.add(new Neighbor(doc, distance));
+            best.add(new Neighbor(doc, measure));
         }
     }
 }

@@ -51,7 +51,8 @@ public final class Stemmer {
             case CATALAN -> new CatalanStemmer();
             case DANISH -> new DanishStemmer();
             case DUTCH -> new DutchStemmer();
-            case ENGLISH -> new EnglishStemmer();
+            // Only the Latin words of a Chinese text have stems.
+            case CHINESE, ENGLISH -> new EnglishStemmer();
             case FINNISH -> new FinnishStemmer();
             case FRENCH -> new FrenchStemmer();
             case GERMAN -> new GermanStemmer();

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Splits text into lower-case words at the punctuation of Redis, and drops stop words. Thread-safe. */
+/** Splits text into lower-case words at the punctuation of Redis and at line breaks, and knows the stop words. Thread-safe. */
 public final class Words {
 
     /** A word, and the range of the text that it came from. */
@@ -42,48 +42,68 @@ public final class Words {
                 .collect(Collectors.toSet());
     }
 
+    /** Whether a word of a text takes no position. An ideograph always does, because it can be a part of any word. */
+    public boolean isSkipped(Word word, boolean isChinese) {
+        return isStopWord(word.term()) && !(isChinese && Chinese.isIdeograph(word));
+    }
+
     public boolean isStopWord(Bytes lowerCase) {
         return stopWords.contains(lowerCase);
     }
 
-    /** Returns the first word from a position on that is not a stop word; null if there is none. */
-    public @Nullable Word next(Bytes text, int from) {
-        Word word = nextOfAll(text, from);
-        while (word != null && isStopWord(word.term())) {
-            word = nextOfAll(text, word.end());
-        }
-        return word;
-    }
-
-    /** Like {@link #next}, but with stop words. A backslash makes the next character a part of the word. */
-    public static @Nullable Word nextOfAll(Bytes text, int from) {
-        for (int start = from; start < text.length(); start++) {
-            int end = start;
-            while (end < text.length() && !IS_SEPARATOR[text.at(end) & 0xFF]) {
+    /**
+     * Returns the first word from a position on, even a stop word; null if there is none. A backslash makes the next character a
+     * part of the word.
+     */
+    public static @Nullable Word next(Bytes text, int from, boolean isChinese) {
+        for (int start = from, end; start < text.length(); start = end) {
+            end = start;
+            while (end < text.length()
+                    && !IS_SEPARATOR[text.at(end) & 0xFF]
+                    && !(isChinese && Chinese.boundaryBytes(text, end) > 0)) {
                 end = Math.min(text.length(), end + (text.at(end) == '\\' ? 2 : 1));
             }
-            Bytes term = end == start ? Bytes.EMPTY : normalize(text.view(start, end));
+            boolean isWord = end > start || (isChinese && Chinese.isIdeograph(text, start));
+            if (end == start) {
+                end += isChinese ? Math.max(1, Chinese.boundaryBytes(text, start)) : 1;
+            }
+            Bytes term = isWord ? normalize(text.view(start, end)) : Bytes.EMPTY;
             if (!term.isEmpty()) {
                 return new Word(term, start, end);
             }
-            start = end;
         }
         return null;
     }
 
+    /** Whether at most line breaks and other control characters, which Redis removes, stand between two words. */
+    public static boolean areAdjacent(Bytes text, Word first, Word second) {
+        for (int at = first.end(); at < second.start(); at++) {
+            if (text.at(at) == '\t' || !isControl(text.at(at))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean isControl(byte character) {
+        return (character >= 0 && character < ' ') || character == 0x7F;
+    }
+
     /** Removes escapes and control characters, and converts to lower case. */
-    private static Bytes normalize(Bytes word) {
+    public static Bytes normalize(Bytes word) {
+        return normalize(word, true);
+    }
+
+    public static Bytes normalize(Bytes word, boolean hasEscapes) {
         byte[] kept = new byte[word.length()];
         int length = 0;
         boolean isEscaped = false;
         for (int at = 0; at < word.length(); at++) {
             byte next = word.at(at);
-            boolean isControl = (next >= 0 && next < ' ') || next == 0x7F;
-            boolean isEscape = next == '\\' && !isEscaped;
-            if (!isEscape && (isEscaped || !isControl)) {
+            isEscaped = hasEscapes && next == '\\' && !isEscaped;
+            if (!isEscaped && !isControl(next)) {
                 kept[length++] = next;
             }
-            isEscaped = isEscape;
         }
         return bounded(lowerCase(Bytes.wrap(kept, 0, length)));
     }

@@ -71,7 +71,6 @@ class LayoutTest {
             VECTOR FLAT 6 TYPE FLOAT32 DIM 2 DISTANCE_METRIC L2 | [1]
             VECTOR FLAT 6 TYPE FLOAT32 DIM 2 DISTANCE_METRIC L2 | []
             VECTOR FLAT 6 TYPE FLOAT32 DIM 2 DISTANCE_METRIC L2 | [1,null,2]
-            VECTOR FLAT 6 TYPE FLOAT32 DIM 2 DISTANCE_METRIC IP | [1,1e30]
             """)
     void aValueThatDoesNotFitFailsItsKey(String type, String value) throws CommandException {
         MemoryCorpus corpus = MemoryCorpus.of("ON JSON SCHEMA $.f " + type);
