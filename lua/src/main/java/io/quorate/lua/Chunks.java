@@ -43,11 +43,14 @@ final class Chunks {
 
     private static Object compile(String source, String name, Machine machine) {
         if (source.length() > Script.MAX_SOURCE_BYTES) {
-            throw machine.meter.exceed("the script loaded a chunk of more than " + Script.MAX_SOURCE_BYTES + " bytes");
+            throw machine.meter.refuse(
+                    "the script loaded a chunk of more than " + Script.MAX_SOURCE_BYTES + " bytes", 1);
         }
         String shown = shorten(name, RUNTIME_NAME_LENGTH);
         try {
             return Closure.ofChunk(Compiler.compile(source, shown, machine.meter), machine);
+        } catch (Compiler.OutOfBounds tooLarge) {
+            throw machine.meter.refuse(String.valueOf(tooLarge.getMessage()), 1);
         } catch (LuaError error) {
             return multipleValues(
                     NIL,

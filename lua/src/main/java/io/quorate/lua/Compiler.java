@@ -126,14 +126,17 @@ final class Compiler extends InputStream {
     }
 
     /** Compiles for a running script, at its expense. A syntax error is a {@link LuaError}. */
-    static Bytecode compile(String source, String chunk, Meter meter) {
+    static Bytecode compile(String source, String chunk, Meter meter) throws OutOfBounds {
         meter.charge(CHUNK_WORK + 2L * source.length());
         meter.allocateString(source.length());
         Compiler compiler = new Compiler(source, chunk, meter, Bounds.ON_LOOP);
         try {
             return compiler.compile();
         } catch (LuaError error) {
-            throw compiler.isTooLarge ? meter.exceed(Values.toLine(error.value().toString())) : error;
+            if (compiler.isTooLarge) {
+                throw new OutOfBounds(Values.toLine(error.value().toString()));
+            }
+            throw error;
         } finally {
             meter.charge((long) TOKEN_WORK * compiler.tokens + (long) compiler.branches * compiler.branches / 4);
             meter.allocate((long) Meter.OBJECT_BYTES * compiler.tokens);

@@ -70,7 +70,7 @@ final class JsonDecoder {
 
     private Table readTable(boolean isObject) {
         if (++depth > JsonEncoder.MAX_DEPTH) {
-            throw meter.exceed("the script decoded more than " + JsonEncoder.MAX_DEPTH + " nested tables");
+            throw meter.refuse("the script decoded more than " + JsonEncoder.MAX_DEPTH + " nested tables", depth);
         }
         if (depth > settings.decodeDepth) {
             throw error("Found too many nested data structures (" + depth + ")", next);

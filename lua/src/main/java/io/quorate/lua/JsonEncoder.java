@@ -39,7 +39,7 @@ final class JsonEncoder {
             writeNumber(number);
         } else if (value instanceof Table table) {
             if (++depth > MAX_DEPTH) {
-                throw call.meter.exceed("the script encoded more than " + MAX_DEPTH + " nested tables");
+                throw call.meter.refuse("the script encoded more than " + MAX_DEPTH + " nested tables", depth);
             }
             if (depth > settings.encodeDepth) {
                 throw error("Cannot serialise, excessive nesting (" + depth + ")");

@@ -99,8 +99,10 @@ final class Machine {
 
     private void reenter(Object[] arguments) {
         if (++reentries > MAX_REENTRY_DEPTH) {
-            throw meter.exceed("the script nested more than " + MAX_REENTRY_DEPTH
-                    + " protected calls, callbacks, metamethods and coroutines");
+            throw meter.refuse(
+                    "the script nested more than " + MAX_REENTRY_DEPTH
+                            + " protected calls, callbacks, metamethods and coroutines",
+                    1);
         }
         meter.charge(BUILTIN_WORK + arguments.length / 2);
     }
@@ -211,7 +213,7 @@ final class Machine {
                 frames.removeLast();
             }
             if (frames.size() >= MAX_CALL_DEPTH) {
-                throw meter.exceed("the script nested more than " + MAX_CALL_DEPTH + " calls");
+                throw meter.refuse("the script nested more than " + MAX_CALL_DEPTH + " calls", 1);
             }
             Frame frame = spareFrames.isEmpty() ? new Frame(closure, meter) : spareFrames.removeLast();
             frame.enter(closure, arguments, isTailCall);

@@ -179,7 +179,7 @@ final class MessagePack {
 
     private Table table(long entries, boolean isMap) {
         if (++depth > MAX_UNPACKED_DEPTH) {
-            throw call.meter.exceed("the script unpacked more than " + MAX_UNPACKED_DEPTH + " nested tables");
+            throw call.meter.refuse("the script unpacked more than " + MAX_UNPACKED_DEPTH + " nested tables", depth);
         }
         Table table = new Table(call.meter);
         for (long index = 1; index <= entries; index++) {

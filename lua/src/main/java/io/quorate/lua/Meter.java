@@ -75,6 +75,17 @@ final class Meter {
         charge((long) UNWIND_WORK * levels);
     }
 
+    /**
+     * Returns the error for a limit that Redis does not have, and that a script may catch.
+     *
+     * @param levels of recursion in Java, which the error leaves
+     */
+    LuaError refuse(String reason, int levels) {
+        unwind(levels);
+        budget.refused("ERR " + reason);
+        return new LuaError(reason);
+    }
+
     /** Ends the run at a limit that a long request has too. */
     Exceeded exceed(String reason) {
         budget.stop("ERR " + reason);

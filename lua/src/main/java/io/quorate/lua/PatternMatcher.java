@@ -107,7 +107,8 @@ final class PatternMatcher {
     /** Matches the rest of the pattern at an offset of the text, and returns the end of the match. */
     private int match(int offset, int item) {
         if (++depth > MAX_DEPTH) {
-            throw meter.exceed("a pattern of the script has more than " + MAX_DEPTH + " captures and repetitions");
+            throw meter.refuse(
+                    "a pattern of the script has more than " + MAX_DEPTH + " captures and repetitions", depth);
         }
         meter.charge(1);
         int result = matchItems(offset, item);

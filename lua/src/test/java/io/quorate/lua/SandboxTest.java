@@ -96,10 +96,8 @@ class SandboxTest {
     void jsonNestsToALimit() {
         assertThat(eval("return #cjson.encode(cjson.decode(('['):rep(250) .. (']'):rep(250)))"))
                 .isEqualTo("500");
-        assertThat(eval("pcall(cjson.decode, ('['):rep(251))"))
-                .contains("decoded more than 250 nested tables; nothing was changed");
-        assertThat(eval("local t = {} t[1] = t pcall(cjson.encode, t)"))
-                .contains("encoded more than 250 nested tables; nothing was changed");
+        assertThat(eval("cjson.decode(('['):rep(251))")).contains("decoded more than 250 nested tables");
+        assertThat(eval("local t = {} t[1] = t cjson.encode(t)")).contains("encoded more than 250 nested tables");
     }
 
     @Test

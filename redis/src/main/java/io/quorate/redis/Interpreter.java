@@ -3,6 +3,7 @@ package io.quorate.redis;
 import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
 import io.quorate.core.access.Permissions;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.collection.PageUnavailable;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
@@ -24,6 +25,7 @@ import io.quorate.redis.command.CommandFamily;
 import io.quorate.redis.command.CommandIndex;
 import io.quorate.redis.command.CommandSpec;
 import io.quorate.redis.delivery.DeliveryCommands;
+import io.quorate.redis.key.CopyCommands;
 import io.quorate.redis.key.KeyCommands;
 import io.quorate.redis.key.ListingCalls;
 import io.quorate.redis.transfer.TransferCommands;
@@ -39,7 +41,11 @@ import org.jspecify.annotations.Nullable;
  * reach their implementation through {@link #execute}.
  *
  * <p>As in Redis, an error does not undo the earlier changes of a transaction or script. Any limit that Redis does not have
- * does: it stops the {@link Budget}, and the caller must then discard the keyspace.
+ * does: it stops the {@link Budget}, and the caller must then discard the keyspace. A script can catch the refusal of a
+ * command, which then stops the budget only if the script fails with it.
+ *
+ * <p>SELECT lasts until the end of the transaction or script. It has stored numbers here: the gateway translates those in a
+ * transaction, and the {@link ScriptHost} those of a script (ADR 131).
  */
 public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
 
@@ -70,7 +76,13 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
 
     private final Keyspace keyspace;
     private Scope scope = NO_SCOPE;
+    private int ownDatabase;
+
+    /** The selected database. */
     private int database;
+
+    private boolean spansDatabases;
+    private boolean isInScript;
 
     /** Whether a transaction or script runs, so that a command may not be the atomic command's first. */
     private boolean isCompound;
@@ -87,7 +99,10 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
     @Override
     public Reply run(AtomicCommand atomicCommand, Scope newScope) {
         scope = newScope;
-        database = keyspace.context().database();
+        ownDatabase = keyspace.context().database();
+        database = ownDatabase;
+        spansDatabases = false;
+        isInScript = false;
         isCompound = false;
         spaceUse = SpaceUse.NONE;
         arguments = 0;
@@ -146,9 +161,14 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
             keyspace.context().environment().denied(scope.user(), (writes ? "write " : "read ") + storedKey);
             throw new CommandException("NOPERM this user has no permissions to access one of the keys");
         }
-        if (!scope.isInPartition().test(storedKey)) {
+        if (!spansDatabases && !scope.isInPartition().test(storedKey)) {
             throw CommandException.limit(Errors.CROSS_SLOT);
         }
+    }
+
+    @Override
+    public boolean spansDatabases() {
+        return spansDatabases;
     }
 
     @Override
@@ -200,30 +220,17 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
     /** @param hidesReservedKeys false for the commands that maintain them */
     private Reply execute(CommandSpec<LeaderCommand> spec, Arguments command, boolean hidesReservedKeys) {
         try {
-            if (!spec.isAllowed(command, database, scope.permissions())
-                    || (spec.family() == CommandFamily.LISTING
-                            && !scope.permissions()
-                                    .canRead(Databases.stored(database, ListingCalls.prefix(command))))) {
-                keyspace.context().environment().denied(scope.user(), spec.name());
-                throw Errors.notAllowed(spec.name());
+            if (database != ownDatabase) {
+                leaveOwnDatabase(spec);
             }
-            if (!hidesReservedKeys && spec.firstKey() > 0) {
-                spec.checkKeys(command, database);
-            }
-            spaceUse = spaceUse.and(spec.spaceUse(command));
-            if (spec.family() != CommandFamily.SCRIPT && spec.flags().contains(CommandSpec.READONLY)) {
-                countLookups(spec, command);
-            }
-            ScriptEngine.Program program =
-                    spec.family() == CommandFamily.SCRIPT ? scope.programs().get(command.at(1)) : null;
-            if (program != null) {
-                return script(program, command, spec.mayWrite());
-            }
-            return hidesReservedKeys
-                    ? keyspace.forClient(command, spec.handler())
-                    : spec.handler().run(command, keyspace);
+            return database == keyspace.context().database()
+                    ? executeInSelected(spec, command, hidesReservedKeys)
+                    : keyspace.inDatabase(
+                            database, command, (_, _) -> executeInSelected(spec, command, hidesReservedKeys));
         } catch (CommandException rejected) {
-            if (rejected.isLimit() && isCompound) {
+            if (rejected.isLimit() && isInScript) {
+                keyspace.budget().refused(rejected.reply().text());
+            } else if (rejected.isLimit() && isCompound) {
                 keyspace.budget().stop(rejected.reply().text());
             }
             return rejected.reply();
@@ -233,7 +240,49 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
         }
     }
 
-    /** A script may probe for a command with {@code pcall}, so a missing one discards the changes only if the script fails. */
+    /** A transaction across partitions locks single keys, and cannot list those of another partition. */
+    private void leaveOwnDatabase(CommandSpec<?> spec) throws CommandException {
+        if (spec.family() == CommandFamily.LISTING
+                || spec.family() == CommandFamily.SEARCH
+                || spec.name().equals("FLUSHDB")) {
+            throw CommandException.limit("ERR a script or transaction can call " + spec.name()
+                    + " only in the database in which it started");
+        }
+        spansDatabases |= spec.hasKeys();
+    }
+
+    private Reply executeInSelected(CommandSpec<LeaderCommand> spec, Arguments command, boolean hidesReservedKeys)
+            throws CommandException {
+        if (!spec.isAllowed(command, database, scope.permissions())
+                || (spec.family() == CommandFamily.LISTING
+                        && !scope.permissions().canRead(Databases.stored(database, ListingCalls.prefix(command))))) {
+            keyspace.context().environment().denied(scope.user(), spec.name());
+            throw Errors.notAllowed(spec.name());
+        }
+        if (!hidesReservedKeys && spec.firstKey() > 0) {
+            spec.checkKeys(command, database);
+        }
+        if (isInScript) {
+            TrialRun.check(spec, command, keyspace);
+        }
+        spaceUse = spaceUse.and(spec.spaceUse(command));
+        if (spec.family() != CommandFamily.SCRIPT && spec.flags().contains(CommandSpec.READONLY)) {
+            countLookups(spec, command);
+        }
+        ScriptEngine.Program program =
+                spec.family() == CommandFamily.SCRIPT ? scope.programs().get(command.at(1)) : null;
+        if (program != null) {
+            return script(program, command, spec.mayWrite());
+        }
+        Reply reply = hidesReservedKeys
+                ? keyspace.forClient(command, spec.handler())
+                : spec.handler().run(command, keyspace);
+        if (isCompound && spec.name().equals("SELECT")) {
+            database = (int) command.integer(1);
+        }
+        return reply;
+    }
+
     private Reply script(ScriptEngine.Program program, Arguments command, boolean mayWrite) throws CommandException {
         isCompound = true;
         int firstArgument = 3 + ScriptCalls.keyCount(command);
@@ -241,16 +290,22 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
         ScriptHost host = new ScriptHost(mayWrite);
         RedisEnvironment environment = keyspace.context().environment();
         environment.scriptStarted(scope.user(), program.library().isPresent());
+        int selected = database;
+        isInScript = true;
         Reply reply = program.run(command.argv().subList(3, firstArgument), command.from(firstArgument), host);
+        isInScript = false;
+        database = selected;
         environment.scriptEnded();
         if (host.allowsOom && spaceUse.isLimited()) {
             spaceUse = before.and(SpaceUse.REARRANGES);
         }
         // A kill that was confirmed takes effect even if it came after the script's last instruction.
         keyspace.budget().charge(0);
-        if (host.lacksCommand && reply instanceof Reply.ErrorReply(String text)) {
-            keyspace.budget().stop(text);
-        }
+        keyspace.budget()
+                .takeRefusal()
+                .filter(refusal -> environment.isLoading()
+                        || (reply instanceof Reply.ErrorReply(String text) && text.contains(refusal)))
+                .ifPresent(keyspace.budget()::stop);
         return reply;
     }
 
@@ -258,7 +313,6 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
     private final class ScriptHost implements ScriptEngine.Host {
 
         private boolean mayWrite;
-        private boolean lacksCommand;
         private boolean allowsOom;
         private @Nullable CommandSpec<LeaderCommand> scan;
 
@@ -276,6 +330,15 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
             return reply;
         }
 
+        private int stored(int number) {
+            return RedisConfig.swapped(number, scope.firstDatabase().orElse(0));
+        }
+
+        private Reply refuse(String error) {
+            budget().refused(error);
+            return Errors.failure(error);
+        }
+
         private Reply checkAndExecute(Arguments command) {
             CommandSpec<LeaderCommand> spec = LeaderCommands.find(command).orElse(null);
             if (spec == null) {
@@ -283,8 +346,12 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
                         .map(found -> checkAndExecute(found, command, false))
                         .or(() -> serve(command))
                         .orElseGet(() -> Errors.failure("ERR Unknown Redis command called from script"));
-                lacksCommand |= reply instanceof Reply.ErrorReply && MISSING_IN_SCRIPTS.contains(command.keyword(0));
-                return reply;
+                return reply instanceof Reply.ErrorReply(String text) && MISSING_IN_SCRIPTS.contains(command.keyword(0))
+                        ? refuse(text)
+                        : reply;
+            }
+            if (CopyCommands.namesDatabase(spec) && spec.acceptsArity(command.count())) {
+                return checkAndExecute(spec, CopyCommands.renumbered(command, this::stored), true);
             }
             if (spec.name().equals("SCAN")) {
                 scan = scan == null ? spec.withHandler(new ScanCursors(spec.handler())) : scan;
@@ -323,12 +390,19 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
             if (!mayWrite && spec.mayWrite()) {
                 return Errors.failure("ERR Write commands are not allowed from read-only scripts.");
             }
+            boolean transfers = CopyCommands.foreignKey(spec, command, database).isPresent();
+            if (scope.firstDatabase().isEmpty() && (transfers || selectsAnother(spec, command))) {
+                return refuse("ERR a script cannot use another database on the cluster port, or until every node runs"
+                        + " release 0.7.0");
+            }
+            spansDatabases |= transfers;
             if (database == 0
+                    && ownDatabase == 0
+                    && !spansDatabases
                     && !spec.keys(command).stream()
                             .allMatch(key -> !Databases.canHold(0, key)
                                     || scope.isInPartition().test(key))) {
-                budget().stop(Errors.CROSS_SLOT);
-                return Errors.failure(Errors.CROSS_SLOT);
+                return refuse(Errors.CROSS_SLOT);
             }
             // As in Redis, a script that begins with a deletion may also record it.
             if (spaceUse == SpaceUse.NONE
@@ -337,6 +411,13 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
                 spaceUse = SpaceUse.REMOVES;
             }
             return execute(spec, command, hidesReservedKeys);
+        }
+
+        private boolean selectsAnother(CommandSpec<?> spec, Arguments command) {
+            return spec.name().equals("SELECT")
+                    && Arguments.number(command.at(1))
+                            .filter(number -> number != database)
+                            .isPresent();
         }
 
         @Override

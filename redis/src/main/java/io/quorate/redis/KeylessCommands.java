@@ -4,6 +4,7 @@ import io.quorate.api.Limits;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget.Usage;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
@@ -37,8 +38,7 @@ public final class KeylessCommands {
                         (_, _) -> new Reply.Verbatim("# Server\r\nredis_version:" + REDIS_VERSION
                                 + "\r\nredis_mode:standalone\r\nserver_name:quorate\r\n"
                                 + "\r\n# Persistence\r\nloading:0\r\n\r\n# Replication\r\nrole:master\r\n")),
-                CommandFamily.CONNECTION.keyless(
-                        "SELECT", 2, "Confirms the database of a script.", KeylessCommands::select),
+                CommandFamily.CONNECTION.keyless("SELECT", 2, "Selects a database.", KeylessCommands::select),
                 publish("PUBLISH", false, "Publishes a message on a channel."),
                 publish("SPUBLISH", true, "Publishes a message on a shard channel."));
     }
@@ -50,9 +50,10 @@ public final class KeylessCommands {
         return arguments.count() == 1 ? new Reply.Simple("PONG") : new Reply.Bulk(arguments.at(1));
     }
 
+    /** The {@link Interpreter} changes the database. */
     private static Reply select(Arguments arguments, Keyspace keyspace) throws CommandException {
-        if (arguments.integer(1) != keyspace.context().database()) {
-            throw CommandException.limit("ERR a script cannot change the database");
+        if (arguments.integer(1) < 0 || arguments.integer(1) >= Databases.COUNT) {
+            throw new CommandException(Errors.NO_SUCH_DATABASE);
         }
         return Reply.OK;
     }

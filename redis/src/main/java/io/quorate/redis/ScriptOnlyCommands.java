@@ -54,7 +54,8 @@ final class ScriptOnlyCommands {
         }
         int database = keyspace.context().database();
         if (database == 0 || arguments.keyword(0).equals("FLUSHALL")) {
-            throw CommandException.limit("ERR a script cannot flush database 0, which spans all partitions");
+            throw CommandException.limit(
+                    "ERR a script cannot flush keys that span all partitions: send the command by itself");
         }
         keyspace.guard().admit(Databases.prefix(database), true);
         for (Reply.Bulk key : ListingCalls.allKeys(keyspace)) {

@@ -55,10 +55,8 @@ class RedisDifferentialIT {
             MEMORY USAGE estimates a stored record     | SET a 1; MEMORY USAGE a
             WATCH sees a failed BITFIELD add bytes     | WATCH a; BITFIELD a OVERFLOW FAIL SET u1 0 2; MULTI; EXEC
             WATCH sees a change of a consumer group    | XADD a 1 f v; WATCH a; XGROUP CREATE a g 0; MULTI; EXEC
-            a transaction cannot change the database   | MULTI; SELECT 2; EXEC
             a transaction cannot list database 0       | SELECT 0; MULTI; DBSIZE; EXEC
             a transaction cannot flush                 | MULTI; FLUSHDB
-            a script cannot change the database        | EVAL return(redis.call('SELECT',4)) 0
             subcommands are checked by EXEC            | MULTI; OBJECT nosuch
             WAIT counts followers                      | WAIT 0 0
             errors quote binary input in hexadecimal   | NOSUCH \u00ff

@@ -6,9 +6,12 @@ import io.quorate.core.redis.Arguments;
 import io.quorate.server.files.Resources;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The scripts that Redis 6.2 and earlier can log instead of their effects. Not thread-safe. */
 final class LoggedScripts {
@@ -17,8 +20,7 @@ final class LoggedScripts {
 
     private static final int ENTRY_BYTES = 200;
 
-    private static final Bytes BEFORE =
-            Bytes.utf8(Resources.text(LoggedScripts.class, "replay.lua") + "return replayLogged(function() ");
+    private static final String PRELUDE = Resources.text(LoggedScripts.class, "replay.lua");
 
     private static final Bytes AFTER = Bytes.utf8("\nend)");
 
@@ -34,8 +36,12 @@ final class LoggedScripts {
         }
     }
 
-    /** Returns the EVAL that replays an EVAL or EVALSHA; empty if its script is unknown. */
-    Optional<Arguments> replay(Arguments call) {
+    /**
+     * Returns the EVAL that replays an EVAL or EVALSHA; empty if its script is unknown.
+     *
+     * @param databases for each number in the script, the database into which its keys are loaded
+     */
+    Optional<Arguments> replay(Arguments call, List<Integer> databases) {
         Bytes source = call.keyword(0).equals("EVAL")
                 ? call.at(1)
                 : sources.get(call.keyword(1).toLowerCase(Locale.ROOT));
@@ -43,8 +49,13 @@ final class LoggedScripts {
             return Optional.empty();
         }
         add(source);
-        ByteBuffer wrapped = ByteBuffer.allocate(BEFORE.length() + source.length() + AFTER.length());
-        wrapped.put(BEFORE.asBuffer()).put(source.asBuffer()).put(AFTER.asBuffer());
+        String swapped = IntStream.range(0, databases.size())
+                .filter(number -> databases.get(number) != number)
+                .mapToObj(number -> "[" + number + "]=" + databases.get(number))
+                .collect(Collectors.joining(",", "{", "}"));
+        Bytes before = Bytes.utf8(PRELUDE + "return replayLogged(" + swapped + ", function() ");
+        ByteBuffer wrapped = ByteBuffer.allocate(before.length() + source.length() + AFTER.length());
+        wrapped.put(before.asBuffer()).put(source.asBuffer()).put(AFTER.asBuffer());
         return Optional.of(CommandPipeline.command("EVAL", wrapped.array(), call.from(2)));
     }
 }

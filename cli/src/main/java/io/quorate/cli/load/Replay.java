@@ -17,6 +17,7 @@ import io.quorate.cli.rdb.RdbReader;
 import io.quorate.cli.rdb.RdbRecord;
 import io.quorate.cli.redis.RespClient;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
 import io.quorate.redis.LeaderCommands;
@@ -213,8 +214,11 @@ final class Replay {
                 }
             }
             case "EVAL", "EVALSHA" -> {
-                Arguments call = scripts.replay(command).orElseThrow(() -> explain(command, Errors.NO_SCRIPT.text()));
+                Arguments call =
+                        scripts.replay(command, databases).orElseThrow(() -> explain(command, Errors.NO_SCRIPT.text()));
                 send(database, expiry.ofCommand("EVAL", call));
+                // The script may select any database.
+                written.set(0, Databases.COUNT);
             }
             default -> {
                 Optional<Arguments> definition = IndexCopier.ofPropagated(command);

@@ -1,5 +1,5 @@
 -- Precedes a script that Redis 6.2 or earlier has logged instead of its effects. It postpones expiry times as
--- PostponedExpiry does, and sorts the replies that those releases sort.
+-- PostponedExpiry does, sorts the replies that those releases sort, and renumbers the databases that SWAPDB exchanges.
 local redis, replayLogged = (function(real)
   local delay, far = 500000000000000, 4000000000000000
   local units = {
@@ -8,7 +8,8 @@ local redis, replayLogged = (function(real)
   }
   local options = {SET = 4, GETEX = 3}
   local sorted = {HKEYS = true, HVALS = true, KEYS = true, SDIFF = true, SINTER = true, SMEMBERS = true, SUNION = true}
-  local refused = {FLUSHALL = true, MOVE = true, SELECT = true, SWAPDB = true}
+  local databaseAt = {SELECT = 2, MOVE = 3}
+  local databases
 
   -- Commands other than EXPIRE and its variants reject a time that is not positive, or take it for none.
   local function postpone(words, at, name)
@@ -18,11 +19,10 @@ local redis, replayLogged = (function(real)
     end
   end
 
-  -- An error that Redis would not have returned. A limit needs no entry, because no script can catch it.
+  -- An error that Redis would not have returned. During a load, the server itself fails a script that meets a limit.
   local failure
   local function isForeign(message)
-    return string.find(message, '^CROSSSLOT') or string.find(message, 'Unknown Redis command')
-      or string.find(message, 'not allowed from script')
+    return string.find(message, 'Unknown Redis command') or string.find(message, 'not allowed from script')
   end
 
   local function pcallPostponed(...)
@@ -32,7 +32,12 @@ local redis, replayLogged = (function(real)
     for at = options[name] or #words, #words - 1 do
       postpone(words, at + 1, string.upper(tostring(words[at])))
     end
-    local reply = refused[name] and {err = 'ERR not allowed from script'} or real.pcall(unpack(words))
+    for at = 2, #words do
+      if at == databaseAt[name] or (name == 'COPY' and at > 4 and string.upper(tostring(words[at - 1])) == 'DB') then
+        words[at] = databases[tonumber(words[at])] or words[at]
+      end
+    end
+    local reply = real.pcall(unpack(words))
     if type(reply) == 'table' and reply.err then
       failure = failure or (isForeign(reply.err) and 'ERR its script cannot call ' .. name .. ' here')
     elseif sorted[name] and type(reply) == 'table' then
@@ -48,7 +53,8 @@ local redis, replayLogged = (function(real)
   end
 
   -- Redis also logs a script that fails after its first write, and ignores the same failure when it loads.
-  return setmetatable({call = callPostponed, pcall = pcallPostponed}, {__index = real}), function(script)
+  return setmetatable({call = callPostponed, pcall = pcallPostponed}, {__index = real}), function(swapped, script)
+    databases = swapped
     math.randomseed(0)
     pcall(script)
     return failure and {err = failure}

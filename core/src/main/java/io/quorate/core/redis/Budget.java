@@ -3,6 +3,7 @@ package io.quorate.core.redis;
 import io.quorate.api.Limits;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.PageSource;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -185,6 +186,7 @@ public final class Budget {
 
     private @Nullable String exceeded;
     private boolean isSpent;
+    private @Nullable String refusal;
 
     /** Creates a budget for the event loop. */
     public Budget() {
@@ -213,6 +215,7 @@ public final class Budget {
         elements = 0;
         exceeded = null;
         isSpent = false;
+        refusal = null;
     }
 
     /** Applies the thresholds to the current atomic command if it can run again as a long request, or else the limits. */
@@ -402,6 +405,23 @@ public final class Budget {
         if (exceeded == null) {
             exceeded = error;
         }
+    }
+
+    /** Notes an error that a script would not get from Redis. The script may catch it and continue. */
+    public void refused(String error) {
+        refusal = error;
+    }
+
+    /** Returns and forgets the latest such error. */
+    public Optional<String> takeRefusal() {
+        Optional<String> latest = Optional.ofNullable(refusal);
+        refusal = null;
+        return latest;
+    }
+
+    /** The error with which {@link #stop} was called, unless a limit here was exceeded first. */
+    public Optional<String> stopError() {
+        return Optional.ofNullable(isSpent ? null : exceeded);
     }
 
     public boolean isExceeded() {

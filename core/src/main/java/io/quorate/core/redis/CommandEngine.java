@@ -7,6 +7,7 @@ import io.quorate.core.collection.StoredCollection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -57,12 +58,22 @@ public interface CommandEngine {
      * @param user empty for an anonymous client
      * @param programs the request's scripts, by SHA-1
      * @param isInPartition whether a stored key belongs to the partition
+     * @param firstDatabase see {@link RedisBatch.Script}
      */
     record Scope(
             String user,
             Permissions permissions,
             Map<Bytes, ScriptEngine.Program> programs,
-            Predicate<Bytes> isInPartition) {}
+            Predicate<Bytes> isInPartition,
+            OptionalInt firstDatabase) {
+        public Scope(
+                String user,
+                Permissions permissions,
+                Map<Bytes, ScriptEngine.Program> programs,
+                Predicate<Bytes> isInPartition) {
+            this(user, permissions, programs, isInPartition, OptionalInt.empty());
+        }
+    }
 
     /** Runs one atomic command at a time on a keyspace. The other methods are about the last one. Not thread-safe. */
     interface Runner {
@@ -71,6 +82,9 @@ public interface CommandEngine {
 
         /** What the commands that have run do to the size of the data, whether or not they have found any. */
         SpaceUse spaceUse();
+
+        /** Whether it has used keys of another database without declaring them. Only a transaction has their values. */
+        boolean spansDatabases();
 
         /** The work that the atomic command has cost its worker. */
         long work();

@@ -15,8 +15,8 @@ public final class CommandException extends Exception {
     }
 
     /**
-     * Rejects a command that Redis would accept. Applications do not expect that, so the transaction or script that contains
-     * the command is discarded as a whole.
+     * Rejects a command that Redis would accept. Applications do not expect that, so a transaction that contains the
+     * command is discarded as a whole, and so is a script that fails with the error. The command must have changed nothing.
      */
     public static CommandException limit(String message) {
         return new CommandException(message, true);

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * Consecutive commands of one Redis connection for one partition. The leader runs them in order, and may stop after any
@@ -93,8 +94,14 @@ public record RedisBatch(
      *
      * @param sha1 40 hexadecimal digits in lower case
      * @param source omitted between workers unless the leader has reported the script as missing
+     * @param firstDatabase the stored database that the client knows as number 0, from feature level 8. Without it, the
+     *     script uses only the request's database.
      */
-    public record Script(Bytes sha1, Optional<Bytes> source) {}
+    public record Script(Bytes sha1, Optional<Bytes> source, OptionalInt firstDatabase) {
+        public Script(Bytes sha1, Optional<Bytes> source) {
+            this(sha1, source, OptionalInt.empty());
+        }
+    }
 
     /**
      * Identifies a request, so that it is applied at most once. Like a session slot of NFSv4.1 (RFC 8881,
@@ -117,7 +124,7 @@ public record RedisBatch(
         List<Script> sent = withSources || scripts.isEmpty()
                 ? scripts
                 : scripts.stream()
-                        .map(script -> new Script(script.sha1(), Optional.empty()))
+                        .map(script -> new Script(script.sha1(), Optional.empty(), script.firstDatabase()))
                         .toList();
         return copy(writes, atomicCommands, sent, current, waiting, spansPartitions);
     }

@@ -51,6 +51,11 @@ public interface RedisEnvironment {
         return false;
     }
 
+    /** Whether the commands are those of Redis's files, whose scripts must not continue differently than they did there. */
+    default boolean isLoading() {
+        return false;
+    }
+
     /** @param work what the script is charged for it */
     record ServerReply(Reply reply, long work) {}
 

@@ -106,6 +106,14 @@ public final class TransactionPlan {
         return plan;
     }
 
+    /** Plans an atomic command by the keys that it has used in a run without the values of other partitions. */
+    public static TransactionPlan ofUsed(Collection<UsedKey> used, Partitioning partitioning) {
+        TransactionPlan plan = new TransactionPlan(partitioning, 0);
+        plan.hasScript = true;
+        plan.addUndeclared(used);
+        return plan;
+    }
+
     /** Adds what a script has done beyond the plan; returns whether there was anything. */
     public boolean addUndeclared(Collection<UsedKey> used) {
         boolean hasGrown = false;

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * Encodes Redis requests, their outcomes, retry records and the notification setting, from feature level 4. This is on the hot path, so it is written
@@ -27,7 +28,7 @@ import java.util.Optional;
  * request = partitions database maxValueBytes flags:u8 count atomicCommand... count script... after? attempt? wait?
  * atomicCommand    = isTransaction:flag (command | count command... count (key revision)...)
  * command = count bytes...
- * script  = sha1:bytes source:bytes?
+ * script  = sha1:bytes present:u8 source:bytes firstDatabase:u8   (each if its bit is set; the last from feature level 8)
  * after   = partition index
  * attempt = gateway:fixed64 session sequence isRetry:flag
  * wait    = step:u8 requestId ticket
@@ -46,6 +47,8 @@ public final class RedisCodecV1 {
     private static final int VERSION = 1;
     private static final int WRITES = 1;
     private static final int SPANS_PARTITIONS = 2;
+    private static final int HAS_SOURCE = 1;
+    private static final int HAS_FIRST_DATABASE = 2;
     private static final int SHARD = 1;
     private static final int FRAGMENT = 2;
 
@@ -70,8 +73,10 @@ public final class RedisCodecV1 {
         writer.list(request.atomicCommands(), RedisBatch.MAX_COMMANDS, RedisCodecV1::writeAtomicCommand);
         writer.list(request.scripts(), MAX, (out, script) -> {
             out.bytes(script.sha1(), MAX);
-            out.flag(script.source().isPresent());
+            out.u8((script.source().isPresent() ? HAS_SOURCE : 0)
+                    | (script.firstDatabase().isPresent() ? HAS_FIRST_DATABASE : 0));
             script.source().ifPresent(source -> out.bytes(source, MAX));
+            script.firstDatabase().ifPresent(out::u8);
         });
         writePredecessor(writer, request.after());
         writer.flag(request.attempt().isPresent());
@@ -111,11 +116,7 @@ public final class RedisCodecV1 {
                 maxValueBytes,
                 (flags & WRITES) != 0,
                 atomicCommands,
-                reader.list(
-                        MAX,
-                        1,
-                        in -> new RedisBatch.Script(
-                                in.bytes(MAX), in.flag() ? Optional.of(in.bytes(MAX)) : Optional.empty())),
+                reader.list(MAX, 1, RedisCodecV1::readScript),
                 readPredecessor(reader),
                 reader.flag()
                         ? Optional.of(new RedisBatch.Attempt(
@@ -123,6 +124,18 @@ public final class RedisCodecV1 {
                         : Optional.empty(),
                 reader.flag() ? Optional.of(readWait(reader, atomicCommands)) : Optional.empty(),
                 spans);
+    }
+
+    private static RedisBatch.Script readScript(ByteReader reader) {
+        Bytes sha1 = reader.bytes(MAX);
+        int present = reader.u8();
+        if (present > (HAS_SOURCE | HAS_FIRST_DATABASE)) {
+            throw reader.malformed("invalid script");
+        }
+        return new RedisBatch.Script(
+                sha1,
+                (present & HAS_SOURCE) != 0 ? Optional.of(reader.bytes(MAX)) : Optional.empty(),
+                (present & HAS_FIRST_DATABASE) != 0 ? OptionalInt.of(reader.u8()) : OptionalInt.empty());
     }
 
     private static RedisBatch.Wait readWait(ByteReader reader, List<AtomicCommand> atomicCommands) {

@@ -47,6 +47,11 @@ public enum NoCommands implements CommandEngine, CommandEngine.Runner {
     }
 
     @Override
+    public boolean spansDatabases() {
+        return false;
+    }
+
+    @Override
     public long work() {
         throw unexpected();
     }

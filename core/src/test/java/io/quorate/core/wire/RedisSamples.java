@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /** The formats of Redis commands at the leader. */
@@ -169,6 +170,11 @@ final class RedisSamples {
                         scripts,
                         AFTER,
                         Optional.of(new RedisBatch.Attempt(-2, 3, 900, true)))));
+        var numbered = new RedisBatch.Script(Bytes.utf8("c3"), Optional.empty(), OptionalInt.of(16));
+        samples.put(
+                "first-database",
+                forward(new RedisBatch(
+                        3, 16, 1, 1_000, false, List.of(get), List.of(numbered), Optional.empty(), Optional.empty())));
         samples.put("done", reply(new RedisOutcome.Done(REPLIES, 2, 300, true)));
         samples.put("not-served", reply(new RedisOutcome.NotServed(Problem.NO_QUORUM, "no quorum")));
         samples.put("unknown", reply(new RedisOutcome.Unknown()));

@@ -73,10 +73,16 @@ public final class CopyCommands {
         return (int) database;
     }
 
-    /** Replaces the valid database numbers in a MOVE or COPY, whose options have no other numbers. */
+    public static boolean namesDatabase(CommandSpec<?> spec) {
+        return spec.name().equals("SELECT")
+                || spec.name().equals("MOVE")
+                || spec.name().equals("COPY");
+    }
+
+    /** Replaces the valid database numbers in such a command. They follow its keys, and its options have no other numbers. */
     public static Arguments renumbered(Arguments arguments, IntUnaryOperator stored) {
         List<Bytes> argv = new ArrayList<>(arguments.argv());
-        argv.subList(arguments.keyword(0).equals("MOVE") ? 2 : 3, argv.size())
+        argv.subList(arguments.keyword(0).equals("COPY") ? 3 : argv.size() - 1, argv.size())
                 .replaceAll(word -> Arguments.number(word)
                         .filter(number -> number >= 0 && number < Databases.COUNT)
                         .map(number -> Bytes.utf8(Integer.toString(stored.applyAsInt(number.intValue()))))

@@ -7,7 +7,6 @@ import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Glob;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
@@ -58,8 +57,8 @@ public final class ListingCalls {
 
     private static void checkDatabase(Keyspace keyspace) throws CommandException {
         if (keyspace.context().database() == 0) {
-            throw CommandException.limit("ERR a script cannot list the keys of database 0, which spans all partitions;"
-                    + " select a database from 1 to " + (Databases.COUNT - 1));
+            throw CommandException.limit("ERR a script or transaction cannot list the keys of the sharded database:"
+                    + " send the command by itself, or use another database");
         }
     }
 

@@ -204,7 +204,7 @@ class DatabaseBatchesTest extends RedisScenario {
         assertThat(found).isEqualTo(keys);
         assertThat(calls).isEqualTo(3);
         assertThat(call(1, "SCAN x")).isEqualTo("ERR invalid cursor");
-        assertThat(call(0, "SCAN 0")).startsWith("ERR a script cannot list the keys of database 0");
+        assertThat(call(0, "SCAN 0")).startsWith("ERR a script or transaction cannot list the keys of the sharded");
     }
 
     @Test

@@ -321,8 +321,8 @@ final class CommandDispatcher {
 
             case EXEC -> {
                 int queuedBytes = Math.toIntExact(client.transactionBytes());
-                boolean isLarge = transactions.isLarge();
-                start(pipeline.add(spec, arguments, bytes + queuedBytes), transactions.exec(), isLarge);
+                boolean runsAlone = transactions.runsAlone();
+                start(pipeline.add(spec, arguments, bytes + queuedBytes), transactions.exec(), runsAlone);
             }
             case RESET -> {
                 client.reset();

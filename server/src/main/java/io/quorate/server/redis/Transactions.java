@@ -109,10 +109,10 @@ final class Transactions {
         });
     }
 
-    /** Whether the work of {@link #exec} will run {@linkplain KeyCalls#inSlices in slices}. */
-    boolean isLarge() {
+    /** Whether the work of {@link #exec} will run {@linkplain KeyCalls#inSlices in slices}, or decides the database of later commands. */
+    boolean runsAlone() {
         return client.transaction()
-                .filter(open -> open.commands().size() > RedisLimits.MAX_QUEUED)
+                .filter(open -> open.commands().size() > RedisLimits.MAX_QUEUED || open.selects())
                 .isPresent();
     }
 
@@ -122,15 +122,26 @@ final class Transactions {
         if (transaction.isEmpty()) {
             return callback -> callback.accept(Errors.failure("ERR EXEC without MULTI"));
         }
+        int selected = client.settings().swapped(client.database());
         WatchedKeys watched = client.end();
         if (transaction.get().isAborted()) {
             return callback -> callback.accept(Errors.failure(Errors.ABORTED));
         }
         try {
-            return exec(transaction.get().commands(), watched);
+            Prepared.Work work = exec(transaction.get().commands(), watched);
+            return transaction.get().selects() ? thenSelect(work, selected) : work;
         } catch (CommandException rejected) {
             return callback -> callback.accept(rejected.reply());
         }
+    }
+
+    private Prepared.Work thenSelect(Prepared.Work transaction, int database) {
+        return callback -> transaction.start(reply -> {
+            if (reply instanceof Reply.Array) {
+                client.select(database);
+            }
+            callback.accept(reply);
+        });
     }
 
     private Prepared.Work exec(List<Prepared> commands, WatchedKeys watched) throws CommandException {

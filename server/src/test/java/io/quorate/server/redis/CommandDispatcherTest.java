@@ -202,8 +202,8 @@ class CommandDispatcherTest {
     }
 
     @Test
-    void aSelectInATransactionAbortsIt() {
-        connection.send("MULTI", "SELECT 1", "SET k v");
+    void anInvalidSelectInATransactionAbortsIt() {
+        connection.send("MULTI", "SELECT 256", "SET k v");
         connection.replies();
         assertThat(connection.call("EXEC")).startsWith("-EXECABORT ");
         assertThat(cluster.records).isEmpty();

@@ -104,6 +104,63 @@ class CommandsInScriptsTest {
         assertThat(cluster.records).hasSize(1);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'SELECT', 256",
+                "'SWAPDB', 0, 1",
+                "'SET', '', 1",
+                "'SET', ('k'):rep(5000), 1",
+                "'HSET', '.quorate-delivery-leases', 'f', 1",
+                "'MSET', 'partial', 1, '', 2",
+                "'LMOVE', 'list', '', 'LEFT', 'LEFT'",
+                "'RENAME', 'list', ''",
+                "'PUBLISH', ('c'):rep(5000), 1",
+                "'XADD', 's', 'IDMP', 'p', 'i', '*', 'f', 1"
+            })
+    void aScriptCanCatchARefusedCommandWhichChangesNothing(String command) {
+        assertThat(eval("for i = 1, 500 do redis.call('RPUSH', 'list', 'element' .. i) end"
+                        + " local caught = not pcall(redis.call, " + command + ")"
+                        + " return {caught, type(redis.pcall(" + command + ").err), redis.call('LLEN', 'list')}"))
+                .isEqualTo("*3 :1 $6 string :500");
+        assertThat(connection.call("KEYS *")).isEqualTo("*1 $4 list");
+    }
+
+    @Test
+    void aScriptCanCatchWhatTheShardedDatabaseRefuses() {
+        connection.call("SELECT 0");
+        assertThat(eval("local n = 0 for i = 1, 50 do n = n + (pcall(redis.call, 'GET', i) and 0 or 1) end"
+                        + " return {n > 0, redis.pcall('DBSIZE').err ~= nil}"))
+                .isEqualTo("*2 :1 :1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"redis.call('SET', '', 1)", "redis.call('SWAPDB', 0, 1)", "cjson.decode(('['):rep(251))"})
+    void onlyAScriptThatFailsWithARefusalLosesItsWrites(String refused) {
+        assertThat(eval("redis.call('SET', 'a', 1) " + refused)).endsWith("; nothing was changed");
+        assertThat(connection.call("EXISTS a")).isEqualTo(":0");
+
+        assertThat(eval("redis.call('SET', 'a', 1) pcall(function() " + refused + " end) return {err = 'OWN error'}"))
+                .isEqualTo("-OWN error");
+        assertThat(connection.call("EXISTS a")).isEqualTo(":1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "cjson.decode(('['):rep(251))",
+                "local t = {} t[1] = t cjson.encode(t)",
+                "cmsgpack.unpack(string.char(145):rep(251))",
+                "local function f() return 1 + f() end f()",
+                "local function f() string.gsub('a', 'a', f) end f()",
+                "('a'):rep(300):find(('a?'):rep(300))",
+                "assert(loadstring((' '):rep(300000)))"
+            })
+    void aScriptCanCatchALimitOfNesting(String statement) {
+        assertThat(eval("return {not pcall(function() " + statement + " end), redis.call('INCR', 'after')}"))
+                .isEqualTo("*2 :1 :1");
+    }
+
     @Test
     void commandsWithoutAnEffectSucceed() {
         assertThat(eval("return {redis.call('READONLY'), redis.call('READWRITE'), redis.call('MEMORY', 'PURGE'),"

@@ -231,6 +231,6 @@ class DatabaseListingTest {
         assertThat(connection.call("EVAL \"return redis.call('scan', 0)\" 0")).isEqualTo("*2 $1 0 *1 $5 other");
         assertThat(connection.call("EVAL \"return redis.call('flushdb')\" 0")).startsWith("-NOPERM");
         assertThat(info()).containsExactly("db1:keys=1,expires=0", "db2:keys=1,expires=0");
-        assertThat(in(0, script)).startsWith("-ERR a script cannot list the keys of database 0");
+        assertThat(in(0, script)).startsWith("-ERR a script or transaction cannot list the keys of the sharded");
     }
 }

@@ -46,13 +46,13 @@ class LimitRollbackTest {
         connection.send("MULTI", "SET {t}first 1", expanded(command));
         connection.replies();
         assertThat(connection.call("EXEC")).matches("-EXECABORT .*|-.*; nothing was changed");
-        assertThat(script("redis.pcall(unpack(ARGV))", expanded(command))).matches("-.*; nothing was changed");
+        assertThat(script("redis.call(unpack(ARGV))", expanded(command))).matches("-.*; nothing was changed");
         assertThat(cluster.records).isEmpty();
     }
 
     @Test
     void aKeyOfAnotherPartitionDiscardsAScript() {
-        assertThat(script("for i = 1, 20 do redis.pcall('GET', 'k' .. i) end", ""))
+        assertThat(script("for i = 1, 20 do redis.call('GET', 'k' .. i) end", ""))
                 .matches("-CROSSSLOT .*; nothing was changed");
         assertThat(cluster.records).isEmpty();
     }

@@ -64,6 +64,9 @@ public final class CommandEvaluator {
     /** Evaluate again as a long request. */
     public record TooLarge() implements Result {}
 
+    /** Evaluate again as a transaction across partitions. */
+    public record NeedsTransaction() implements Result {}
+
     public record Failed(Reply reply) implements Result {}
 
     /** Log the changes, and reply. So that a command allocates no result, this is valid only until {@link #end}. */
@@ -101,6 +104,9 @@ public final class CommandEvaluator {
         budget.mayBecomeLong(command.mayBecomeLong());
         done.reply = runner.run(command.atomicCommand(), command.scope());
         command.ran(done.reply, keyspace);
+        if (runner.spansDatabases() && command.misdirected().isPresent()) {
+            return new NeedsTransaction();
+        }
         if (command.request().writes()) {
             keyspace.changes().complete(view, keyspace.context().events(), budget);
         }

@@ -18,6 +18,7 @@ import io.quorate.core.replica.evaluation.CommandEvaluator.Done;
 import io.quorate.core.replica.evaluation.CommandEvaluator.Failed;
 import io.quorate.core.replica.evaluation.CommandEvaluator.NeedsLoad;
 import io.quorate.core.replica.evaluation.CommandEvaluator.NeedsLocks;
+import io.quorate.core.replica.evaluation.CommandEvaluator.NeedsTransaction;
 import io.quorate.core.replica.evaluation.CommandEvaluator.TooLarge;
 import io.quorate.core.replica.lock.Footprint;
 import io.quorate.core.replica.state.Removals;
@@ -118,6 +119,11 @@ public final class LongEvaluation implements LongTask {
                         yield budget.isExceeded() ? Result.unchanged(evaluator.exceeded()) : encoded;
                     }
                     case Failed(Reply reply) -> Result.unchanged(reply);
+                    case NeedsTransaction _ ->
+                        Result.unchanged(
+                                Errors.failure(
+                                        "ERR the script or transaction is too large to use several"
+                                                + " databases; nothing was changed. Divide it, or send it in the database of its keys"));
                     case NeedsLoad _, NeedsLocks _, TooLarge _ ->
                         throw new IllegalStateException("a long request never waits");
                 });

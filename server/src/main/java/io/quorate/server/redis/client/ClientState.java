@@ -287,11 +287,12 @@ public final class ClientState {
     }
 
     public void begin() {
-        transaction = new Transaction();
+        transaction = new Transaction(database);
     }
 
-    /** Ends the transaction, and clears and returns its watched keys. */
+    /** Ends the transaction, returns to the database of its MULTI, and clears and returns its watched keys. */
     public WatchedKeys end() {
+        database = transaction == null ? database : transaction.database;
         transaction = null;
         WatchedKeys ended = watched;
         watched = new WatchedKeys();

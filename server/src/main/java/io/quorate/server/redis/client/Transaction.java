@@ -20,6 +20,20 @@ public final class Transaction {
     long memoryBytes;
     private boolean aborted;
 
+    /** The client's number of the database at MULTI. A queued SELECT applies to the commands that are queued after it. */
+    final int database;
+
+    private boolean selects;
+
+    Transaction(int database) {
+        this.database = database;
+    }
+
+    /** Whether it has a SELECT of another database. */
+    public boolean selects() {
+        return selects;
+    }
+
     public List<Prepared> commands() {
         return commands;
     }
@@ -43,6 +57,8 @@ public final class Transaction {
         long commandBytes = arguments.bytes() - (long) Integer.BYTES * arguments.count();
         long knownBytes = command instanceof Prepared.Immediate immediate ? immediate.replyBytes() : 0;
         commands.add(command);
+        selects |=
+                command instanceof Prepared.Keyed keyed && keyed.spec().name().equals("SELECT");
         bytes += commandBytes;
         replyBytes += knownBytes;
         memoryBytes +=

@@ -4,19 +4,23 @@ import static io.quorate.redis.command.CommandFamily.CONNECTION;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
 import io.quorate.redis.KeylessCommands;
+import io.quorate.redis.LeaderCommands;
 import io.quorate.redis.command.CommandSpec;
+import io.quorate.redis.key.CopyCommands;
 import io.quorate.server.redis.client.ClientState;
 import io.quorate.server.redis.client.Preparation;
 import io.quorate.server.redis.client.Prepared;
 import io.quorate.server.redis.discovery.ServerMode;
 import io.quorate.server.redis.protocol.ReplyWriter;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Connection management commands. */
@@ -48,20 +52,32 @@ final class ConnectionCommands {
             client.select((int) database);
             return Prepared.ofReply(Reply.OK);
         }
-        if (client.transaction().isPresent()) {
-            client.transaction().get().abort();
-            throw new CommandException("ERR a transaction cannot change the database");
+        boolean isQueued = client.transaction().isPresent();
+        Optional<String> refusal = selectRefusal(database, client);
+        if (refusal.isPresent() && isQueued) {
+            throw CommandException.limit(refusal.get());
         }
-        client.selectFailed();
-        if (client.settings().mode() == ServerMode.CLUSTER) {
-            throw new CommandException("ERR SELECT is not allowed in cluster mode");
+        if (refusal.isPresent()) {
+            client.selectFailed();
+            throw new CommandException(refusal.get());
         }
-        if (database < 0 || database >= Databases.COUNT) {
-            throw new CommandException(Errors.NO_SUCH_DATABASE);
-        }
-
         client.select((int) database);
-        return Prepared.ofReply(Reply.OK);
+        return isQueued
+                ? new Prepared.Keyed(
+                        LeaderCommands.find(arguments).orElseThrow(),
+                        CopyCommands.renumbered(arguments, client.settings()::swapped),
+                        Optional.empty())
+                : Prepared.ofReply(Reply.OK);
+    }
+
+    private static Optional<String> selectRefusal(long database, ClientState client) {
+        if (client.settings().mode() == ServerMode.CLUSTER) {
+            return Optional.of("ERR SELECT is not allowed in cluster mode");
+        }
+        if (client.transaction().isPresent() && client.gateway().service().level() < FeatureLevel.V0_7) {
+            return Optional.of("ERR a transaction cannot change the database until every node runs release 0.7.0");
+        }
+        return Optional.of(Errors.NO_SUCH_DATABASE).filter(_ -> database < 0 || database >= Databases.COUNT);
     }
 
     private static Prepared hello(Arguments arguments, ClientState client) throws CommandException {

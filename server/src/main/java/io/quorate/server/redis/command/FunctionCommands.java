@@ -84,7 +84,8 @@ final class FunctionCommands {
             return ScriptCommands.call(
                     ScriptCommands.atLeader(onlyReads ? "EVALSHA_RO" : "EVALSHA"),
                     new Arguments(words),
-                    found.program());
+                    found.program(),
+                    client);
         });
     }
 

@@ -21,6 +21,7 @@ import io.quorate.server.redis.peers.SharedScripts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /** EVAL, EVALSHA and SCRIPT. The gateway compiles a script and sends its SHA-1 to the leader. */
@@ -80,7 +81,7 @@ final class ScriptCommands {
             ScriptCalls.keyCount(arguments);
             ScriptEngine.Program program = compile(arguments.at(1), client);
             client.shared().scripts().shareIfNew(program);
-            return call(spec, arguments, program);
+            return call(spec, arguments, program, client);
         });
     }
 
@@ -95,25 +96,30 @@ final class ScriptCommands {
             Optional<ScriptEngine.Program> cached =
                     client.shared().scripts().engine().find(sha1);
             if (cached.isPresent() && cached.get().library().isEmpty()) {
-                return call(spec, arguments, cached.get());
+                return call(spec, arguments, cached.get(), client);
             }
             return new Prepared.Deferred(callback -> client.shared()
                     .scripts()
                     .fetch(
                             sha1,
-                            fetched -> callback.accept(fetched.map(program -> call(spec, arguments, program))
+                            fetched -> callback.accept(fetched.map(program -> call(spec, arguments, program, client))
                                     .orElseGet(() -> Prepared.ofReply(Errors.NO_SCRIPT)))));
         });
     }
 
-    static Prepared call(CommandSpec<LeaderCommand> spec, Arguments arguments, ScriptEngine.Program program) {
+    static Prepared call(
+            CommandSpec<LeaderCommand> spec, Arguments arguments, ScriptEngine.Program program, ClientState client) {
         List<Bytes> args = new ArrayList<>(arguments.argv());
         args.set(0, Bytes.utf8(spec.name()));
         args.set(1, program.sha1());
+        OptionalInt firstDatabase = client.settings().mode().isStandalone()
+                        && client.gateway().service().level() >= FeatureLevel.V0_7
+                ? OptionalInt.of(client.settings().swapped(0))
+                : OptionalInt.empty();
         return new Prepared.Keyed(
                 spec,
                 new Arguments(args),
-                Optional.of(new RedisBatch.Script(program.sha1(), Optional.of(program.source()))));
+                Optional.of(new RedisBatch.Script(program.sha1(), Optional.of(program.source()), firstDatabase)));
     }
 
     private static Bytes sha1(Bytes given) {

@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 
 /**
  * The order of one connection's calls to different partitions. They run concurrently, except that a message is ordered with
- * all others, and a call across partitions with those that share a key with it. Confined to the event loop.
+ * all others, and a call across partitions with those that share a key with it. A script can select any database, so once the
+ * connection has sent one, the calls in one database also wait for the earlier ones in others. Confined to the event loop.
  */
 final class CallOrder {
     private final Supplier<Stream<Call>> heads;
@@ -22,6 +23,10 @@ final class CallOrder {
     private final Deque<Call> publishing = new ArrayDeque<>();
     private final List<Call> spanning = new ArrayList<>();
     private long added;
+    private boolean hasScripts;
+
+    /** The numbers of the calls whose database differs from that of the pending call before. */
+    private final Deque<Long> switches = new ArrayDeque<>();
 
     /** @param heads the first call of each queue */
     CallOrder(Supplier<Stream<Call>> heads, Spares<Call> spares) {
@@ -31,6 +36,10 @@ final class CallOrder {
 
     void add(Call call) {
         call.number = ++added;
+        hasScripts |= !call.mode.scripts().isEmpty();
+        if (!calls.isEmpty() && calls.getLast().mode.database() != call.mode.database()) {
+            switches.addLast(call.number);
+        }
         calls.addLast(call);
         if (call.mode.spansPartitions()) {
             spanning.add(call);
@@ -52,6 +61,9 @@ final class CallOrder {
         while (!calls.isEmpty() && calls.getFirst().callback == null) {
             spares.release(calls.removeFirst().clear());
         }
+        while (!switches.isEmpty() && (calls.isEmpty() || switches.getFirst() <= calls.getFirst().number)) {
+            switches.removeFirst();
+        }
     }
 
     boolean isOldest(Call call) {
@@ -67,6 +79,9 @@ final class CallOrder {
     }
 
     boolean mustWait(Call call) {
+        if (hasScripts && !switches.isEmpty() && call.number >= switches.getFirst()) {
+            return true;
+        }
         if (!spanning.isEmpty() && followsPending(call)) {
             return true;
         }

@@ -102,7 +102,12 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
 
     @Override
     public boolean allowsFlush() {
-        return config.current().allowFlush() || access.gate().isLoading();
+        return config.current().allowFlush() || isLoading();
+    }
+
+    @Override
+    public boolean isLoading() {
+        return access.gate().isLoading();
     }
 
     @Override

@@ -24,6 +24,7 @@ import io.quorate.core.replica.state.Replica;
 import io.quorate.core.transaction.TransactionPlan;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -35,7 +36,6 @@ public final class RedisAdmission {
     private final Replica replica;
     private final WorkerContext context;
     private final RedisEvaluator.Shared shared;
-    private final Coordinator coordinator;
     private final Predicate<Bytes> isOwn;
 
     public RedisAdmission(
@@ -60,10 +60,10 @@ public final class RedisAdmission {
                 copies,
                 searches,
                 waiters,
+                coordinator,
                 new ExclusiveTurn(),
                 new CommandEvaluator(context.commands, runtime.keyspace()),
                 new Budget());
-        this.coordinator = coordinator;
         this.isOwn = leader::owns;
         leader.openEntry().onChange(change -> {
             waiters.changed(change);
@@ -137,9 +137,12 @@ public final class RedisAdmission {
                 origin.user(),
                 context.redis().permissions(origin.user()),
                 programs,
-                plan == null ? isOwn : plan::hasPartitionOf);
+                plan == null ? isOwn : plan::hasPartitionOf,
+                request.scripts().isEmpty()
+                        ? OptionalInt.empty()
+                        : request.scripts().getFirst().firstDatabase());
         Transaction transaction =
-                plan == null ? null : coordinator.newTransaction(plan, deadlineNanos, Budget.MAX_READ_BYTES);
+                plan == null ? null : shared.coordinator().newTransaction(plan, deadlineNanos, Budget.MAX_READ_BYTES);
         return Optional.of(new RedisEvaluator(shared, origin, request, deadlineNanos, scope, transaction, scheduler));
     }
 

@@ -25,8 +25,10 @@ import io.quorate.core.replica.evaluation.CommandEvaluator.Done;
 import io.quorate.core.replica.evaluation.CommandEvaluator.Failed;
 import io.quorate.core.replica.evaluation.CommandEvaluator.NeedsLoad;
 import io.quorate.core.replica.evaluation.CommandEvaluator.NeedsLocks;
+import io.quorate.core.replica.evaluation.CommandEvaluator.NeedsTransaction;
 import io.quorate.core.replica.evaluation.CommandEvaluator.TooLarge;
 import io.quorate.core.replica.evaluation.LongEvaluation;
+import io.quorate.core.replica.lead.pipeline.Coordinator;
 import io.quorate.core.replica.lead.pipeline.LeaderContext;
 import io.quorate.core.replica.lead.pipeline.Next;
 import io.quorate.core.replica.lead.pipeline.PipelineRequest;
@@ -40,6 +42,7 @@ import io.quorate.core.replica.resource.RedisRuntime;
 import io.quorate.core.replica.resource.RedisScheduler;
 import io.quorate.core.replica.response.Origin;
 import io.quorate.core.replica.rules.Rule;
+import io.quorate.core.transaction.TransactionPlan;
 import io.quorate.core.wire.RedisCodecV1;
 import java.util.Map;
 import java.util.Objects;
@@ -81,6 +84,7 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
             CopyRequests copies,
             Searches searches,
             Waiters waiters,
+            Coordinator coordinator,
             ExclusiveTurn turn,
             CommandEvaluator evaluator,
             Budget budget) {}
@@ -176,6 +180,7 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
                 && (log.replies().isEmpty() || !Searches.includes(log.next()))
                 && !CopyRequests.includes(log.next())
                 && wait.isEmpty()
+                && (transaction == null || log.replies().isEmpty())
                 && !view.hasMisses()
                 && log.replyBytes() < maxReplyBytes
                 && (log.replies().isEmpty() || !scheduler.isExhausted())
@@ -249,12 +254,27 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
                 Claim claim = Claim.of(shared.runtime().keyspace(), view.hasListed());
                 return Optional.of(transaction == null ? new Next.AwaitLocks(claim) : Next.ACQUIRE);
             }
+            case NeedsTransaction _ -> {
+                var plan = TransactionPlan.ofUsed(
+                        shared.runtime().keyspace().changes().usedKeys(), leader.partitioning());
+                if (plan.excess().isEmpty()) {
+                    return Optional.of(new Next.AwaitTurn(_ -> restartAcrossPartitions(plan)));
+                }
+                log.add(Errors.of(Problem.VALUE_TOO_LARGE, plan.excess().get()));
+            }
             case TooLarge _ -> {
                 isLong = log.replies().isEmpty();
                 return Optional.of(new Next.AwaitTurn(Runnable::run));
             }
         }
         return Optional.empty();
+    }
+
+    /** Hands the request over to an evaluator that runs only its first atomic command, with the keys of other partitions. */
+    private void restartAcrossPartitions(TransactionPlan plan) {
+        yielded();
+        Transaction across = shared.coordinator().newTransaction(plan, deadlineNanos, Budget.MAX_READ_BYTES);
+        new RedisEvaluator(shared, origin, request, deadlineNanos, scope, across, scheduler).run();
     }
 
     /** Logs a command that has run, if there is room for it. */
@@ -307,7 +327,11 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
     /** Returns the first command of a request, in a form that can run off the event loop. */
     private LongRequests.Request detached(RedisBatchLog log, KeyspaceEvents published) {
         var reach = new CommandEngine.Scope(
-                scope.user(), scope.permissions(), scope.programs(), leader.ownsOnAnotherThread());
+                scope.user(),
+                scope.permissions(),
+                scope.programs(),
+                leader.ownsOnAnotherThread(),
+                scope.firstDatabase());
         var input = new LongEvaluation.Input(
                 context.commands, request, reach, published, misdirected().orElseThrow(), context.level());
         return new LongRequests.Request(this, input, log, () -> finish(log));
