@@ -104,7 +104,7 @@ class LoadedFilesIT {
         eventually(() -> assertThat(System.currentTimeMillis()).isGreaterThan(expiryMillis));
 
         int port = PortBlock.free();
-        List<String> arguments = List.of("serve", "--port=" + port, "--data-dir=" + directory, "--maxmemory=1MiB");
+        List<String> arguments = List.of("serve", "--port=" + port, "--data-dir=" + directory);
         try (ServedNode node = new ServedNode(port, directory, arguments).awaitReady()) {
             for (String file : files) {
                 programs.run(List.of(

@@ -1,6 +1,7 @@
 package io.quorate.cli.node;
 
 import io.quorate.core.cluster.LoopId;
+import io.quorate.core.message.KeyCounts;
 import io.quorate.server.redis.LoaderConnection;
 import io.quorate.server.telemetry.Telemetry;
 import io.quorate.server.wiring.Release;
@@ -31,6 +32,7 @@ public final class EmbeddedWorker implements Node {
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedWorker.class);
     private static final long CHECK_TIMEOUT_SECONDS = 2;
     private static final long PARAMETERS_TIMEOUT_SECONDS = 30;
+    private static final long FLUSH_TIMEOUT_MINUTES = 10;
     private static final long LOADER_TIMEOUT_SECONDS = 60;
 
     private final Vertx vertx;
@@ -192,6 +194,24 @@ public final class EmbeddedWorker implements Node {
         return running == null
                 ? Optional.empty()
                 : running.connectLoader()
+                        .completeOnTimeout(Optional.empty(), LOADER_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                        .join();
+    }
+
+    /** Blocks until the store has all that has been applied, so that a count includes the pages. */
+    void flush() {
+        WorkerNode running = node;
+        if (running != null) {
+            running.flush(TimeUnit.MINUTES.toNanos(FLUSH_TIMEOUT_MINUTES));
+        }
+    }
+
+    /** Counts the databases of the cluster; empty if that is not possible now. */
+    Optional<List<KeyCounts>> countDatabases() {
+        WorkerNode running = node;
+        return running == null
+                ? Optional.empty()
+                : running.countDatabases()
                         .completeOnTimeout(Optional.empty(), LOADER_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                         .join();
     }

@@ -1,5 +1,6 @@
 package io.quorate.cli.node;
 
+import io.quorate.core.message.KeyCounts;
 import io.quorate.server.net.LocalSockets;
 import io.quorate.server.telemetry.Telemetry;
 import io.quorate.server.wiring.Release;
@@ -12,6 +13,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
@@ -44,6 +46,12 @@ public final class WorkerProcess implements Node {
     /** The loop that has the ID and the addresses of the worker. */
     public EmbeddedWorker first() {
         return loops.getFirst();
+    }
+
+    /** Counts the databases of a cluster that has only this worker, with all acknowledged writes; empty if that is not possible now. */
+    public Optional<List<KeyCounts>> countDatabases() {
+        loops.forEach(EmbeddedWorker::flush);
+        return first().countDatabases();
     }
 
     @Override

@@ -75,6 +75,13 @@ public record RedisConfig(
         return entry(0).orElse(NO_DEFAULT);
     }
 
+    /** The feature level from which a cluster can store these settings. */
+    public int level() {
+        return limits.stream()
+                .mapToInt(limit -> limit.policy().level())
+                .reduce(hasDefaultLimit() ? FeatureLevel.V0_6 : FeatureLevel.V0_5, Math::max);
+    }
+
     public boolean hasDefaultLimit() {
         return entry(0).isPresent();
     }

@@ -231,6 +231,12 @@ public final class Dictionary {
         return Bytes.wrap(key);
     }
 
+    /** Whether a key has the form of those in a hashed dictionary. */
+    static boolean isHashed(Bytes key) {
+        return key.length() >= HASH_BYTES
+                && hash(key.toArray(), HASH_BYTES) == key.wordAt(0, HASH_BYTES) >>> Integer.SIZE;
+    }
+
     private static long hash(byte[] bytes, int from) {
         CRC32C hash = new CRC32C();
         hash.update(bytes, from, bytes.length - from);

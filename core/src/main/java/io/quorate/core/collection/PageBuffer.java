@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.function.LongConsumer;
+import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -205,14 +206,14 @@ final class PageBuffer {
         return page;
     }
 
-    /** The size of a saved page. It reads none of its chunks. */
-    int contentBytes(long number) {
+    /** The size of a saved page, by a measure for its content. It reads none of its chunks. */
+    long contentBytes(long number, ToLongFunction<Bytes> measure) {
         Bytes content = record(number);
         if (content == null) {
             throw unavailable();
         }
         Overflow overflow = Overflow.of(content);
-        return overflow == null ? content.length() : overflow.bytes();
+        return overflow == null ? measure.applyAsLong(content) : overflow.bytes();
     }
 
     void admit(long items) {

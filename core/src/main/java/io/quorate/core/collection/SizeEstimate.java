@@ -1,11 +1,12 @@
 package io.quorate.core.collection;
 
+import io.quorate.api.Bytes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
 /**
- * Estimates the stored size of a tree's pages from a few of each level. All leaves are similar in size, except that a large item
+ * Estimates the size of a tree's pages from a few of each level. All leaves are similar in size, except that a large item
  * has one of its own. The leaves with one item are therefore sampled separately, which finds a large item among small ones.
  */
 final class SizeEstimate {
@@ -16,19 +17,21 @@ final class SizeEstimate {
     private static final int PAGE_OVERHEAD_BYTES = 24;
 
     private final PageBuffer pages;
+    private final boolean isCompact;
 
     /** How many pages of its level each page that has been read stands for. */
     private double scale = 1;
 
     private double bytes;
 
-    private SizeEstimate(PageBuffer pages) {
+    private SizeEstimate(PageBuffer pages, boolean isCompact) {
         this.pages = pages;
+        this.isCompact = isCompact;
     }
 
     /** May throw {@link PageUnavailable}. */
-    static long of(Tree tree, int samples) {
-        SizeEstimate estimate = new SizeEstimate(tree.pages());
+    static long of(Tree tree, int samples, boolean isCompact) {
+        SizeEstimate estimate = new SizeEstimate(tree.pages(), isCompact);
         List<Page> level = List.of(tree.root());
         while (level.getFirst().height() > 1) {
             level = estimate.descend(level, Math.max(MIN_INTERIOR_SAMPLES, samples));
@@ -55,7 +58,7 @@ final class SizeEstimate {
         List<Page> read = new ArrayList<>();
         PageUnavailable.forEach(choose(all, samples), number -> read.add(pages.read(number)));
         scale *= (double) all.length / read.size();
-        read.forEach(page -> bytes += scale * (page.bytes() + overhead()));
+        read.forEach(page -> bytes += scale * measure(page.content()));
         return read;
     }
 
@@ -63,11 +66,13 @@ final class SizeEstimate {
         List<Long> chosen = choose(all, samples);
         PageUnavailable.forEach(
                 chosen,
-                number -> bytes += scale * all.length / chosen.size() * (pages.contentBytes(number) + overhead()));
+                number -> bytes += scale * all.length / chosen.size() * pages.contentBytes(number, this::measure));
     }
 
-    private long overhead() {
-        return pages.id().length() + (long) PAGE_OVERHEAD_BYTES;
+    private long measure(Bytes content) {
+        return isCompact
+                ? CompactSize.ofPage(content)
+                : (long) content.length() + pages.id().length() + PAGE_OVERHEAD_BYTES;
     }
 
     /** Takes one from each of equal ranges. The ID decides which, so that the errors of similar collections cancel out. */

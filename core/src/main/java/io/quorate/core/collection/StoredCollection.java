@@ -36,6 +36,9 @@ public final class StoredCollection {
     /** The size up to which a hash or set has no pages. Most are records of some fields, which are used together. */
     private static final int INLINE_RECORD_BYTES = 1_024;
 
+    /** The lists of a stream's consumer groups share one tree, and differ in size. */
+    private static final int MIN_GROUP_SAMPLES = 48;
+
     private final CollectionType type;
     private final PageBuffer pages;
     private final Tree primary;
@@ -222,10 +225,17 @@ public final class StoredCollection {
         return !primary.root().isLeaf() || !secondary.root().isLeaf();
     }
 
-    /** Estimates the stored size of the pages of an unchanged collection, from so many leaves of each kind. */
-    public long pageBytes(int samples) {
+    /**
+     * Estimates the size of the pages of an unchanged collection, from so many leaves of each kind.
+     *
+     * @param isCompact whether that is their {@link CompactSize}, instead of the stored one
+     */
+    public long pageBytes(int samples, boolean isCompact) {
         long[] bytes = {0};
-        PageUnavailable.forEach(List.of(primary, secondary), tree -> bytes[0] += SizeEstimate.of(tree, samples));
+        int ofSecondary = type == CollectionType.STREAM ? Math.max(samples, MIN_GROUP_SAMPLES) : samples;
+        PageUnavailable.forEach(
+                List.of(primary, secondary),
+                tree -> bytes[0] += SizeEstimate.of(tree, tree == primary ? samples : ofSecondary, isCompact));
         return bytes[0];
     }
 

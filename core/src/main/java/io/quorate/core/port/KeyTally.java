@@ -2,6 +2,8 @@ package io.quorate.core.port;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import io.quorate.api.Value;
+import io.quorate.core.collection.CompactSize;
 import io.quorate.core.log.Space;
 import io.quorate.core.message.KeyCounts;
 import io.quorate.core.redis.Databases;
@@ -10,6 +12,7 @@ import io.quorate.core.redis.StagingKeys;
 import io.quorate.core.wire.RecordCodecV1;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 
@@ -24,10 +27,14 @@ public final class KeyTally {
 
     private final Map<Integer, Sums> byDatabase = new TreeMap<>();
 
+    private final boolean isCompact;
+
     /** Keys arrive in order, so most have the prefix of their predecessor. */
     private int lastDatabase;
 
-    public KeyTally(List<KeyCounts> initial) {
+    /** @param isCompact whether the sizes are {@link CompactSize}s, instead of the stored ones */
+    public KeyTally(List<KeyCounts> initial, boolean isCompact) {
+        this.isCompact = isCompact;
         for (KeyCounts counts : initial) {
             Sums sums = of(counts.database());
             sums.keys = counts.keys();
@@ -37,6 +44,19 @@ public final class KeyTally {
         }
     }
 
+    /** Returns the {@link CompactSize} of a key or a page. Redis has no pending deliveries, so they take none. */
+    public static long compactBytes(Space space, Bytes key, Value value) {
+        int database = Databases.of(key);
+        int prefixBytes = Databases.prefix(database).length();
+        if (space == Space.PAGES) {
+            return ReservedKeys.isPageOfDeliveries(database, key) ? 0 : CompactSize.ofPage(value.bytes());
+        }
+        return CompactSize.KEY_BYTES
+                + key.length()
+                - prefixBytes
+                + (ReservedKeys.holdsDeliveries(0, key) ? 0 : CompactSize.ofValue(value));
+    }
+
     /**
      * Counts a key or a page.
      *
@@ -44,11 +64,20 @@ public final class KeyTally {
      * @param sign 1 to add it, or -1 to subtract it
      */
     public void add(Space space, Bytes key, Bytes encoded, int sign) {
+        add(space, key, encoded, sign, OptionalLong.empty());
+    }
+
+    /** @param compactBytes the record's {@link #compactBytes}, if {@code encoded} has only its length and metadata */
+    public void add(Space space, Bytes key, Bytes encoded, int sign, OptionalLong compactBytes) {
         if (lastDatabase == 0 || !key.startsWith(Databases.prefix(lastDatabase))) {
             lastDatabase = Databases.of(key);
         }
         Sums sums = of(lastDatabase);
-        sums.bytes += sign * ((long) key.length() + encoded.length());
+        sums.bytes += sign
+                * (isCompact
+                        ? compactBytes.orElseGet(() -> compactBytes(
+                                space, key, RecordCodecV1.view(encoded).value()))
+                        : (long) key.length() + encoded.length());
         if (space != Space.KEYS || ReservedKeys.matches(key)) {
             return;
         }

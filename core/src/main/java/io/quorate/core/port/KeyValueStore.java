@@ -38,7 +38,7 @@ public interface KeyValueStore extends AutoCloseable {
         write(meta, KeyRanges.NONE, changes);
     }
 
-    /** Permits the formats of the cluster's feature level. Called after each flush, on any thread; must not block. */
+    /** Permits the formats of the cluster's feature level. Called around each write and count, on any thread; must not block. */
     default void featureLevel(int level) {}
 
     /**

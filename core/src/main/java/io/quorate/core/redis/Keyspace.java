@@ -264,6 +264,9 @@ public final class Keyspace {
 
     /** Returns the prefix that a clear of the key's database covers too. */
     private static Bytes pagePrefix(Bytes storedKey) {
+        if (ReservedKeys.holdsDeliveries(0, storedKey) && Databases.of(storedKey) > 0) {
+            return ReservedKeys.prefixOfDeliveryPages(Databases.of(storedKey));
+        }
         Bytes prefix = Databases.prefix(Databases.of(storedKey));
         return prefix.equals(storedKey) ? Bytes.EMPTY : prefix;
     }

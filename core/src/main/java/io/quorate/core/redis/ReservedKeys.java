@@ -29,6 +29,9 @@ public final class ReservedKeys {
     /** The field of a migration's positions in which the leader counts the keys that it evicts (ADR 103). */
     public static final Bytes EVICTIONS = Bytes.utf8("evictions");
 
+    /** Follows the database's prefix in the IDs of the pages of pending deliveries. Any other ID has a length of at most 8 there. */
+    private static final Bytes DELIVERY_PAGES = Bytes.utf8(".");
+
     private static final Bytes POSITIONS = Bytes.utf8("}positions");
     private static final Bytes STALE = Bytes.utf8("}stale");
 
@@ -53,6 +56,15 @@ public final class ReservedKeys {
         }
         return (endsWith(key, LEASES) || endsWith(key, ELEMENTS))
                 && Databases.prefix(Databases.of(key)).length() == key.length() - LEASES.length();
+    }
+
+    /** Returns the prefix of the pages of a database's pending deliveries, which do not count toward its size limit. */
+    public static Bytes prefixOfDeliveryPages(int database) {
+        return Databases.stored(database, DELIVERY_PAGES);
+    }
+
+    public static boolean isPageOfDeliveries(int database, Bytes page) {
+        return database > 0 && page.hasAt(Databases.prefix(database).length(), DELIVERY_PAGES);
     }
 
     /** Like {@link #holdsDeliveries}, for the definitions of indexes. */

@@ -219,7 +219,7 @@ final class ScenarioDisk {
                 .changes()
                 .forEach(change ->
                         keys.compute(change.key(), (_, _) -> change.record().orElse(null)));
-        KeyTally tally = new KeyTally(List.of());
+        KeyTally tally = new KeyTally(List.of(), true);
         keys.forEach((key, record) -> tally.add(Space.KEYS, key, RecordCodecV1.encode(record), 1));
         content(partition).forEach((place, record) -> {
             if (place.space() == Space.PAGES) {

@@ -4,7 +4,9 @@ import static io.quorate.redis.command.CommandFamily.KEY;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Value;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.collection.CollectionType;
+import io.quorate.core.collection.CompactSize;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
@@ -118,11 +120,15 @@ public final class ObjectCommands {
 
     /** Estimates what a key adds to the size of its database. */
     public static long storedBytes(Keyspace keyspace, Bytes key, Value value, int samples) {
-        return RECORD_OVERHEAD_BYTES
-                + Databases.stored(keyspace.context().database(), key).length()
-                + value.bytes().length()
+        boolean isCompact = keyspace.partition().level() >= FeatureLevel.V0_7;
+        long record = isCompact
+                ? CompactSize.KEY_BYTES + key.length() + CompactSize.ofValue(value)
+                : (long) RECORD_OVERHEAD_BYTES
+                        + Databases.stored(keyspace.context().database(), key).length()
+                        + value.bytes().length();
+        return record
                 + open(value, keyspace)
-                        .map(collection -> collection.pageBytes(samples))
+                        .map(collection -> collection.pageBytes(samples, isCompact))
                         .orElse(0L);
     }
 }

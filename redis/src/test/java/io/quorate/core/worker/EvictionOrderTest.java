@@ -125,6 +125,26 @@ class EvictionOrderTest extends RedisScenario {
         assertThat(existing(kept)).isEqualTo(kept.size());
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"ALLKEYS_LRM", "VOLATILE_LRM"})
+    void byModificationOnlyAWriteKeepsAKey(Policy policy) {
+        limit(1 << 20, policy);
+        List<String> changed = names("m", 300);
+        List<String> read = names("m", 300);
+        each(changed, "HSET %s field " + "v".repeat(50) + ";EXPIRE %s 9999");
+        pause();
+        store(read, 9_999);
+        pause();
+        each(changed, "HSET %s field " + "w".repeat(50));
+        pause();
+        each(read, "GET %s");
+        storedBytes();
+        shrink(0.7, policy);
+        storedBytes();
+        assertThat(existing(changed)).isEqualTo(changed.size());
+        assertThat(existing(read)).isLessThan(read.size() / 2);
+    }
+
     /** A leader that has seen none of the writes, as after a failover. */
     @ParameterizedTest
     @EnumSource(names = {"ALLKEYS_LRU", "VOLATILE_LRU", "VOLATILE_LFU", "VOLATILE_TTL"})

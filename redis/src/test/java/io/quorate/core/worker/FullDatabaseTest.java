@@ -12,6 +12,7 @@ import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.cluster.SizeLimit.Policy;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.replica.resource.DiskSpace;
+import io.quorate.redis.delivery.DeliveryTracker;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -63,6 +65,44 @@ class FullDatabaseTest extends RedisScenario {
                 .takeWhile(_ -> !call(1, "LREM jobs 1 none;RPUSH done " + VALUE).contains("OOM"))
                 .count();
         assertThat(accepted).isBetween(30L, 45L);
+    }
+
+    @Test
+    void aQueueThatOnePopHasDrainedAcceptsJobsWhileTheDeliveryIsPending() {
+        fillToTwiceTheLimit();
+        DeliveryTracker gateway = new DeliveryTracker(3, DeliveryTracker.LEASE_SWEEPS);
+        for (int pop = 0; pop < 8; pop++) {
+            send(1, List.of(gateway.wrap(gateway.begin(), (io.quorate.core.redis.Arguments)
+                    atomicCommand("LPOP big 100"))));
+            awaitReply();
+            assertThat(replies()).contains("(1000 bytes)");
+        }
+        assertThat(call(1, "RPUSH big next")).isEqualTo("1");
+    }
+
+    /** Valkey 9.1 needs more than the limit for each of these collections. */
+    @ParameterizedTest
+    @CsvSource({
+        "XADD k%1$d * temperature_celsius 21 relative_humidity %2$d sensor_identifier 7, 64000",
+        "SADD k%d 1%03d, 9000",
+        "'ZADD k%1$d %2$d %2$d', 16000",
+        "HSET k%1$d %2$d 1700000000%2$03d, 44000",
+        "RPUSH k%d 100000%03d, 22000"
+    })
+    void whatFitsIntoTheCompactEncodingsOfRedisFitsALimit(String command, long limit) {
+        limits = List.of(new SizeLimit(1, limit, Policy.NOEVICTION));
+        for (int key = 0; key < 30; key++) {
+            int name = key;
+            call(
+                    1,
+                    IntStream.range(0, 120)
+                            .mapToObj(at -> command.formatted(name, at))
+                            .toArray(String[]::new));
+        }
+        run("wait 3000ms", "settle");
+        assertThat(call(1, "SET more 1")).isEqualTo("OK");
+        limits = List.of(new SizeLimit(1, limit / 2, Policy.NOEVICTION));
+        assertThat(call(1, "SET more 1")).startsWith("OOM ");
     }
 
     @Test

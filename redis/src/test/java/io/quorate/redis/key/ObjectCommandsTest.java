@@ -17,8 +17,8 @@ class ObjectCommandsTest {
         OBJECT ENCODING none      | nil
         OBJECT ENCODING           | "ERR wrong number of arguments for 'object|encoding' command"
         OBJECT FREQ n             | ERR unknown subcommand 'FREQ'. Try OBJECT HELP.
-        MEMORY USAGE n            | 45
-        MEMORY USAGE n SAMPLES 0  | 45
+        MEMORY USAGE n            | 23
+        MEMORY USAGE n SAMPLES 0  | 23
         MEMORY USAGE n SAMPLES -1 | ERR syntax error
         MEMORY USAGE none         | nil
         SUBSTR n 1 -1             | 12

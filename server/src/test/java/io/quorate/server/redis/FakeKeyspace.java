@@ -338,7 +338,7 @@ final class FakeKeyspace implements WorkerService {
         if (!nextScans.isEmpty()) {
             return new ClientReply.Scanned(nextScans.removeFirst());
         }
-        KeyTally tally = new KeyTally(List.of());
+        KeyTally tally = new KeyTally(List.of(), false);
         records.forEach((key, record) -> {
             if (partitioning.of(key) == request.partition() && key.startsWith(Databases.prefix(request.database()))) {
                 tally.add(Space.KEYS, key, RecordCodecV1.encode(record), 1);

@@ -121,14 +121,19 @@ final class ScanCalls {
             return;
         }
         CommittedLog log = invariants.committed(scan.request().partition());
-        KeyTally expected = new KeyTally(List.of());
+        // The feature level, which decides how sizes count, may rise during the request.
+        KeyTally stored = new KeyTally(List.of(), false);
+        KeyTally expected = new KeyTally(List.of(), true);
         for (StateKey at : log.keys()) {
             if (at.space() == Space.KEYS) {
                 log.state(at, counted.applied().index())
-                        .ifPresent(record -> expected.add(Space.KEYS, at.key(), RecordCodecV1.encode(record), 1));
+                        .map(RecordCodecV1::encode)
+                        .ifPresent(record ->
+                                List.of(stored, expected).forEach(each -> each.add(Space.KEYS, at.key(), record, 1)));
             }
         }
-        if (!counted.counts().get().equals(expected.counts())) {
+        if (!List.of(stored.counts(), expected.counts())
+                .contains(counted.counts().get())) {
             throw new Violation(
                     Invariant.STATE_FOLLOWS_FROM_LOG,
                     "%s returned %s, but the log implies %s".formatted(scan, counted, expected.counts()));

@@ -91,10 +91,11 @@ final class SimulatedStore {
     }
 
     void count(Effect.Count count) {
+        int level = worker.core().orElseThrow().level();
         worker.whileAlive(time.random().nextLong(20_000, 900_000), () -> {
             Optional<List<KeyCounts>> counts = isCorrupted(count.partition())
                     ? Optional.empty()
-                    : Optional.of(worker.disk().counts(count.partition(), count.unflushed()));
+                    : Optional.of(worker.disk().counts(count.partition(), count.unflushed(), level));
             worker.submit(core -> core.counted(count.partition(), count.readId(), counts, worker.now()));
         });
     }

@@ -79,6 +79,15 @@ public final class CacheClients extends DatabaseClient {
         this.other = limit.database() == DATABASE ? neighbor : DATABASE;
     }
 
+    /** The highest feature level that a worker has learned. */
+    int level() {
+        return cluster.workers().stream()
+                .flatMap(worker -> worker.core().stream())
+                .mapToInt(core -> core.level())
+                .max()
+                .orElseThrow();
+    }
+
     @Override
     public double share(int level) {
         boolean isNeeded = cluster.has(Feature.SIZE_LIMITS)

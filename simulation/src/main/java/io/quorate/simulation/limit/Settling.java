@@ -2,9 +2,11 @@ package io.quorate.simulation.limit;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Space;
+import io.quorate.core.port.KeyTally;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ReservedKeys;
@@ -163,18 +165,24 @@ final class Settling {
     }
 
     private long bytes(Bytes key, Record record) {
-        long[] sum = {key.length() + (long) RecordCodecV1.encode(record).length()};
+        long[] sum = {bytes(Space.KEYS, key, record)};
         if (!StoredCollection.idOf(record.value()).isEmpty()) {
             StoredCollection.open(record.value(), (_, pageKey) -> {
                         Record page = clients.log
                                 .state(new StateKey(Space.PAGES, pageKey), clients.log.last())
                                 .orElseThrow();
-                        sum[0] += pageKey.length() + RecordCodecV1.encode(page).length();
+                        sum[0] += bytes(Space.PAGES, pageKey, page);
                         return page.value().bytes();
                     })
                     .readAll();
         }
         return sum[0];
+    }
+
+    private long bytes(Space space, Bytes key, Record record) {
+        return clients.level() >= FeatureLevel.V0_7
+                ? KeyTally.compactBytes(space, key, record.value())
+                : key.length() + (long) RecordCodecV1.encode(record).length();
     }
 
     private Violation violation(String what, Map<Bytes, Stored> contents) {

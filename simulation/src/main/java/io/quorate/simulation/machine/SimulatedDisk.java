@@ -3,6 +3,7 @@ package io.quorate.simulation.machine;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.KeyRanges;
@@ -266,7 +267,7 @@ public final class SimulatedDisk {
     }
 
     /** Counts the keys as they would be with these changes. Only the count for a size limit, which has none, includes the pages. */
-    public List<KeyCounts> counts(int partition, UnflushedKeys unflushed) {
+    public List<KeyCounts> counts(int partition, UnflushedKeys unflushed, int level) {
         Map<Bytes, Record> keys = new TreeMap<>();
         recordsFrom(partition, Bytes.EMPTY, Integer.MAX_VALUE).forEach(each -> keys.put(each.key(), each.record()));
         keys.keySet().removeIf(unflushed.cleared()::contains);
@@ -274,7 +275,7 @@ public final class SimulatedDisk {
                 .changes()
                 .forEach(change ->
                         keys.compute(change.key(), (_, _) -> change.record().orElse(null)));
-        KeyTally tally = new KeyTally(List.of());
+        KeyTally tally = new KeyTally(List.of(), level >= FeatureLevel.V0_7);
         keys.forEach((key, record) -> tally.add(Space.KEYS, key, RecordCodecV1.encode(record), 1));
         if (unflushed.equals(UnflushedKeys.NONE)) {
             pages(partition)

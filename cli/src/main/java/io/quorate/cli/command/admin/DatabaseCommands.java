@@ -81,7 +81,7 @@ public final class DatabaseCommands extends CommandGroup {
     @Command(name = "limit", description = "Sets or removes the size limit of a database.")
     static final class Limit extends AdminCommand {
         private static final String POLICIES =
-                "noeviction, allkeys-lru, allkeys-lfu, allkeys-random, volatile-lru, volatile-lfu, volatile-random or volatile-ttl";
+                "noeviction, allkeys-lru, allkeys-lfu, allkeys-lrm, allkeys-random, volatile-lru, volatile-lfu, volatile-lrm, volatile-random or volatile-ttl";
         private static final SettingType SIZE = new SettingType.Size(SizeLimit.MIN_BYTES, SizeLimit.MAX_BYTES);
 
         @Parameters(index = "0", paramLabel = "DATABASE", description = "Its clients' number, from 0 to 255.")

@@ -44,8 +44,7 @@ public sealed interface MetadataRecord {
             case Salvaged _, BackupChanged _ -> FeatureLevel.V0_2;
             case WatermarksRaised _, StaleDisksAccepted _ -> FeatureLevel.V0_3;
             case RedisAdvertised _ -> FeatureLevel.V0_4;
-            case RedisConfigured(RedisConfig config) ->
-                config.hasDefaultLimit() ? FeatureLevel.V0_6 : FeatureLevel.V0_5;
+            case RedisConfigured(RedisConfig config) -> config.level();
             case GrowthChanged _ -> FeatureLevel.V0_6;
         };
     }

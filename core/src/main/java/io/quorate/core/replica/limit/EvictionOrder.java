@@ -6,7 +6,7 @@ import io.quorate.core.cluster.SizeLimit;
 /**
  * Ranks the keys of a database by its policy. The lowest rank is evicted first.
  *
- * <p>A rank is a time in milliseconds: of the expiry, or of the last use. By frequency, each doubling of the recent uses adds one
+ * <p>A rank is a time in milliseconds: of the expiry, of the last write, or of the last use. By frequency, each doubling of the recent uses adds one
  * half-life to that time, as in LRFU (Lee et al., 2001). A record has the time of its write. Other uses are in a table of fixed
  * size, which keys share by their hashes, and only in the leader's memory.
  */
@@ -28,6 +28,7 @@ final class EvictionOrder {
     private enum Kind {
         RECENCY,
         FREQUENCY,
+        MODIFICATION,
         RANDOM,
         TTL
     }
@@ -50,6 +51,7 @@ final class EvictionOrder {
             case ALLKEYS_LRU, VOLATILE_LRU -> Kind.RECENCY;
             case ALLKEYS_LFU, VOLATILE_LFU -> Kind.FREQUENCY;
             case ALLKEYS_RANDOM, VOLATILE_RANDOM, NOEVICTION -> Kind.RANDOM;
+            case ALLKEYS_LRM, VOLATILE_LRM -> Kind.MODIFICATION;
             case VOLATILE_TTL -> Kind.TTL;
         };
         this.originMillis = nowMillis - 1;
@@ -100,6 +102,7 @@ final class EvictionOrder {
                 double written = key.modifiedMillis() - originMillis;
                 yield fraction + (used == 0 ? written : Math.max(used, written));
             }
+            case MODIFICATION -> fraction + (key.modifiedMillis() - originMillis);
             case RANDOM -> fraction;
             case TTL -> fraction + (key.expiresMillis() - originMillis);
         };

@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 public final class LimitedDatabase {
     // In percent of the limit.
     private static final int EVICT_TO = 97;
-    private static final int EVICT_FROM = 99;
     private static final int FULL = 100;
     private static final int WAIT_FROM = 105;
     private static final int CONSUMERS_RESERVE = 10;
@@ -248,7 +247,7 @@ public final class LimitedDatabase {
         addedBytes -= flushedBytes;
         changes -= flushedChanges;
         freedBytes = 0;
-        if (countedBytes > percent(EVICT_FROM) && !evictor.isExhausted() && !isClosed) {
+        if (countedBytes > percent(SizeLimit.EVICT_FROM) && !evictor.isExhausted() && !isClosed) {
             evictor.start(logTime.getAsLong());
             release();
         } else {

@@ -332,6 +332,7 @@ class MetadataCodecTest {
                 true,
                 false,
                 Stream.of(SizeLimit.Policy.values())
+                        .filter(policy -> policy.level() == 6)
                         .sorted(Comparator.comparing(SizeLimit.Policy::label))
                         .map(policy -> new SizeLimit(1, 200, policy))
                         .toList());
@@ -358,6 +359,19 @@ class MetadataCodecTest {
         assertThat(command.records().getFirst().level()).isEqualTo(7);
         assertThat(HexFormat.of().formatHex(MetadataCodec.encode(command).toArray()))
                 .isEqualTo("080100080119000000000100c8010181ab29cd");
+        assertThat(MetadataCodec.decodeCommand(MetadataCodec.encode(command))).isEqualTo(command);
+    }
+
+    @Test
+    void thePoliciesByModificationAreStoredFromFeatureLevel8() {
+        RedisConfig config = RedisConfig.NONE
+                .with(new SizeLimit(1, 200, SizeLimit.Policy.ALLKEYS_LRM))
+                .with(new SizeLimit(2, 200, SizeLimit.Policy.VOLATILE_LRM));
+        MetadataCommand command = new MetadataCommand(8, List.of(new MetadataRecord.RedisConfigured(config)));
+
+        assertThat(command.records().getFirst().level()).isEqualTo(8);
+        assertThat(HexFormat.of().formatHex(MetadataCodec.encode(command).toArray()))
+                .isEqualTo("090100080119000000000201c8010802c80109748a480d");
         assertThat(MetadataCodec.decodeCommand(MetadataCodec.encode(command))).isEqualTo(command);
     }
 

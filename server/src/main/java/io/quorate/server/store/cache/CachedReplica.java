@@ -3,6 +3,7 @@ package io.quorate.server.store.cache;
 import io.quorate.api.Bytes;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
+import io.quorate.core.port.KeyTally;
 import io.quorate.core.port.StoredChange;
 import io.quorate.core.wire.RecordCodecV1;
 import java.lang.invoke.MethodHandles;
@@ -11,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -37,10 +39,10 @@ public final class CachedReplica {
     /** A replica that is written, but has not been read for this long, gives up its whole records. */
     static final long UNREAD_NANOS = TimeUnit.MINUTES.toNanos(10);
 
-    /** No record starts with this byte. The record's length and its metadata follow. */
+    /** No record starts with this byte. The record's length, its compact size and its metadata follow. */
     private static final byte SUMMARY = -1;
 
-    private static final int SUMMARY_HEADER_BYTES = 1 + Integer.BYTES;
+    private static final int SUMMARY_HEADER_BYTES = 1 + Integer.BYTES + Long.BYTES;
 
     /** A shorter record is hardly larger than its summary. */
     private static final int MIN_SUMMARIZED_BYTES = 64;
@@ -72,11 +74,15 @@ public final class CachedReplica {
     }
 
     private final class Entry {
+        private final Space space;
+        private final Bytes recordKey;
         private final byte[] key;
         private final int hash;
         private final CacheShard shard;
 
         Entry(Space space, Bytes recordKey) {
+            this.space = space;
+            this.recordKey = recordKey;
             key = new byte[Long.BYTES + recordKey.length()];
             PREFIX.set(key, 0, prefix(space).get());
             recordKey.copyTo(key, Long.BYTES);
@@ -102,7 +108,10 @@ public final class CachedReplica {
                 return record;
             }
             ByteBuffer summary = ByteBuffer.allocate(SUMMARY_HEADER_BYTES + kept);
-            record.view(0, kept).putTo(summary.put(SUMMARY).putInt(record.length()));
+            long size = KeyTally.compactBytes(
+                    space, recordKey, RecordCodecV1.view(record).value());
+            record.view(0, kept)
+                    .putTo(summary.put(SUMMARY).putInt(record.length()).putLong(size));
             return Bytes.wrap(summary.array());
         }
     }
@@ -124,7 +133,23 @@ public final class CachedReplica {
      * {@linkplain RecordCodecV1#metadataBytes metadata}, but the rest may be zeros.
      */
     public byte @Nullable [] metadata(Space space, Bytes key, Supplier<byte @Nullable []> store) {
-        return find(space, key, false, store);
+        byte[] record = find(space, key, false, store);
+        return record != null && isSummary(record) ? padded(record) : record;
+    }
+
+    /** Subtracts a record from the counts, if it exists. It reads as {@link #metadata} does. */
+    public void subtract(KeyTally counts, Space space, Bytes key, Supplier<byte @Nullable []> store) {
+        byte[] record = find(space, key, false, store);
+        if (record != null && isSummary(record)) {
+            long size = ByteBuffer.wrap(record).getLong(1 + Integer.BYTES);
+            counts.add(space, key, Bytes.wrap(padded(record)), -1, OptionalLong.of(size));
+        } else if (record != null) {
+            counts.add(space, key, Bytes.wrap(record), -1);
+        }
+    }
+
+    private static boolean isSummary(byte[] record) {
+        return record.length > 0 && record[0] == SUMMARY;
     }
 
     private byte @Nullable [] find(Space space, Bytes key, boolean needsContent, Supplier<byte @Nullable []> store) {
@@ -135,10 +160,7 @@ public final class CachedReplica {
             return store.get();
         }
         byte[] record = space.isClientData() ? new Entry(space, key).get() : UNKNOWN;
-        if (record != null && record.length > 0 && record[0] == SUMMARY) {
-            record = needsContent ? UNKNOWN : padded(record);
-        }
-        if (isUnknown(record)) {
+        if (isUnknown(record) || (needsContent && record != null && isSummary(record))) {
             record = store.get();
             if (space == Space.KEYS && record == null) {
                 filter.missed();

@@ -30,10 +30,18 @@ final class CountChange {
     private final CachedReplica cached;
     private final KeyRanges cleared;
     private final BitSet clearedDatabases = new BitSet();
-    private final KeyTally difference = new KeyTally(List.of());
+    private final boolean isCompact;
+    private final KeyTally difference;
     private final List<Bytes> dropped = new ArrayList<>();
 
-    CountChange(RocksDatabase database, ReplicaState state, KeyRanges cleared, Stream<StoredChange> changes) {
+    CountChange(
+            RocksDatabase database,
+            ReplicaState state,
+            boolean isCompact,
+            KeyRanges cleared,
+            Stream<StoredChange> changes) {
+        this.isCompact = isCompact;
+        this.difference = new KeyTally(List.of(), isCompact);
         this.database = database;
         this.state = state;
         this.cached = database.cached(state.meta().partition(), state.keyGeneration());
@@ -57,7 +65,7 @@ final class CountChange {
             untouched = prefixes(IntStream.range(1, Databases.COUNT).filter(each -> !clearedDatabases.get(each)));
         }
         KeyRanges survivors = untouched.union(cleared).complement();
-        try (CountWalk walk = new CountWalk(database, state, COUNTED_SPACES, survivors, 1)) {
+        try (CountWalk walk = new CountWalk(database, state, isCompact, COUNTED_SPACES, survivors, 1)) {
             difference.add(walk.finish());
         }
     }
@@ -83,11 +91,8 @@ final class CountChange {
             return;
         }
         int generation = DataKeys.generation(change.space(), state.keyGeneration());
-        byte[] replaced = cached.metadata(
-                change.space(), key, () -> stored.value(state.meta().partition(), generation, key));
-        if (replaced != null) {
-            difference.add(change.space(), key, Bytes.wrap(replaced), -1);
-        }
+        cached.subtract(
+                difference, change.space(), key, () -> stored.value(state.meta().partition(), generation, key));
     }
 
     /** The databases whose earlier counts are void. */

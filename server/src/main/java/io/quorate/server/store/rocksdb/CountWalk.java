@@ -22,11 +22,18 @@ final class CountWalk implements AutoCloseable {
     private record Source(Space space, RocksCursor cursor) {}
 
     private final Deque<Source> sources = new ArrayDeque<>();
-    private final KeyTally sums = new KeyTally(List.of());
+    private final KeyTally sums;
     private final int sign;
 
     /** Requires a database permit. The walk must be closed before the database. */
-    CountWalk(RocksDatabase database, ReplicaState state, List<Space> spaces, KeyRanges ranges, int sign) {
+    CountWalk(
+            RocksDatabase database,
+            ReplicaState state,
+            boolean isCompact,
+            List<Space> spaces,
+            KeyRanges ranges,
+            int sign) {
+        this.sums = new KeyTally(List.of(), isCompact);
         this.sign = sign;
         int partition = state.meta().partition();
         for (Space space : spaces) {

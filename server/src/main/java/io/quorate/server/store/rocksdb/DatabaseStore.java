@@ -421,6 +421,9 @@ final class DatabaseStore implements KeyValueStore {
         if (level >= FeatureLevel.V0_5) {
             counts.enableStoring();
         }
+        if (level >= FeatureLevel.V0_7) {
+            counts.enableCompactSizes();
+        }
     }
 
     @Override

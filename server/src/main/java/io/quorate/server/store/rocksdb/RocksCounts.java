@@ -54,6 +54,7 @@ final class RocksCounts implements AutoCloseable {
 
     /** The counts of one state of a replica. Guarded by the partition lock. */
     private static final class Counted {
+        private final boolean isCompact;
         private final KeyTally sums;
         private final List<PendingWalk> walks = new CopyOnWriteArrayList<>();
         private ReplicaState state;
@@ -62,9 +63,10 @@ final class RocksCounts implements AutoCloseable {
         /** Whether a record was unreadable. The counts stay unknown until a snapshot or a restart. */
         private boolean isLost;
 
-        Counted(ReplicaState state, List<KeyCounts> counts) {
+        Counted(ReplicaState state, boolean isCompact, List<KeyCounts> counts) {
+            this.isCompact = isCompact;
             this.state = state;
-            this.sums = new KeyTally(counts);
+            this.sums = new KeyTally(counts, isCompact);
         }
 
         boolean isComplete() {
@@ -81,6 +83,7 @@ final class RocksCounts implements AutoCloseable {
             Executors.newSingleThreadExecutor(BackgroundThreads.named("store-count"));
 
     private volatile boolean storesCounts;
+    private volatile boolean isCompact;
 
     RocksCounts(RocksDatabase database, RocksReplicas replicas, Shrinkage shrinkage) {
         this.shrinkage = shrinkage;
@@ -91,6 +94,11 @@ final class RocksCounts implements AutoCloseable {
     /** Permits the stored format. Until then, the counts are only in memory. */
     void enableStoring() {
         storesCounts = true;
+    }
+
+    /** Changes to compact sizes, for which each replica is counted again. Earlier releases enforce limits by the stored ones. */
+    void enableCompactSizes() {
+        isCompact = true;
     }
 
     /** Adds to a batch the counts that hold after it. Requires the partition lock until the batch is written. */
@@ -105,13 +113,13 @@ final class RocksCounts implements AutoCloseable {
         if (current != null && next.meta().present() && current.keyGeneration() == next.keyGeneration()) {
             counted = of(current);
         } else {
-            counted = new Counted(next, List.of());
+            counted = new Counted(next, isCompact, List.of());
             byPartition.put(partition, counted);
         }
         if (counted != null) {
             counted.state = next;
             counted.isStored = false;
-            reading(counted, () -> apply(counted, new CountChange(database, next, cleared, changes.stream())));
+            reading(counted, () -> apply(counted, change(counted, cleared, changes.stream())));
         }
         if (storesCounts && counted != null && counted.isComplete()) {
             store(batch, counted);
@@ -120,12 +128,19 @@ final class RocksCounts implements AutoCloseable {
         }
     }
 
+    private CountChange change(Counted counted, KeyRanges cleared, Stream<StoredChange> changes) {
+        return new CountChange(database, counted.state, counted.isCompact, cleared, changes);
+    }
+
     private void apply(Counted counted, CountChange change) {
         change.applyTo(counted.sums);
         counted.walks.forEach(pending -> pending.voided().or(change.clearedDatabases()));
         for (Bytes id : change.dropped()) {
             KeyRanges pages = new KeyRanges(List.of(id, PageKeys.end(id)));
-            start(counted, new CountWalk(database, counted.state, List.of(Space.PAGES), pages, -1), false);
+            start(
+                    counted,
+                    new CountWalk(database, counted.state, counted.isCompact, List.of(Space.PAGES), pages, -1),
+                    false);
         }
     }
 
@@ -137,8 +152,8 @@ final class RocksCounts implements AutoCloseable {
             if (counted == null || counted.walks.stream().anyMatch(PendingWalk::isRecount)) {
                 return Optional.empty();
             }
-            KeyTally sums = new KeyTally(counted.sums.counts());
-            reading(counted, () -> new CountChange(database, counted.state, cleared, changes).applyTo(sums));
+            KeyTally sums = new KeyTally(counted.sums.counts(), counted.isCompact);
+            reading(counted, () -> change(counted, cleared, changes).applyTo(sums));
             return counted.isLost || !sums.isValid() ? Optional.empty() : Optional.of(sums.counts());
         }
     }
@@ -167,7 +182,7 @@ final class RocksCounts implements AutoCloseable {
 
     private void store(RocksBatch batch, Counted counted) {
         weigh(counted);
-        Bytes encoded = KeyCountsV1.encode(counted.state, counted.sums.counts());
+        Bytes encoded = KeyCountsV1.encode(counted.state, counted.isCompact, counted.sums.counts());
         batch.put(RocksFamily.META, MetaKeys.counts(counted.state.meta().partition()), encoded.toArray());
         counted.isStored = true;
     }
@@ -184,26 +199,29 @@ final class RocksCounts implements AutoCloseable {
     private @Nullable Counted of(ReplicaState state) {
         int partition = state.meta().partition();
         Counted known = byPartition.get(partition);
-        if (known != null && known.state.equals(state)) {
+        if (known != null && known.state.equals(state) && known.isCompact == isCompact) {
             return known;
         }
         byPartition.remove(partition);
-        Optional<List<KeyCounts>> stored = load(state);
+        Optional<Counted> stored = load(state);
         if (stored.isEmpty() && backgroundWalks.get() >= MAX_WALKS_FOR_RECOUNT) {
             return null;
         }
-        Counted counted = new Counted(state, stored.orElse(List.of()));
+        Counted counted = stored.orElseGet(() -> new Counted(state, isCompact, List.of()));
         counted.isStored = stored.isPresent();
         byPartition.put(partition, counted);
         if (stored.isEmpty()) {
-            start(counted, new CountWalk(database, state, CountChange.COUNTED_SPACES, KeyRanges.ALL, 1), true);
+            start(
+                    counted,
+                    new CountWalk(database, state, counted.isCompact, CountChange.COUNTED_SPACES, KeyRanges.ALL, 1),
+                    true);
         } else {
             weigh(counted);
         }
         return counted;
     }
 
-    private Optional<List<KeyCounts>> load(ReplicaState state) {
+    private Optional<Counted> load(ReplicaState state) {
         try {
             byte[] encoded = database.value(
                     RocksFamily.META, MetaKeys.counts(state.meta().partition()));
@@ -211,7 +229,12 @@ final class RocksCounts implements AutoCloseable {
                 return Optional.empty();
             }
             enableStoring();
-            return KeyCountsV1.decode(state, Bytes.wrap(encoded));
+            Optional<List<KeyCounts>> counts = KeyCountsV1.decode(state, Bytes.wrap(encoded));
+            if (KeyCountsV1.isCompact(Bytes.wrap(encoded))) {
+                enableCompactSizes();
+                return counts.map(each -> new Counted(state, true, each));
+            }
+            return counts.filter(_ -> !isCompact).map(each -> new Counted(state, false, each));
         } catch (CorruptionException | MalformedException replacedByRecount) {
             return Optional.empty();
         }

@@ -120,7 +120,9 @@ public final class StoreExecutor {
         });
     }
 
-    public void count(Effect.Count count) {
+    /** @param level the cluster's feature level, which decides how sizes are counted */
+    public void count(Effect.Count count, int level) {
+        store.featureLevel(level);
         run(scanner, () -> {
             var counts = store.counts(
                     count.partition(),
@@ -172,7 +174,8 @@ public final class StoreExecutor {
         });
     }
 
-    public void work(Effect.StoreWork work) {
+    public void work(Effect.StoreWork work, int level) {
+        store.featureLevel(level);
         boolean isAwaited = !(work instanceof Effect.Flush || work instanceof Effect.FindExpired);
         if (work instanceof Effect.ReadChunk || (work instanceof Effect.StageChunk stage && stage.sequence() > 0)) {
             transferredBytes += CHUNK_BYTES;

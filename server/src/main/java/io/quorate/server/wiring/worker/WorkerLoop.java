@@ -274,10 +274,10 @@ final class WorkerLoop implements StoreExecutor.Core {
             }
             case Effect.Load load -> executor.load(load);
             case Effect.Scan scan -> executor.scan(scan);
-            case Effect.Count count -> executor.count(count);
+            case Effect.Count count -> executor.count(count, core.level());
             case Effect.RunQuery query -> executor.tasks.query(query, executor::corrupted);
             case Effect.ReportNow _ -> reportNow.run();
-            case Effect.StoreWork work -> executor.work(work);
+            case Effect.StoreWork work -> executor.work(work, core.level());
             case Effect.SyncStore sync -> executor.sync(sync);
             case Effect.PullDone done ->
                 complete(

@@ -9,6 +9,7 @@ import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.message.HeartbeatResponse;
+import io.quorate.core.message.KeyCounts;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.rules.WorkerSettings;
 import io.quorate.core.watch.MessageAssembler;
@@ -440,6 +441,20 @@ public final class WorkerNode {
         loop.post(_ -> connection.complete(Objects.requireNonNull(servers)
                 .connectLoader(options.process().gate().loader())));
         return connection;
+    }
+
+    /** Blocks until the store has all that has been applied. It waits for two checkpoints, each at most this long. */
+    public void flush(long limitNanos) {
+        // The first may have begun earlier.
+        monitor.awaitFlushed(limitNanos);
+        monitor.awaitFlushed(limitNanos);
+    }
+
+    /** Counts the databases of the cluster; empty if that is not possible yet. Completes like {@link #unmetChecks}. */
+    public CompletableFuture<Optional<List<KeyCounts>>> countDatabases() {
+        CompletableFuture<Optional<List<KeyCounts>>> counts = new CompletableFuture<>();
+        loop.post(_ -> Objects.requireNonNull(clientService).countDatabases(counts::complete));
+        return counts;
     }
 
     public RedisParameters redisParameters() {

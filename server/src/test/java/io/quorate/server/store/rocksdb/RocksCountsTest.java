@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import io.quorate.api.Value;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.message.KeyCounts;
@@ -62,6 +63,7 @@ class RocksCountsTest {
     private Path current;
     private int generation = 1;
     private long index;
+    private boolean isCompact;
 
     @BeforeEach
     void open() throws Exception {
@@ -98,7 +100,7 @@ class RocksCountsTest {
     }
 
     private List<KeyCounts> scanned() {
-        KeyTally tally = new KeyTally(List.of());
+        KeyTally tally = new KeyTally(List.of(), isCompact);
         StoreSamples.everything(store, 0)
                 .forEach((at, record) -> tally.add(at.space(), at.key(), RecordCodecV1.encode(record), 1));
         return tally.counts();
@@ -141,6 +143,7 @@ class RocksCountsTest {
     void countsEqualAScanAfterWritesClearsDropsSnapshotsAndCrashes() throws Exception {
         Random random = new Random(Long.getLong("quorate.seed", 0));
         store.featureLevel(FeatureLevel.CURRENT);
+        isCompact = true;
         write(KeyRanges.NONE, List.of());
         store.sync();
         for (int step = 1; step <= 100; step++) {
@@ -264,13 +267,39 @@ class RocksCountsTest {
     }
 
     @Test
+    void sizesAreCountedAgainAtFeatureLevel8AndStayCompactAfterARestart() throws Exception {
+        store.featureLevel(FeatureLevel.V0_6);
+        Record document = record(1, "").withValue(Value.document("[" + "0.123456789,".repeat(50) + "1]"));
+        write(KeyRanges.NONE, List.of(put("a", document), put("b", document)));
+        store.sync();
+        reopen();
+        long storedBytes = counts().orElseThrow().getFirst().bytes();
+        assertThat(storedBytes).isGreaterThan(1_200);
+
+        store.featureLevel(FeatureLevel.V0_7);
+        isCompact = true;
+        assertThat(counts()).contains(scanned());
+        assertThat(scanned().getFirst().bytes()).isLessThan(storedBytes / 2);
+
+        // The second write replaces a record of which the cache has only a summary.
+        write(KeyRanges.NONE, List.of(put("a", document)));
+        write(KeyRanges.NONE, List.of(delete("a")));
+        store.sync();
+        crash();
+        assertThat(counts()).contains(scanned());
+    }
+
+    @Test
     void theStoredRecordHasGoldenBytesAndDescribesOneState() {
         ReplicaState state = new ReplicaState(meta(0, 1, 9), 4);
         List<KeyCounts> counts = List.of(new KeyCounts(1, 300, 5, 7, true));
-        Bytes encoded = KeyCountsV1.encode(state, counts);
+        Bytes encoded = KeyCountsV1.encode(state, false, counts);
 
         assertThat(HexFormat.of().formatHex(encoded.toArray())).isEqualTo("010402090101ac0205070123be5a7a");
         assertThat(KeyCountsV1.decode(state, encoded)).contains(counts);
+        Bytes compact = KeyCountsV1.encode(state, true, counts);
+        assertThat(HexFormat.of().formatHex(compact.toArray())).isEqualTo("020402090101ac020507019fc034c8");
+        assertThat(KeyCountsV1.decode(state, compact)).contains(counts);
         assertThat(KeyCountsV1.decode(new ReplicaState(meta(0, 1, 10), 4), encoded))
                 .isEmpty();
         assertThat(KeyCountsV1.decode(new ReplicaState(meta(0, 1, 9), 5), encoded))

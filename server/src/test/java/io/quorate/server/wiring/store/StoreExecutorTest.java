@@ -2,6 +2,7 @@ package io.quorate.server.wiring.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.replica.context.Effect;
@@ -33,10 +34,12 @@ class StoreExecutorTest implements StoreExecutor.Core {
             store.write(StoreSamples.meta(5, 0, 1), List.of());
             StoreExecutor executor = new StoreExecutor("test", store, this, Clock.SYSTEM, 1);
             try {
-                executor.work(new Effect.OpenBackupSnapshot(5, 1, new LogPosition(1, 1), 0, ClockOffset.NONE));
+                executor.work(
+                        new Effect.OpenBackupSnapshot(5, 1, new LogPosition(1, 1), 0, ClockOffset.NONE),
+                        FeatureLevel.CURRENT);
                 assertThat(executor.takeAwaited()).isFalse();
 
-                executor.work(new Effect.OpenSnapshot(5, 1));
+                executor.work(new Effect.OpenSnapshot(5, 1), FeatureLevel.CURRENT);
                 assertThat(executor.takeAwaited()).isTrue();
             } finally {
                 executor.close();
