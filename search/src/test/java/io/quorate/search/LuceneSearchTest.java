@@ -354,7 +354,7 @@ class LuceneSearchTest {
     @Test
     void aKeyThatExhaustsTheHeapOnceIsIndexed() {
         define("$.color AS color TAG");
-        build().close();
+        settle(this::snapshot).close();
         put(Bytes.utf8("a:large"), Value.document("{\"other\":\"" + "x".repeat(1 << 20) + "\"}"), Record.NEVER);
         SearchEngine.View failed = update(exhaustedBy("a:large"), true);
         assertThat(query(failed, snapshot(), "FT.SEARCH index *")).isEmpty();
@@ -365,12 +365,14 @@ class LuceneSearchTest {
     void queriesFailWhileTheHeapIsTooSmallForAKey() {
         define("$.color AS color TAG");
         put(Bytes.utf8("a:small"), Value.document("{}"), Record.NEVER);
-        build().close();
+        settle(this::snapshot).close();
         put(Bytes.utf8("a:large"), Value.document("{\"other\":\"" + "x".repeat(1 << 20) + "\"}"), Record.NEVER);
         settle(() -> exhaustedBy("a:large")).close();
         SearchEngine.View view = settle(this::snapshot);
         assertThat(keys(view, "*")).contains("TRYAGAIN", "heap is too small");
-        assertThat(query(view, snapshot(), "FT.INFO index")).asString().contains("heap is too small", "a:large");
+        assertThat(query(view, snapshot(), "FT.INFO index").map(Recordings::plain))
+                .asString()
+                .contains("heap is too small", "a:large");
         assertThat(engine.usage().failed()).isOne();
         put(Bytes.utf8("a:large"), null, Record.NEVER);
         assertThat(keys(settle(this::snapshot), "*")).isEqualTo("[1, a:small]");
@@ -432,11 +434,11 @@ class LuceneSearchTest {
     @Test
     void uploadsAndReservedKeysAreNotIndexed() {
         defineHashes("SCHEMA t TAG");
-        build().close();
+        settle(this::snapshot).close();
         putHash(Bytes.utf8("user:7"), Map.of("t", "x"), Record.NEVER);
         putHash(Bytes.utf8("user:7.quorate-upload." + "0".repeat(32)), Map.of("t", "x"), nowMillis + 1);
         putHash(ReservedKeys.ofMigration(0).getFirst(), Map.of("t", "x"), Record.NEVER);
-        assertThat(keys(build(), "*")).isEqualTo("[1, user:7]");
+        assertThat(keys(settle(this::snapshot), "*")).isEqualTo("[1, user:7]");
     }
 
     @ParameterizedTest
@@ -444,11 +446,11 @@ class LuceneSearchTest {
     void aHashIsFoundOnceTheFieldThatExcludesItExpires(String definition) {
         defineHashes(definition);
         putHash(Bytes.utf8("k"), Map.of("t", "x", "brief", "invalid"), Record.NEVER);
-        SearchEngine.View view = build();
+        SearchEngine.View view = settle(this::snapshot);
         assertThat(keys(view, "*")).isEqualTo("[0]");
         assertThat(view.expiresMillis()).isEqualTo(nowMillis + 100);
         nowMillis += 100;
-        assertThat(keys(build(), "*")).isEqualTo("[1, k]");
+        assertThat(keys(settle(this::snapshot), "*")).isEqualTo("[1, k]");
     }
 
     @Test
@@ -457,7 +459,7 @@ class LuceneSearchTest {
         IntStream.range(0, 10_000).forEach(field -> fields.put("f" + field, "value"));
         defineHashes("SCHEMA t TAG a TAG b TAG");
         putHash(Bytes.utf8("wide"), fields, Record.NEVER);
-        assertThat(keys(build(), "@t:{x}")).isEqualTo("[1, wide]");
+        assertThat(keys(settle(this::snapshot), "@t:{x}")).isEqualTo("[1, wide]");
         putHash(
                 Bytes.utf8("large"),
                 Map.of("t", "t".repeat(600_000), "a", "a".repeat(600_000), "b", "b".repeat(600_000)),
