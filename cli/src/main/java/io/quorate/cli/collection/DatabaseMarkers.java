@@ -71,12 +71,25 @@ public final class DatabaseMarkers {
     }
 
     private State read(int database) throws RequestFailedException {
+        return read(ClusterReads.of(client), database);
+    }
+
+    /** Like {@link #state}, but it reads each time. */
+    public static State read(ClusterReads reads, int database) throws RequestFailedException {
         ListOptions first =
                 ListOptions.of(Databases.prefix(database)).withValues().pageSize(1);
-        return ClusterCalls.list(client, first).items().stream()
-                .map(item -> Databases.isMarker(item.key(), item.value().orElseThrow()) ? State.MARKED : State.UNMARKED)
-                .findFirst()
-                .orElse(State.EMPTY);
+        try {
+            return reads.list(first).items().stream()
+                    .map(item ->
+                            Databases.isMarker(item.key(), item.value().orElseThrow()) ? State.MARKED : State.UNMARKED)
+                    .findFirst()
+                    .orElse(State.EMPTY);
+        } catch (RequestFailedException failure) {
+            if (!failure.is(Problem.FORBIDDEN)) {
+                throw failure;
+            }
+            return State.FORBIDDEN;
+        }
     }
 
     private State update(int database, AdminClient.Call<State> call) throws RequestFailedException {

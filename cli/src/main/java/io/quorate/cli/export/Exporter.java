@@ -13,6 +13,7 @@ import io.quorate.cli.Printable;
 import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.collection.ClusterCalls;
+import io.quorate.cli.collection.ClusterReads;
 import io.quorate.cli.collection.DatabaseMarkers;
 import io.quorate.cli.collection.ElementSpool;
 import io.quorate.cli.collection.WholeKey;
@@ -21,8 +22,6 @@ import io.quorate.cli.transfer.ProgressFile;
 import io.quorate.client.ListOptions;
 import io.quorate.client.ListedKey;
 import io.quorate.client.PageResult;
-import io.quorate.client.QuorateClient;
-import io.quorate.client.Refusal;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.StagingKeys;
 import java.io.IOException;
@@ -56,7 +55,7 @@ public final class Exporter {
     /** A snapshot ends after a minute without a page, which a large collection or a slow reader could cause. */
     private static final long RENEWAL_MILLIS = 15_000;
 
-    private final QuorateClient client;
+    private final ClusterReads reads;
     private final ExportTarget target;
     private final ListOptions listing;
     private final LongConsumer progress;
@@ -70,8 +69,8 @@ public final class Exporter {
 
     /** @param progress receives the number of keys written, including those before a resume */
     public Exporter(
-            QuorateClient client, String prefix, ExportTarget target, LongConsumer progress, Consumer<String> notes) {
-        this.client = client;
+            ClusterReads reads, String prefix, ExportTarget target, LongConsumer progress, Consumer<String> notes) {
+        this.reads = reads;
         this.target = target;
         this.progress = progress;
         this.notes = notes;
@@ -99,7 +98,7 @@ public final class Exporter {
                             ? "a directory holds only strings of up to 64 MiB. Export to a file."
                             : "they kept changing while they were read. Pause their writers, or use a backup."));
         }
-        for (var indexes : StoredIndexes.read(client, listing.prefix(), notes).entrySet()) {
+        for (var indexes : StoredIndexes.read(reads, listing.prefix(), notes).entrySet()) {
             target.write(indexes.getKey(), indexes.getValue());
         }
         target.sync();
@@ -122,13 +121,13 @@ public final class Exporter {
         snapshot = takeSnapshot();
         Thread renewal = Thread.startVirtualThread(() -> {
             while (Pause.millis(RENEWAL_MILLIS)) {
-                snapshot.ifPresent(id -> client.page(listing.pageSize(1).from(id)));
+                snapshot.ifPresent(this::renew);
             }
         });
         try {
             do {
                 String cursor = snapshot.orElse("") + done.cursor();
-                PageResult.Page page = ClusterCalls.list(client, cursor.isEmpty() ? listing : listing.from(cursor));
+                PageResult.Page page = reads.list(cursor.isEmpty() ? listing : listing.from(cursor));
                 write(page.items());
                 String next = page.cursor()
                         .map(text -> text.substring(text.indexOf('.') + 1))
@@ -151,16 +150,24 @@ public final class Exporter {
         }
     }
 
+    private void renew(String id) {
+        try {
+            reads.list(listing.pageSize(1).from(id));
+        } catch (RequestFailedException ignored) {
+            // The next page reports it.
+        }
+    }
+
     private Optional<String> takeSnapshot() throws RequestFailedException {
-        return switch (client.page(listing.from(ClusterCalls.SNAPSHOT))) {
-            case PageResult.Page page -> page.cursor();
-            case PageResult.NotServed(Refusal why)
-            when why.is(Problem.BAD_REQUEST) -> {
-                notes.accept("Warning: an export is not a snapshot until every node runs release 0.5.0.");
-                yield Optional.empty();
+        try {
+            return reads.list(listing.from(ClusterCalls.SNAPSHOT)).cursor();
+        } catch (RequestFailedException failure) {
+            if (!failure.is(Problem.BAD_REQUEST)) {
+                throw failure;
             }
-            case PageResult.NotServed(Refusal why) -> throw RequestFailedException.of(why);
-        };
+            notes.accept("Warning: an export is not a snapshot until every node runs release 0.5.0.");
+            return Optional.empty();
+        }
     }
 
     private void write(List<ListedKey> items) throws RequestFailedException, IOException {
@@ -172,12 +179,12 @@ public final class Exporter {
                 page.add(listed(item));
             }
         }
-        Iterator<AdminClient.Call<Optional<WholeKey>>> reads = page.stream()
+        Iterator<AdminClient.Call<Optional<WholeKey>>> collections = page.stream()
                 .filter(this::needsRead)
                 .gather(Gatherers.mapConcurrent(CONCURRENT_COLLECTIONS, each -> read(each.key())))
                 .iterator();
         for (WholeKey listed : page) {
-            try (WholeKey whole = needsRead(listed) ? reads.next().run().orElse(null) : listed) {
+            try (WholeKey whole = needsRead(listed) ? collections.next().run().orElse(null) : listed) {
                 if (whole != null
                         && summary(whole).stream()
                                 .allMatch(each ->
@@ -199,11 +206,9 @@ public final class Exporter {
         List<ListedKey> all = new ArrayList<>(items);
         if (database > 0
                 && !key.equals(listing.prefix())
-                && new DatabaseMarkers(client, false).state(database) == DatabaseMarkers.State.MARKED) {
+                && DatabaseMarkers.read(reads, database) == DatabaseMarkers.State.MARKED) {
             all.addAll(
-                    0,
-                    ClusterCalls.list(client, ListOptions.of(key).withValues().pageSize(1))
-                            .items());
+                    0, reads.list(ListOptions.of(key).withValues().pageSize(1)).items());
         }
         return all;
     }
@@ -234,12 +239,10 @@ public final class Exporter {
     /** Without a snapshot, the result may be a string that has replaced the collection, or the summary of one that keeps changing. */
     private AdminClient.Call<Optional<WholeKey>> read(Bytes key) {
         try {
-            Optional<WholeKey> whole = ClusterCalls.collection(client, key, snapshot);
+            Optional<WholeKey> whole = reads.collection(key, snapshot);
             return () -> whole.isPresent()
                     ? whole
-                    : ClusterCalls.read(client, List.of(key))
-                            .getFirst()
-                            .map(record -> WholeKey.of(new KeyedRecord(key, record)));
+                    : reads.read(List.of(key)).getFirst().map(record -> WholeKey.of(new KeyedRecord(key, record)));
         } catch (RequestFailedException failure) {
             return () -> {
                 throw failure;

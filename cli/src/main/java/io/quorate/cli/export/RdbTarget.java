@@ -4,13 +4,13 @@ import io.quorate.api.Bytes;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Printable;
 import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.collection.ClusterReads;
 import io.quorate.cli.collection.DatabaseMarkers;
 import io.quorate.cli.collection.WholeKey;
 import io.quorate.cli.index.StoredIndexes;
 import io.quorate.cli.rdb.RdbWriter;
 import io.quorate.cli.rdb.StoredLibraries;
 import io.quorate.cli.source.DatabaseMapping;
-import io.quorate.client.QuorateClient;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Databases;
 import io.quorate.redis.rdb.RdbFormat;
@@ -18,6 +18,8 @@ import io.quorate.redis.rdb.ValueWriter;
 import io.quorate.redis.search.IndexCatalog;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.StreamSupport;
@@ -27,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 public final class RdbTarget extends PartialExport {
     private final RdbFormat reader;
     private final DatabaseMapping mapping;
-    private final QuorateClient client;
-    private final DatabaseMarkers markers;
+    private final ClusterReads reads;
+    private final Map<Integer, DatabaseMarkers.State> markers = new HashMap<>();
     private final Consumer<String> notes;
     private @Nullable RdbWriter writer;
     private boolean hasHighDatabase;
@@ -36,13 +38,12 @@ public final class RdbTarget extends PartialExport {
 
     /** @param mapping from the cluster's databases to those of the file */
     public RdbTarget(
-            Path destination, RdbFormat reader, DatabaseMapping mapping, QuorateClient client, Consumer<String> notes)
+            Path destination, RdbFormat reader, DatabaseMapping mapping, ClusterReads reads, Consumer<String> notes)
             throws CommandFailedException {
         super(destination, reader + " " + mapping, true);
         this.reader = reader;
         this.mapping = mapping;
-        this.client = client;
-        this.markers = new DatabaseMarkers(client, false);
+        this.reads = reads;
         this.notes = notes;
     }
 
@@ -54,7 +55,7 @@ public final class RdbTarget extends PartialExport {
         if (start.bytes() == 0
                 && Databases.prefix(Databases.of(Bytes.utf8(prefix))).length() == prefix.length()) {
             try {
-                for (Bytes source : new StoredLibraries(client).sources()) {
+                for (Bytes source : StoredLibraries.sources(reads)) {
                     writer().writeLibrary(source);
                 }
             } catch (CommandException | RequestFailedException unreadable) {
@@ -73,7 +74,10 @@ public final class RdbTarget extends PartialExport {
 
     private int databaseOf(Bytes key) throws RequestFailedException {
         int prefixed = Databases.of(key);
-        return prefixed == 0 || markers.state(prefixed) == DatabaseMarkers.State.UNMARKED ? 0 : prefixed;
+        if (prefixed > 0 && !markers.containsKey(prefixed)) {
+            markers.put(prefixed, DatabaseMarkers.read(reads, prefixed));
+        }
+        return prefixed == 0 || markers.get(prefixed) == DatabaseMarkers.State.UNMARKED ? 0 : prefixed;
     }
 
     @Override

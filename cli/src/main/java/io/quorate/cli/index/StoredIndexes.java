@@ -7,9 +7,8 @@ import io.quorate.api.Record;
 import io.quorate.api.WriteRequest;
 import io.quorate.cli.Printable;
 import io.quorate.cli.client.RequestFailedException;
-import io.quorate.cli.collection.ClusterCalls;
+import io.quorate.cli.collection.ClusterReads;
 import io.quorate.cli.collection.WholeKey;
-import io.quorate.client.QuorateClient;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Databases;
@@ -33,7 +32,7 @@ public final class StoredIndexes {
     private StoredIndexes() {}
 
     /** Returns the indexes that can have keys with the prefix, or none after a warning. */
-    public static SortedMap<Integer, IndexCatalog> read(QuorateClient client, Bytes prefix, Consumer<String> warnings)
+    public static SortedMap<Integer, IndexCatalog> read(ClusterReads reads, Bytes prefix, Consumer<String> warnings)
             throws RequestFailedException {
         List<Bytes> keys = IntStream.range(1, Databases.COUNT)
                 .filter(database -> overlap(Databases.prefix(database), prefix))
@@ -44,8 +43,7 @@ public final class StoredIndexes {
             for (List<Bytes> batch : keys.stream()
                     .gather(Gatherers.windowFixed(WriteRequest.MAX_COMMANDS))
                     .toList()) {
-                Iterator<Optional<Record>> records =
-                        ClusterCalls.read(client, batch).iterator();
+                Iterator<Optional<Record>> records = reads.read(batch).iterator();
                 batch.forEach(key -> records.next().ifPresent(record -> found.add(new KeyedRecord(key, record))));
             }
         } catch (RequestFailedException failure) {

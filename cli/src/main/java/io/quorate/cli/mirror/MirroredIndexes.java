@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Printable;
 import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.collection.ClusterReads;
 import io.quorate.cli.index.IndexCopier;
 import io.quorate.cli.index.StoredIndexes;
 import io.quorate.cli.rdb.PayloadPipeline;
@@ -51,8 +52,9 @@ public final class MirroredIndexes {
     public void update(boolean bothWays) {
         Set<String> warnings = new LinkedHashSet<>();
         try {
-            Map<Integer, IndexCatalog> ours = StoredIndexes.read(source, prefix, warnings::add);
-            Map<Integer, IndexCatalog> theirs = bothWays ? StoredIndexes.read(target, prefix, warnings::add) : Map.of();
+            Map<Integer, IndexCatalog> ours = StoredIndexes.read(ClusterReads.of(source), prefix, warnings::add);
+            Map<Integer, IndexCatalog> theirs =
+                    bothWays ? StoredIndexes.read(ClusterReads.of(target), prefix, warnings::add) : Map.of();
             // Indexes that could not be read must not be dropped.
             for (int database = warnings.isEmpty() ? 1 : Databases.COUNT; database < Databases.COUNT; database++) {
                 IndexCatalog wanted = ours.getOrDefault(database, IndexCatalog.empty());

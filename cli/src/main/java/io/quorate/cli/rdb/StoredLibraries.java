@@ -7,6 +7,7 @@ import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.collection.ClusterCalls;
+import io.quorate.cli.collection.ClusterReads;
 import io.quorate.client.QuorateClient;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.ReservedKeys;
@@ -22,8 +23,8 @@ public record StoredLibraries(QuorateClient client) {
     /** The attempts of a change that others keep overtaking. */
     private static final int MAX_ATTEMPTS = 8;
 
-    public List<Bytes> sources() throws RequestFailedException, CommandException {
-        return sources(read());
+    public static List<Bytes> sources(ClusterReads reads) throws RequestFailedException, CommandException {
+        return sources(reads.read(List.of(ReservedKeys.FUNCTIONS)).getFirst());
     }
 
     private static List<Bytes> sources(Optional<Record> stored) throws CommandException {

@@ -3,10 +3,12 @@ package io.quorate.cli.serve;
 import io.quorate.cli.LogSetup;
 import io.quorate.cli.Pause;
 import io.quorate.cli.load.Load;
+import io.quorate.cli.load.SnapshotFile;
 import io.quorate.cli.node.EmbeddedController;
 import io.quorate.cli.node.Node;
 import io.quorate.cli.node.NodeListener;
 import io.quorate.cli.node.WorkerProcess;
+import io.quorate.cli.snapshot.NodeSnapshots;
 import io.quorate.core.cluster.NodeController;
 import io.quorate.core.port.Gate;
 import io.quorate.server.access.StartupGate;
@@ -59,6 +61,7 @@ public final class ServeNode implements Node {
     private final StartupGate gate;
     private final EmbeddedController controller;
     private final WorkerProcess worker;
+    private final NodeSnapshots snapshots;
     private final AtomicReference<List<String>> knownControllers;
     private volatile List<String> unmetParameters = List.of("cluster has this node's Redis parameters");
     private volatile boolean isStopping;
@@ -72,6 +75,10 @@ public final class ServeNode implements Node {
         this.gate = prepared.loops().getFirst().process().gate();
         this.controller = new EmbeddedController(vertx, prepared.controller(), gate, onExit);
         this.worker = new WorkerProcess(vertx, prepared.loops(), onExit);
+        this.snapshots = NodeSnapshots.attach(
+                prepared.loops().getFirst(),
+                new SnapshotFile(prepared.plan().redisFiles(), prepared.plan().directory()),
+                prepared.plan().redisFiles());
         this.knownControllers = new AtomicReference<>(prepared.file().controllers());
         prepared.loops().getFirst().process().controllersListener().set(this::remember);
         ControllerOptions.Peer own = prepared.controller().group().getFirst();
@@ -232,6 +239,7 @@ public final class ServeNode implements Node {
             Pause.millis(ROUTE_POLL_MILLIS);
         }
         applyParameters();
+        snapshots.open();
         gate.open();
         while (!unmetParameters.isEmpty() && isRunning() && Pause.millis(PARAMETERS_RETRY_MILLIS)) {
             applyParameters();
@@ -297,8 +305,10 @@ public final class ServeNode implements Node {
     public synchronized void stop() {
         isStopping = true;
         LogSetup.silenceFailureDetection();
+        snapshots.beforeStop(worker.isRunning());
         prepared.security().stop();
         worker.stop();
+        snapshots.afterStop();
         controller.stop();
     }
 

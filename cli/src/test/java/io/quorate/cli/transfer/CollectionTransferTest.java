@@ -8,6 +8,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.CollectionSummary;
 import io.quorate.api.Partitioning;
 import io.quorate.cli.ExitCode;
+import io.quorate.cli.collection.ClusterReads;
 import io.quorate.cli.export.DirectoryTarget;
 import io.quorate.cli.export.ExportTarget;
 import io.quorate.cli.export.Exporter;
@@ -68,7 +69,7 @@ class CollectionTransferTest {
 
     private void export(ExportTarget target, boolean resume) throws Exception {
         try (target) {
-            new Exporter(cluster.client, "", target, _ -> {}, _ -> {}).run("", resume);
+            new Exporter(ClusterReads.of(cluster.client), "", target, _ -> {}, _ -> {}).run("", resume);
         }
     }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import io.quorate.api.Bytes;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.collection.ClusterReads;
 import io.quorate.cli.export.DirectoryTarget;
 import io.quorate.cli.export.ExportTarget;
 import io.quorate.cli.export.Exporter;
@@ -67,7 +68,7 @@ class ExporterTest {
             throws RequestFailedException, IOException, CommandFailedException {
         AtomicLong keys = new AtomicLong();
         try (target) {
-            new Exporter(cluster.client, prefix, target, keys::set, notes::add).run("", resume);
+            new Exporter(ClusterReads.of(cluster.client), prefix, target, keys::set, notes::add).run("", resume);
             return keys.get();
         }
     }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.quorate.api.Bytes;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.ExitCode;
+import io.quorate.cli.collection.ClusterReads;
 import io.quorate.cli.export.DirectoryTarget;
 import io.quorate.cli.export.ExportTarget;
 import io.quorate.cli.export.Exporter;
@@ -97,7 +98,7 @@ class ImporterTest {
         Map<Bytes, ObjectNode> before = new TreeMap<>(cluster.records);
         Path directory = root.resolve("folder");
         for (ExportTarget target : List.of(new JsonLinesTarget(file), new DirectoryTarget(directory))) {
-            new Exporter(cluster.client, "", target, _ -> {}, _ -> {}).run("", false);
+            new Exporter(ClusterReads.of(cluster.client), "", target, _ -> {}, _ -> {}).run("", false);
             target.close();
         }
 

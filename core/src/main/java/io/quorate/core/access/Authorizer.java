@@ -26,6 +26,9 @@ public final class Authorizer {
         if (rules.security() == Security.OFF || (rules.security() == Security.OPTIONAL && caller.isAnonymous())) {
             return Permissions.ALL;
         }
+        if (caller.user().equals(Caller.SNAPSHOT.user())) {
+            return Permissions.READ_ALL;
+        }
         String name = caller.isAnonymous() && rules.hasOpenDefaultUser() ? AccessRules.DEFAULT_USER : caller.user();
         User user = rules.users().get(name);
         return user == null || !hasValidCredential(caller, user, nowMillis)

@@ -13,6 +13,9 @@ import io.quorate.api.Problem;
 public record Caller(String user, String credentialHash, String source) {
     public static final Caller ANONYMOUS = anonymous("");
 
+    /** A node that writes a snapshot, and may read all keys. No user can have this name. */
+    public static final Caller SNAPSHOT = delegated("(snapshot)", "");
+
     public static Caller anonymous(String source) {
         return new Caller("", "", source);
     }

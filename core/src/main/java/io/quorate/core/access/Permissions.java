@@ -14,6 +14,8 @@ public final class Permissions {
 
     public static final Permissions NONE = new Permissions(List.of());
 
+    static final Permissions READ_ALL = new Permissions(List.of(new Grant(Kind.READ, "")));
+
     private final List<Bytes> canRead;
     private final List<Bytes> canWrite;
     private final boolean writesAll;
@@ -53,6 +55,11 @@ public final class Permissions {
     public boolean canRun(String command, String firstArgument, Predicate<String> isInCategory) {
         return !isRedisOnly()
                 || redisRules.stream().anyMatch(rules -> rules.allows(command, firstArgument, isInCategory));
+    }
+
+    /** Whether a Redis rule allows the command by its name, and not only by a category. */
+    public boolean isGrantedByName(String command) {
+        return redisRules.stream().anyMatch(rules -> rules.allowsByName(command));
     }
 
     /** Without Redis rules, a channel counts as a key. */

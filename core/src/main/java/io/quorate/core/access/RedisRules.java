@@ -94,6 +94,10 @@ public final class RedisRules {
         return false;
     }
 
+    boolean allowsByName(String command) {
+        return rules.contains(new Rule(true, false, command, ""));
+    }
+
     boolean hasChannel(Bytes name) {
         return channels.contains(name) || hasChannelsWith(name);
     }

@@ -74,6 +74,9 @@ public interface AccessService {
 
     /** Authenticates a connection as the user in its client certificate, and audits the login. */
     default Caller authenticateByCertificate(String user, String source) {
+        if (user.equals(Caller.SNAPSHOT.user())) {
+            return Caller.anonymous(source);
+        }
         Caller caller = Caller.delegated(user, source);
         audit("sign-in", caller, "certificate", "right");
         return caller;

@@ -91,6 +91,9 @@ public interface RedisEnvironment {
 
     default void evicted(long keys) {}
 
+    /** Counts the keys that an entry has changed, at followers too. */
+    default void changed(int keys) {}
+
     /** The limits of the databases in all partitions. */
     default List<SizeLimit> sizeLimits() {
         return List.of();

@@ -25,6 +25,7 @@ import io.quorate.server.redis.protocol.CommandDecoder;
 import io.quorate.server.redis.protocol.CommandDecoder.Decoded;
 import io.quorate.server.redis.pubsub.Subscriber;
 import io.vertx.core.Context;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
@@ -32,6 +33,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -442,6 +444,11 @@ final class RedisConnection
         if (!closesWhenWritten || !pipeline.isEmpty()) {
             writeReply(reply, client.protocol, Reply.memoryBytes(reply), receivers);
         }
+    }
+
+    @Override
+    public CompletableFuture<?> writeRaw(Bytes bytes) {
+        return socket.write(Buffer.buffer(bytes.toArray())).toCompletionStage().toCompletableFuture();
     }
 
     @Override

@@ -279,14 +279,19 @@ public final class WorkerRedis {
         return shared.clients().blocked();
     }
 
+    /** Stops accepting commands, and closes each connection once it has its replies. Called on the event loop. */
+    public void stopClients() {
+        closing = true;
+        List.copyOf(connections).forEach(RedisConnection::finish);
+    }
+
     /** Stops accepting commands, waits up to the grace period for those in flight, and closes. */
     public Future<Void> close(Duration grace) {
         Promise<Void> closed = Promise.promise();
         context.runOnContext(_ -> {
-            closing = true;
             loader.ifPresent(LoaderConnection::close);
             vertx.cancelTimer(timer);
-            List.copyOf(connections).forEach(RedisConnection::finish);
+            stopClients();
             if ((connections.isEmpty() && !shared.redelivery().isConfirming()) || grace.isZero()) {
                 closeServer(closed);
             } else {

@@ -34,7 +34,7 @@ class AclCommandsTest {
     }
 
     /** @param user empty for an anonymous connection */
-    private static FakeConnection connect(AccessRules rules, String user) {
+    static FakeConnection connect(AccessRules rules, String user) {
         Authorizer authorizer = new Authorizer();
         authorizer.update(rules);
         AccessService access = new AccessService() {

@@ -48,7 +48,8 @@ class ConfigCommandTest {
                         server.configured(),
                         server.changed(),
                         this::change,
-                        Optional.of(() -> shutdowns++)));
+                        Optional.of(() -> shutdowns++),
+                        server.link()));
     }
 
     private void change(Optional<Long> maxBytes, Optional<SizeLimit.Policy> policy, Consumer<Optional<String>> done) {
@@ -95,6 +96,8 @@ class ConfigCommandTest {
         1; timeout 5 requirepass secret;        cannot change
         1; timeout 5 appendonly maybe;          cannot change
         1; timeout 5 min-replicas-to-write 2;   cannot change
+        1; timeout 5 save 60;                   Invalid save parameters
+        1; timeout 5 save '60 1';               writes snapshots
         1; timeout 5 dbfilename x;              Unknown option
         """)
     void oneRefusedParameterChangesNothing(int database, String parameters, String reason) {
@@ -109,10 +112,9 @@ class ConfigCommandTest {
 
     @Test
     void parametersWithoutMeaningAreAcceptedAndStillDescribeQuorate() {
-        assertThat(connection.call(
-                        "CONFIG SET save '900 1 300 10' appendonly no hz 50 list-max-ziplist-size -2 maxmemory 0"))
+        assertThat(connection.call("CONFIG SET save '' appendonly yes hz 50 list-max-ziplist-size -2 maxmemory 0"))
                 .isEqualTo("+OK");
-        assertThat(connection.call("CONFIG GET save appendonly")).isEqualTo("*4 $10 appendonly $3 yes $4 save $0");
+        assertThat(connection.call("CONFIG GET save appendonly")).isEqualTo("*4 $10 appendonly $2 no $4 save $0");
     }
 
     @Test

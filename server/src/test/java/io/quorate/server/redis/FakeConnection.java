@@ -24,6 +24,7 @@ import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.redis.execution.RedisSettings;
 import io.quorate.server.redis.execution.ServerOptions;
 import io.quorate.server.redis.execution.SharedState;
+import io.quorate.server.redis.execution.SnapshotLink;
 import io.quorate.server.redis.peers.ScanPositions;
 import io.quorate.server.redis.protocol.InlineParser;
 import io.quorate.server.redis.protocol.ReplyWriter;
@@ -123,7 +124,8 @@ final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
                         Map.of(ServerOptions.TIMEOUT, 0, ServerOptions.MAX_CLIENTS, 10_000),
                         new ConcurrentHashMap<>(),
                         (_, _, callback) -> callback.accept(Optional.empty()),
-                        Optional.empty()));
+                        Optional.empty(),
+                        new SnapshotLink()));
     }
 
     FakeConnection(FakeKeyspace cluster) {

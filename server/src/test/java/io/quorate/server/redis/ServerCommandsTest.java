@@ -103,7 +103,7 @@ class ServerCommandsTest {
 
     @Test
     void someSettingsCanBeRead() {
-        assertThat(connection.call("CONFIG GET save appendonly")).isEqualTo("*4 $10 appendonly $3 yes $4 save $0");
+        assertThat(connection.call("CONFIG GET save appendonly")).isEqualTo("*4 $10 appendonly $2 no $4 save $0");
         assertThat(connection.call("CONFIG SET save x")).startsWith("-ERR CONFIG SET failed");
     }
 

@@ -5,6 +5,7 @@ import io.quorate.cli.ExitCode;
 import io.quorate.cli.FileFailure;
 import io.quorate.cli.Sentence;
 import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.collection.ClusterReads;
 import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.ProgressMeter;
@@ -81,7 +82,7 @@ public final class ExportCommand extends RemoteCommand {
         AtomicLong keys = new AtomicLong();
         try (QuorateClient client = BulkClient.open(cluster, out::note);
                 ExportTarget target = target(rdb, client, cluster, out)) {
-            new Exporter(client, prefix, target, meter.andThen(keys::set), out::note)
+            new Exporter(ClusterReads.of(client), prefix, target, meter.andThen(keys::set), out::note)
                     .run(BulkClient.clusterInfo(cluster).id(), resume);
         } catch (RequestFailedException | IOException e) {
             String reason = e instanceof IOException unwritable
@@ -128,7 +129,7 @@ public final class ExportCommand extends RemoteCommand {
         if (rdb.isPresent()) {
             DatabaseMapping mapping =
                     BulkClient.resolve(DatabaseMapping.parse(Optional.empty(), databases), true, cluster, out);
-            return new RdbTarget(location.path(), rdb.get(), mapping, client, out::note);
+            return new RdbTarget(location.path(), rdb.get(), mapping, ClusterReads.of(client), out::note);
         } else if (location.isStandardStream()) {
             return new StreamTarget(new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)));
         }

@@ -219,7 +219,7 @@ public final class Replica {
     private void applyCommitted() {
         while (table.applied().index() < Math.min(commitIndex, log.last().index()) && !installing) {
             Entry entry = log.entryAt(table.applied().index() + 1);
-            table.apply(entry);
+            context.redis().changed(table.apply(entry));
             transactions.applied(entry);
             messages.applied(entry, context.nanos());
             orphans.applied(entry);

@@ -154,29 +154,39 @@ public final class KeyTable {
         return null;
     }
 
-    public void apply(Entry entry) {
+    /** Returns the number of client keys that the entry changes. A clear counts as one. */
+    public int apply(Entry entry) {
         Invariants.check(entry.index() == applied.index() + 1, "entries applied out of order");
+        int changedKeys = 0;
         if (entry.plain() != null) {
-            applyPlain(entry);
+            changedKeys = applyPlain(entry);
         } else {
             for (Change change : entry.changes()) {
                 if (change instanceof Change.PutSystem(Bytes id, Record record) && SystemKeys.isTransactionId(id)) {
                     transactionRows.put(id, record);
                 } else {
                     apply(change);
+                    changedKeys += change instanceof Change.Put
+                                    || change instanceof Change.Delete
+                                    || change instanceof Change.Clear
+                            ? 1
+                            : 0;
                 }
             }
         }
         applied = entry.position();
         logTimeMillis = entry.logTimeMillis();
         clockOffset = entry.clockOffset();
+        return changedKeys;
     }
 
-    private void applyPlain(Entry entry) {
+    private int applyPlain(Entry entry) {
+        int changedKeys = 0;
         for (PlainChanges change = memory.cursor.open(entry); change.hasNext(); ) {
             Invariants.check(change.next(), "a plain entry has another change");
             Bytes key = change.key();
             int bytes = EntrySizes.OBJECT_BYTES + change.dataBytes();
+            changedKeys += change.space() == Space.KEYS ? 1 : 0;
             if (change.isDeletion()) {
                 remove(change.space(), key, bytes);
             } else {
@@ -187,6 +197,7 @@ public final class KeyTable {
                 active.put(change.space(), key, memory.writer, bytes);
             }
         }
+        return changedKeys;
     }
 
     private void apply(Change change) {

@@ -1,12 +1,20 @@
 package io.quorate.server.http.message;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Consistency;
 import io.quorate.api.Limits;
+import io.quorate.api.Problem;
+import io.quorate.api.ReadOutcome;
+import io.quorate.api.Revision;
+import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.RedisOutcome;
+import io.quorate.core.redis.Reply;
 import io.quorate.core.wire.CopyCommandsV1;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -76,16 +84,20 @@ public final class Cursors {
         private static final Pattern NAMED = Pattern.compile("([0-9a-f]{16})\\.(.+)?");
 
         public static Snapshot of(Query query, int level) {
-            Optional<String> text = query.text("cursor");
+            Snapshot cursor = of(query.text("cursor"));
+            if (cursor.isNew() && level < FeatureLevel.V0_5) {
+                throw ProblemException.badRequest("A snapshot requires release 0.5.0 on every node.");
+            }
+            return cursor;
+        }
+
+        public static Snapshot of(Optional<String> text) {
             Matcher named = NAMED.matcher(text.orElse(""));
             if (named.matches()) {
                 return new Snapshot(named.group(1), false, Optional.ofNullable(named.group(2)));
             }
             if (!text.equals(Optional.of("snapshot"))) {
                 return new Snapshot("", false, text);
-            }
-            if (level < FeatureLevel.V0_5) {
-                throw ProblemException.badRequest("A snapshot requires release 0.5.0 on every node.");
             }
             return new Snapshot(
                     HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong()), true, Optional.empty());
@@ -102,6 +114,30 @@ public final class Cursors {
                     ? CopyCommandsV1.snapshot(id, scan.prefix(), LISTING_IDLE_MILLIS)
                     : CopyCommandsV1.at(id, CopyCommandsV1.list(scan));
             return new ClientRequest.Redis(RedisBatch.of(scan.partition(), partitions, false, List.of(command)));
+        }
+
+        /** Converts the reply to a {@link #request}, or to an ordinary scan. */
+        public static ScanOutcome page(ClientReply reply) {
+            if (!(reply instanceof ClientReply.Executed(RedisOutcome outcome))) {
+                return ((ClientReply.Scanned) reply).outcome();
+            }
+            return switch (outcome) {
+                case RedisOutcome.Done done ->
+                    switch (done.replies().getFirst()) {
+                        case Reply.Bulk(Bytes page) -> CopyCommandsV1.decode(page);
+                        case Reply.Simple _ ->
+                            new ScanOutcome.Page(
+                                    List.of(),
+                                    0,
+                                    Optional.empty(),
+                                    new ReadOutcome.Served("", "", Consistency.LINEARIZABLE, Revision.NONE));
+                        default ->
+                            new ScanOutcome.NotServed(Problem.POSITION_GONE, "the leader does not have the snapshot");
+                    };
+                case RedisOutcome.NotServed(Problem problem, String detail) ->
+                    new ScanOutcome.NotServed(problem, detail);
+                default -> new ScanOutcome.NotServed(Problem.DEADLINE, "the leader did not respond in time");
+            };
         }
     }
 }

@@ -1,25 +1,15 @@
 package io.quorate.server.http.scan;
 
-import io.quorate.api.Bytes;
-import io.quorate.api.Consistency;
-import io.quorate.api.Problem;
-import io.quorate.api.ReadOutcome;
-import io.quorate.api.Revision;
-import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.port.WorkerService;
-import io.quorate.core.redis.RedisOutcome;
-import io.quorate.core.redis.Reply;
 import io.quorate.core.scan.AtomicPage;
 import io.quorate.core.scan.PartitionScans;
-import io.quorate.core.wire.CopyCommandsV1;
 import io.quorate.server.http.exchange.Exchange;
+import io.quorate.server.http.message.Cursors;
 import io.vertx.core.Vertx;
-import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -59,11 +49,7 @@ final class ScanDriver {
         }
         for (ScanRequest request : scans.nextRequests()) {
             service.as(exchange.caller()).send(requests.apply(request), timeoutMillis, exchange.guarded(reply -> {
-                scans.onReply(
-                        request.partition(),
-                        reply instanceof ClientReply.Executed executed
-                                ? page(executed.outcome())
-                                : ((ClientReply.Scanned) reply).outcome());
+                scans.onReply(request.partition(), Cursors.Snapshot.page(reply));
                 advance();
             }));
         }
@@ -99,26 +85,6 @@ final class ScanDriver {
             public boolean isAbandoned() {
                 return !exchange.isOpen();
             }
-        };
-    }
-
-    /** Converts the outcome of a request for a snapshot. */
-    private static ScanOutcome page(RedisOutcome outcome) {
-        return switch (outcome) {
-            case RedisOutcome.Done done ->
-                switch (done.replies().getFirst()) {
-                    case Reply.Bulk(Bytes page) -> CopyCommandsV1.decode(page);
-                    case Reply.Simple _ ->
-                        new ScanOutcome.Page(
-                                List.of(),
-                                0,
-                                Optional.empty(),
-                                new ReadOutcome.Served("", "", Consistency.LINEARIZABLE, Revision.NONE));
-                    default ->
-                        new ScanOutcome.NotServed(Problem.POSITION_GONE, "the leader does not have the snapshot");
-                };
-            case RedisOutcome.NotServed(Problem problem, String detail) -> new ScanOutcome.NotServed(problem, detail);
-            default -> new ScanOutcome.NotServed(Problem.DEADLINE, "the leader did not respond in time");
         };
     }
 }

@@ -65,6 +65,11 @@ public final class ClientRegistry {
         this.clock = clock;
     }
 
+    /** Runs tasks on this registry's event loop. Thread-safe. */
+    public Executor loop() {
+        return loop;
+    }
+
     public long nanos() {
         return clock.getAsLong();
     }

@@ -63,6 +63,11 @@ public final class ClientState {
     /** The memory of the keys that KEYS or SCAN has found so far. */
     public long listingBytes;
 
+    /** Whether the client has begun the handshake of a replica. */
+    public boolean isReplica;
+
+    public boolean syncsFunctionsOnly;
+
     private long activeNanos;
     private int database;
 

@@ -42,6 +42,7 @@ public final class CommandTable {
                         AuthCommands.all(),
                         ClientCommands.all(),
                         ServerCommands.all(),
+                        SnapshotCommands.all(),
                         ClusterCommands.all(),
                         CatalogCommands.all(),
                         ListingCommands.all(),

@@ -35,13 +35,14 @@ final class ConfigChanges {
      * effect, because no value promises more than Quorate does anyway.
      */
     private static final Pattern WITHOUT_EFFECT = Pattern.compile("""
-        save=(\\d{1,18}\\s\\d{1,18}\\s?){0,16}
-        | appendfsync=(always|everysec|no)
+        appendfsync=(always|everysec|no)
         | ( appendonly | activedefrag | activerehashing | dynamic-hz | lazyfree-lazy-(eviction|expire|server-del|user-(del|flush))
           | no-appendfsync-on-rewrite | rdbcompression | aof-use-rdb-preamble | stop-writes-on-bgsave-error )=(yes|no)
         | ( hz | maxmemory-samples | auto-aof-rewrite-(percentage|min-size) | list-compress-depth | set-max-intset-entries
           | (hash|set|zset)-max-(listpack|ziplist)-(entries|value) | list-max-(listpack|ziplist)-size )=-?\\d{1,18}[kmg]?b?
         """, Pattern.COMMENTS);
+
+    private static final Pattern SAVE_POINTS = Pattern.compile("(\\d{1,18} \\d{1,18}( |$)){0,100}");
 
     private final ClientState client;
     private final Map<String, String> current;
@@ -49,6 +50,7 @@ final class ConfigChanges {
     private Optional<Long> maxBytes = Optional.empty();
     private Optional<SizeLimit.Policy> policy = Optional.empty();
     private Optional<String> eventFlags = Optional.empty();
+    private Optional<String> savePoints = Optional.empty();
 
     /** @param current what CONFIG GET shows */
     ConfigChanges(ClientState client, Map<String, String> current) {
@@ -93,6 +95,15 @@ final class ConfigChanges {
                                 "argument(s) must be one of the following: "
                                         + String.join(", ", SizeLimit.Policy.labels())));
                 policy = changesLimit(name, wanted.label()) ? Optional.of(wanted) : Optional.empty();
+            }
+            case "save" -> {
+                if (!SAVE_POINTS.matcher(value).matches()) {
+                    throw failed(name, "Invalid save parameters");
+                }
+                if (!value.isEmpty() && client.settings().server().snapshots().isEmpty()) {
+                    throw failed(name, "only a node of 'quorate serve' or 'quorate redis-server' writes snapshots");
+                }
+                savePoints = Optional.of(value);
             }
             case ServerOptions.TIMEOUT -> ofProcess.put(name, integer(name, value, 0, Integer.MAX_VALUE));
             case ServerOptions.MAX_CLIENTS ->
@@ -203,5 +214,9 @@ final class ConfigChanges {
 
     private void changeProcess() {
         client.settings().server().changed().putAll(ofProcess);
+        client.settings()
+                .server()
+                .snapshots()
+                .ifPresent(snapshots -> savePoints.ifPresent(snapshots::changeSavePoints));
     }
 }

@@ -14,6 +14,7 @@ import io.quorate.server.redis.client.Prepared;
 import io.quorate.server.redis.discovery.ServerMode;
 import io.quorate.server.redis.execution.Listeners;
 import io.quorate.server.redis.execution.ServerOptions;
+import io.quorate.server.redis.execution.Snapshots;
 import io.quorate.server.redis.stats.SlowLog;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -28,7 +29,7 @@ final class ConfigCommand {
 
     /** The parameters of Redis whose value describes every worker. */
     private static final Map<String, String> CONSTANTS = Stream.of("""
-        activedefrag=no appendfsync=always appendonly=yes cluster-enabled=no daemonize=no enable-debug-command=no
+        activedefrag=no appendfsync=always appendonly=no cluster-enabled=no daemonize=no enable-debug-command=no
         enable-module-command=no enable-protected-configs=no latency-tracking=yes lazyfree-lazy-eviction=yes
         lazyfree-lazy-expire=yes lazyfree-lazy-server-del=yes lazyfree-lazy-user-del=yes lazyfree-lazy-user-flush=yes
         no-appendfsync-on-rewrite=no replica-priority=100 replica-read-only=no replica-serve-stale-data=no save=
@@ -109,6 +110,7 @@ final class ConfigCommand {
         Listeners listeners = server.listeners();
         boolean isMain = client.settings().mode() == ServerMode.STANDALONE;
         values.putAll(server.described());
+        server.snapshots().map(Snapshots::parameters).ifPresent(values::putAll);
         values.put(
                 "bind",
                 isMain && !listeners.bind().isEmpty()

@@ -58,8 +58,8 @@ final class InfoCommand {
         """) + "mem_allocator:jvm\n";
 
     private static final String ABSENT_PERSISTENCE = zeros("""
-        current_cow_peak current_cow_size current_cow_size_age current_fork_perc current_save_keys_processed
-        current_save_keys_total rdb_saves rdb_last_cow_size rdb_last_load_keys_expired rdb_last_load_keys_loaded
+        current_cow_peak current_cow_size current_cow_size_age current_fork_perc
+        current_save_keys_total rdb_last_cow_size rdb_last_load_keys_expired rdb_last_load_keys_loaded
         aof_rewrites aof_rewrites_consecutive_failures aof_last_cow_size aof_pending_rewrite aof_delayed_fsync
         module_fork_in_progress module_fork_last_cow_size\
         """);
@@ -269,13 +269,7 @@ final class InfoCommand {
                 () -> """
                 loading:%d
                 async_loading:0
-                rdb_changes_since_last_save:0
-                rdb_bgsave_in_progress:0
-                rdb_last_save_time:%d
-                rdb_last_bgsave_status:ok
-                rdb_last_bgsave_time_sec:-1
-                rdb_current_bgsave_time_sec:-1
-                aof_enabled:1
+                aof_enabled:0
                 aof_rewrite_in_progress:0
                 aof_rewrite_scheduled:0
                 aof_last_rewrite_time_sec:-1
@@ -284,8 +278,8 @@ final class InfoCommand {
                 aof_last_write_status:%s
                 """.formatted(
                                         isLoading(client) ? 1 : 0,
-                                        Instant.now().getEpochSecond(),
                                         status.checks().getOrDefault(DISK_CHECK, true) ? "ok" : "err")
+                        + SnapshotCommands.info(client)
                         + ABSENT_PERSISTENCE);
         section("CPU", () -> client.registry().usage.cpu());
     }

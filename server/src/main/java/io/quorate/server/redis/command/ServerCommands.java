@@ -17,12 +17,10 @@ import io.quorate.server.redis.discovery.Discovery;
 import io.quorate.server.redis.discovery.Node;
 import io.quorate.server.redis.pubsub.Monitors;
 import io.quorate.server.redis.pubsub.Subscriptions;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,10 +30,7 @@ final class ServerCommands {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerCommands.class);
 
-    /** Static, so that a process warns only once. */
-    private static final AtomicBoolean WARNED_OF_SAVE = new AtomicBoolean();
-
-    /** They make no difference: a shutdown is always graceful, and has nothing to save. */
+    /** Only SAVE, NOSAVE and FORCE make a difference: a shutdown is always graceful. */
     private static final Set<String> SHUTDOWN_OPTIONS = Set.of("NOSAVE", "SAVE", "NOW", "FORCE", "SAFE");
 
     /** The modules of Redis whose commands are built in, with their versions. */
@@ -60,20 +55,8 @@ final class ServerCommands {
                 SERVER.keyless("CONFIG", -2, "Returns or sets configuration parameters.", ConfigCommand::of),
                 SERVER.keyless("MODULE", -2, "Lists the modules whose commands are built in.", ServerCommands::module),
                 SERVER.keyless("MONITOR", 1, "Streams the commands that all workers receive.", ServerCommands::monitor),
-                answer(
-                        "LASTSAVE",
-                        1,
-                        "Returns the time, because every acknowledged write is on disk.",
-                        _ -> new Reply.Int(Instant.now().getEpochSecond())),
                 answer("READONLY", 1, "Has no effect: leaders serve all reads.", _ -> Reply.OK),
                 answer("READWRITE", 1, "Has no effect.", _ -> Reply.OK),
-                answer("SAVE", 1, "Has nothing to save.", _ -> saved("OK")),
-                answer("BGSAVE", -1, "Has nothing to save.", _ -> saved("Background saving started")),
-                answer(
-                        "BGREWRITEAOF",
-                        1,
-                        "Has no effect: the log is compacted automatically.",
-                        _ -> saved("Background append only file rewriting started")),
                 SERVER.keyless("SHUTDOWN", -1, "Shuts down a node of 'quorate serve'.", ServerCommands::shutdown),
                 SERVER.keyless(
                         "ROLE",
@@ -157,23 +140,15 @@ final class ServerCommands {
         }));
     }
 
-    /** A job that copies Redis's files afterwards would find old ones, or none. */
-    private static Reply saved(String status) {
-        if (WARNED_OF_SAVE.compareAndSet(false, true)) {
-            LOG.warn(
-                    "A client has sent SAVE, BGSAVE or BGREWRITEAOF, which write no file: every acknowledged write is on"
-                            + " disk. For a copy of the data, use 'quorate backup' or 'quorate export'.");
-        }
-        return new Reply.Simple(status);
-    }
-
     /** As in Redis, the client gets no reply: its connection closes with the port. */
     private static Prepared shutdown(Arguments arguments, ClientState client) throws CommandException {
         client.require(client.permissions().admin(), "SHUTDOWN");
         if (arguments.count() == 2 && arguments.keyword(1).equals("ABORT")) {
             throw new CommandException("ERR No shutdown in progress.");
         }
-        if (!arguments.from(1).stream().map(Arguments::keyword).allMatch(SHUTDOWN_OPTIONS::contains)) {
+        List<String> options =
+                arguments.from(1).stream().map(Arguments::keyword).toList();
+        if (!SHUTDOWN_OPTIONS.containsAll(options) || options.containsAll(List.of("SAVE", "NOSAVE"))) {
             throw Errors.syntax();
         }
         if (client.transaction().isPresent()) {
@@ -184,10 +159,10 @@ final class ServerCommands {
                 .shutdown()
                 .orElseThrow(() -> new CommandException(
                         "ERR SHUTDOWN stops only a node of 'quorate serve'. Send SIGTERM to this process instead"));
-        return new Prepared.Deferred(_ -> {
+        return new Prepared.Deferred(callback -> SnapshotCommands.beforeShutdown(client, options, callback, () -> {
             client.settings().access().audit("changed", client.caller(), "SHUTDOWN", "applied");
             LOG.info("The Redis client at {} has sent SHUTDOWN", client.remote());
             stop.run();
-        });
+        }));
     }
 }

@@ -21,7 +21,8 @@ public record ServerOptions(
         Map<String, Integer> configured,
         ConcurrentMap<String, Integer> changed,
         DefaultLimit defaultLimit,
-        Optional<Runnable> shutdown) {
+        Optional<Runnable> shutdown,
+        SnapshotLink link) {
     public static final String TIMEOUT = "timeout";
     public static final String MAX_CLIENTS = "maxclients";
 
@@ -29,6 +30,10 @@ public record ServerOptions(
     public interface DefaultLimit {
         /** Replaces the parts that are present. Calls back with a problem, after which it may be repeated. */
         void change(Optional<Long> maxBytes, Optional<SizeLimit.Policy> policy, Consumer<Optional<String>> callback);
+    }
+
+    public Optional<Snapshots> snapshots() {
+        return link.snapshots();
     }
 
     /** 0 if idle connections stay open. */

@@ -17,6 +17,7 @@ import io.quorate.server.redis.client.ClientState;
 import io.quorate.server.redis.client.Prepared;
 import io.quorate.server.redis.discovery.ServerMode;
 import io.quorate.server.redis.execution.GatewayClient;
+import io.quorate.server.redis.execution.Snapshots;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -78,7 +79,9 @@ public final class FlushCommand {
         int selected = client.database();
         return new Prepared.Exclusive(callback -> {
             if (arguments.keyword(0).equals("FLUSHALL") && client.settings().mode() != ServerMode.CLUSTER) {
-                new FlushCommand(client, OptionalInt.empty(), callback).advance();
+                Consumer<Reply> flushed =
+                        _ -> client.settings().server().snapshots().ifPresent(Snapshots::flushed);
+                new FlushCommand(client, OptionalInt.empty(), flushed.andThen(callback)).advance();
             } else if (Databases.mayFlush(selected, client.permissions())) {
                 new FlushCommand(client, OptionalInt.of(selected), callback).advance();
             } else {

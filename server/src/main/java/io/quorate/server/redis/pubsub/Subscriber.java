@@ -1,10 +1,13 @@
 package io.quorate.server.redis.pubsub;
 
+import io.quorate.api.Bytes;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.redis.Reply;
+import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +23,11 @@ public final class Subscriber {
 
         /** While this is set, nothing is written to the socket. */
         void hold(boolean isHeld);
+
+        /** Writes bytes that are no reply, while no reply is due. Thread-safe. */
+        default CompletableFuture<?> writeRaw(Bytes bytes) {
+            return CompletableFuture.failedFuture(new IOException("the connection has no socket"));
+        }
 
         /** Closes the connection at once. */
         void abort();

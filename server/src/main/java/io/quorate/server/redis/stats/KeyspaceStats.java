@@ -1,5 +1,7 @@
 package io.quorate.server.redis.stats;
 
+import java.util.concurrent.atomic.LongAdder;
+
 /** What a worker's leaders have counted. Confined to the event loop. */
 public final class KeyspaceStats {
     private long hits;
@@ -7,6 +9,7 @@ public final class KeyspaceStats {
     private long expiredKeys;
     private long expiredFields;
     private long evictedKeys;
+    private final LongAdder changes = new LongAdder();
 
     public void lookedUp(long found, long missing) {
         hits += found;
@@ -20,6 +23,16 @@ public final class KeyspaceStats {
 
     public void evicted(long keys) {
         evictedKeys += keys;
+    }
+
+    /** Counts the changes that any replica has applied. They are never reset. */
+    public void changed(int keys) {
+        changes.add(keys);
+    }
+
+    /** Thread-safe. */
+    public long changes() {
+        return changes.sum();
     }
 
     public void reset() {

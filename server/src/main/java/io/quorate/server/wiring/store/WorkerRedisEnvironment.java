@@ -164,6 +164,11 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
     }
 
     @Override
+    public void changed(int keys) {
+        stats.changed(keys);
+    }
+
+    @Override
     public void reclaimed(long pages) {
         counters.reclaimedPages.add(pages);
     }

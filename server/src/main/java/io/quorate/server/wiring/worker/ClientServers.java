@@ -23,6 +23,7 @@ import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.redis.execution.RedisSettings;
 import io.quorate.server.redis.execution.ServerOptions;
 import io.quorate.server.redis.execution.SharedState;
+import io.quorate.server.redis.execution.SnapshotLink;
 import io.quorate.server.redis.pubsub.PubSubMetrics;
 import io.quorate.server.redis.stats.Migrations;
 import io.quorate.server.wiring.SecureLinks;
@@ -116,6 +117,21 @@ final class ClientServers {
                 instrumentation.http(),
                 cursor -> redis.flatMap(server -> server.position(cursor)),
                 options.process().servers());
+        options.process()
+                .snapshots()
+                .add(
+                        shared.peers().self(),
+                        new SnapshotLink.Loop(
+                                task -> context.runOnContext(_ -> task.run()),
+                                service,
+                                service::redisConfig,
+                                shared.keyspace()::changes,
+                                this::stopClients));
+    }
+
+    private void stopClients() {
+        redis.ifPresent(WorkerRedis::stopClients);
+        var _ = http.close(Duration.ofSeconds(1));
     }
 
     /**
@@ -200,7 +216,7 @@ final class ClientServers {
                         settings.given(Setting.REDIS_SOCKET).map(Path::of),
                         Integer.parseInt(settings.text(Setting.REDIS_SOCKET_MODE), 8)),
                 Map.of(
-                        "dir", (isNode ? directory.resolveSibling("") : directory).toString(),
+                        "dir", directory.toString(),
                         "logfile", settings.text(Setting.LOG_FILE),
                         "protected-mode", settings.isTrue(Setting.PROTECTED_MODE) ? "yes" : "no"),
                 Map.of(
@@ -208,7 +224,8 @@ final class ClientServers {
                         ServerOptions.MAX_CLIENTS, settings.number(Setting.REDIS_MAX_CLIENTS)),
                 options.process().redisParameters(),
                 parameters,
-                isNode ? Optional.of(() -> options.process().shutdownRequested().complete(true)) : Optional.empty());
+                isNode ? Optional.of(() -> options.process().shutdownRequested().complete(true)) : Optional.empty(),
+                options.process().snapshots());
     }
 
     private static DiscoverySettings discovery(WorkerOptions options, LocalWorkerService service) {

@@ -15,6 +15,7 @@ import io.quorate.server.config.Settings;
 import io.quorate.server.http.worker.LoopServers;
 import io.quorate.server.net.BindAddresses;
 import io.quorate.server.redis.client.ClientState;
+import io.quorate.server.redis.execution.SnapshotLink;
 import io.quorate.server.text.Urls;
 import io.quorate.server.tls.NodeTls;
 import java.nio.file.Path;
@@ -88,7 +89,8 @@ public record WorkerOptions(
             AtomicReference<Consumer<List<String>>> controllersListener,
             NodeLink node,
             ConcurrentMap<String, Integer> redisParameters,
-            CompletableFuture<Boolean> shutdownRequested) {
+            CompletableFuture<Boolean> shutdownRequested,
+            SnapshotLink snapshots) {
         public Shared(Path dataDir, int loops) {
             this(
                     dataDir,
@@ -99,7 +101,8 @@ public record WorkerOptions(
                     new AtomicReference<>(_ -> {}),
                     new NodeLink(),
                     new ConcurrentHashMap<>(),
-                    new CompletableFuture<>());
+                    new CompletableFuture<>(),
+                    new SnapshotLink());
         }
 
         public int loops() {

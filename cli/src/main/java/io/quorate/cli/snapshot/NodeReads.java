@@ -1,0 +1,166 @@
+package io.quorate.cli.snapshot;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.KeyedRecord;
+import io.quorate.api.Partitioning;
+import io.quorate.api.Problem;
+import io.quorate.api.ReadOutcome;
+import io.quorate.api.ReadRequest;
+import io.quorate.api.Record;
+import io.quorate.api.ScanDetail;
+import io.quorate.api.ScanOutcome;
+import io.quorate.api.ScanRequest;
+import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.collection.ClusterCalls;
+import io.quorate.cli.collection.ClusterReads;
+import io.quorate.cli.collection.ElementSpool;
+import io.quorate.cli.collection.WholeKey;
+import io.quorate.client.ListOptions;
+import io.quorate.client.ListedKey;
+import io.quorate.client.PageResult;
+import io.quorate.core.access.Caller;
+import io.quorate.core.message.ClientReply;
+import io.quorate.core.message.ClientRequest;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.RedisOutcome;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.scan.MergedScan;
+import io.quorate.core.wire.CopyCommandsV1;
+import io.quorate.redis.transfer.Elements;
+import io.quorate.redis.transfer.TransferCommands;
+import io.quorate.server.http.message.Cursors;
+import io.quorate.server.redis.execution.SnapshotLink;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+
+/** Reads the cluster through the node's own worker, without a socket or a user. All decoding stays off the event loop. */
+final class NodeReads implements ClusterReads {
+    /** The gateway retries across a failover for this long. */
+    private static final long TIMEOUT_MILLIS = 20_000;
+
+    /** The export would continue a further snapshot where the last has ended, and so mix two states. */
+    private static final int MAX_SNAPSHOTS = 4;
+
+    private final SnapshotLink.Loop loop;
+    private final Partitioning partitioning;
+    private final SaveLimits limits;
+    private final Path spoolDirectory;
+    private int snapshots;
+
+    NodeReads(SnapshotLink.Loop loop, Partitioning partitioning, SaveLimits limits, Path spoolDirectory) {
+        this.loop = loop;
+        this.partitioning = partitioning;
+        this.limits = limits;
+        this.spoolDirectory = spoolDirectory;
+    }
+
+    private CompletableFuture<ClientReply> send(ClientRequest request) {
+        CompletableFuture<ClientReply> reply = new CompletableFuture<>();
+        loop.executor()
+                .execute(() -> loop.service().as(Caller.SNAPSHOT).send(request, TIMEOUT_MILLIS, reply::complete));
+        return reply;
+    }
+
+    @Override
+    public List<Optional<Record>> read(List<Bytes> keys) throws RequestFailedException {
+        List<CompletableFuture<ClientReply>> replies = keys.stream()
+                .map(key -> send(new ClientRequest.Read(ReadRequest.linearizable(key))))
+                .toList();
+        List<Optional<Record>> records = new ArrayList<>();
+        for (CompletableFuture<ClientReply> reply : replies) {
+            records.add(
+                    switch (((ClientReply.Read) limits.await(reply)).outcome()) {
+                        case ReadOutcome.Found found -> Optional.of(found.record());
+                        case ReadOutcome.Missing _ -> Optional.empty();
+                        case ReadOutcome.NotServed(Problem problem, String detail) ->
+                            throw RequestFailedException.notApplied(problem, detail);
+                    });
+        }
+        return records;
+    }
+
+    @Override
+    public PageResult.Page list(ListOptions options) throws RequestFailedException {
+        limits.beforeRead(0);
+        Cursors.Snapshot cursor = Cursors.Snapshot.of(options.from());
+        if (options.from().equals(Optional.of(ClusterCalls.SNAPSHOT)) && ++snapshots > MAX_SNAPSHOTS) {
+            throw RequestFailedException.notApplied(Problem.NOT_READY, "partitions keep changing their leaders");
+        }
+        MergedScan scan = new MergedScan(
+                partitioning, options.prefix(), Cursors.next(cursor.position()), options.pageSize(), ScanDetail.VALUES);
+        while (!scan.isFinished()) {
+            List<ScanRequest> requests = scan.nextRequests();
+            List<CompletableFuture<ClientReply>> replies = requests.stream()
+                    .map(each -> send(
+                            cursor.id().isEmpty()
+                                    ? new ClientRequest.Scan(each)
+                                    : cursor.request(each, partitioning.partitions())))
+                    .toList();
+            for (int index = 0; index < requests.size(); index++) {
+                scan.onReply(requests.get(index).partition(), Cursors.Snapshot.page(limits.await(replies.get(index))));
+            }
+        }
+        if (scan.failure().orElse(null) instanceof ScanOutcome.NotServed(Problem problem, String detail)) {
+            throw RequestFailedException.notApplied(problem, detail);
+        }
+        return new PageResult.Page(
+                scan.records().stream().map(NodeReads::listed).toList(),
+                (cursor.isNew() ? Optional.of("") : scan.next().map(Cursors::ofNext)).map(cursor::at));
+    }
+
+    private static ListedKey listed(KeyedRecord each) {
+        Record record = each.record();
+        return new ListedKey(
+                each.key(),
+                Optional.of(record.value()),
+                record.revision(),
+                record.expiresMillis() == Record.NEVER
+                        ? OptionalLong.empty()
+                        : OptionalLong.of(record.expiresMillis()));
+    }
+
+    @Override
+    public Optional<WholeKey> collection(Bytes key, Optional<String> snapshot) throws RequestFailedException {
+        String id = Cursors.Snapshot.of(snapshot).id();
+        ElementSpool elements = new ElementSpool(spoolDirectory);
+        try {
+            for (long cursor = 0; ; ) {
+                limits.beforeRead(elements.bytes());
+                Reply reply = run(key, CopyCommandsV1.at(id, TransferCommands.read(key, cursor, Elements.MAX_LIMIT)));
+                if (reply instanceof Reply.Null) {
+                    elements.close();
+                    return Optional.empty();
+                }
+                TransferCommands.Page page = TransferCommands.page(reply);
+                page.elements().forEach(elements::add);
+                cursor = page.next();
+                if (cursor == 0) {
+                    limits.beforeRead(elements.bytes());
+                    return Optional.of(
+                            WholeKey.of(key, Bytes.EMPTY, page.expiresMillis()).with(elements));
+                }
+            }
+        } catch (RequestFailedException | RuntimeException failure) {
+            elements.close();
+            throw failure;
+        }
+    }
+
+    private Reply run(Bytes key, Arguments command) throws RequestFailedException {
+        RedisBatch batch = RedisBatch.of(partitioning.of(key), partitioning.partitions(), false, List.of(command));
+        return switch (((ClientReply.Executed) limits.await(send(new ClientRequest.Redis(batch)))).outcome()) {
+            case RedisOutcome.Done done
+            when done.replies().getFirst() instanceof Reply.ErrorReply(String text) ->
+                throw RequestFailedException.notApplied(Problem.INTERNAL, text);
+            case RedisOutcome.Done done -> done.replies().getFirst();
+            case RedisOutcome.NotServed(Problem problem, String detail) ->
+                throw RequestFailedException.notApplied(problem, detail);
+            default -> throw RequestFailedException.notApplied(Problem.DEADLINE, "the leader did not respond in time");
+        };
+    }
+}
