@@ -2,6 +2,7 @@ package io.quorate.server.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.api.Problem;
 import io.quorate.api.ScanOutcome;
 import io.quorate.core.access.Caller;
@@ -13,10 +14,9 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Caching and rate limiting of the key count. */
+/** The sharing and rate limiting of the key count. */
 class KeyCountTest {
     private static final Optional<List<Count>> ONE = Optional.of(List.of(new Count(0, 1, 0)));
     private static final Optional<List<Count>> TWO = Optional.of(List.of(new Count(0, 2, 0)));
@@ -58,41 +58,47 @@ class KeyCountTest {
     }
 
     @Test
-    void aSlowCountRunsATenthOfTheTimeAndIsCachedMeanwhile() {
+    void aRequestGetsOnlyACountThatBeganAfterIt() {
         keyspace.heldScans = Optional.of(scans);
         keyspace.store("a", "1");
         ask();
+        answerAfter(KeyCount.WAIT_NANOS / 2);
         ask();
-        assertThat(results).isEmpty();
-        answerAfter(2 * KeyCount.SLOW_THRESHOLD_NANOS);
-        assertThat(results).containsExactly(ONE, ONE);
+        int requests = scans.size();
         keyspace.store("b", "1");
-        nanos += 19 * KeyCount.SLOW_THRESHOLD_NANOS;
         ask();
-        assertThat(scans).isEmpty();
-        nanos += KeyCount.SLOW_THRESHOLD_NANOS;
         ask();
-        assertThat(scans).isNotEmpty();
-        assertThat(results).containsExactly(ONE, ONE, ONE, ONE);
-        count.count(cluster, Consumer::accept, results::add);
-        assertThat(results).hasSize(4);
-        answerAfter(2 * KeyCount.SLOW_THRESHOLD_NANOS);
-        assertThat(results).hasSize(5).endsWith(TWO);
-        ask();
-        assertThat(results.getLast()).isEqualTo(TWO);
+        assertThat(scans).hasSize(requests);
+        answerAfter(1);
+        assertThat(results).hasSize(4).startsWith(ONE).endsWith(TWO, TWO);
     }
 
     @Test
-    void aFailedCountReturnsThePreviousOne() {
+    void aCountThatNobodyWaitsForRunsATenthOfTheTime() {
+        keyspace.level = FeatureLevel.V0_4;
+        keyspace.heldScans = Optional.of(scans);
+        ask();
+        answerAfter(2 * KeyCount.WAIT_NANOS);
+        nanos += 19 * KeyCount.WAIT_NANOS;
+        ask();
+        assertThat(scans).isEmpty();
+        assertThat(results.getLast()).isEmpty();
+        nanos += KeyCount.WAIT_NANOS;
+        ask();
+        assertThat(scans).isNotEmpty();
+    }
+
+    @Test
+    void aFailedCountReturnsNothing() {
         keyspace.store("a", "1");
         ask();
         keyspace.nextScans.add(new ScanOutcome.NotServed(Problem.NOT_READY, "two are away"));
         ask();
-        assertThat(results).containsExactly(ONE, ONE);
+        assertThat(results).containsExactly(ONE, Optional.empty());
     }
 
     @Test
-    void theFirstClientWaitsAtMostTheRequestTimeout() {
+    void aClientWaitsForALimitedTime() {
         keyspace.heldScans = Optional.of(scans);
         ask();
         timers.removeFirst().run();

@@ -189,12 +189,13 @@ class TransactionsTest {
 
     @Test
     void waitCountsTheAcknowledgementsOfWrites() {
-        assertThat(connection.call("WAIT 1 0")).isEqualTo(":2");
         connection.call("SET a v");
         assertThat(connection.call("WAIT 1 0")).isEqualTo(":1");
         assertThat(cluster.writes).isEmpty();
+        connection.call("SET a v");
         assertThat(connection.call("WAIT 2 1000")).isEqualTo(":2");
         assertThat(cluster.writes).hasSize(1);
+        connection.call("SET a v");
         assertThat(connection.call("WAIT 9 1000")).isEqualTo(":2");
         assertThat(connection.call("WAIT 1 -1")).isEqualTo("-ERR timeout is negative");
     }

@@ -2,6 +2,9 @@ package io.quorate.server.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
+import io.quorate.api.Revision;
+import io.quorate.api.Outcome;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,10 +24,22 @@ class WaitCommandsTest {
     }
 
     @Test
+    void withoutANewWriteOnlyTheFollowersThatAnswerNowAreCounted() {
+        connection.call("SELECT 1");
+        assertThat(connection.call("WAIT 0 0")).isEqualTo(":1");
+        assertThat(cluster.partition(probedKey())).isEqualTo(cluster.partition("{redis:1}"));
+        assertThat(connection.call("WAITAOF 1 1 0")).isEqualTo("*2 :1 :1");
+
+        connection.call("SET a v");
+        assertThat(connection.call("WAITAOF 1 2 0")).isEqualTo("*2 :1 :2");
+        cluster.nextWrites.add(new Outcome.Applied(new Revision(3, 9), false, 1, 3, 1, Optional.empty()));
+        assertThat(connection.call("WAIT 0 0")).isEqualTo(":0");
+    }
+
+    @Test
     void aScriptWithoutDeclaredKeysIsWaitedFor() {
         connection.call("SELECT 1");
         connection.call("EVAL \"return redis.call('SET', 'a', 'v')\" 0");
-        assertThat(connection.call("WAIT 1 0")).isEqualTo(":1");
         assertThat(connection.call("WAITAOF 0 9223372036854775807 0")).isEqualTo("*2 :1 :2");
         assertThat(cluster.partition(probedKey())).isEqualTo(cluster.partition("{redis:1}"));
     }

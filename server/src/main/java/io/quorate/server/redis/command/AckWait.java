@@ -1,5 +1,6 @@
 package io.quorate.server.redis.command;
 
+import io.quorate.core.redis.Databases;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Limits;
@@ -21,7 +22,8 @@ import java.util.stream.IntStream;
 /**
  * WAIT and WAITAOF: finds the number of followers that have persisted this connection's writes, as the minimum over its
  * partitions. Where too few have acknowledged, it writes a no-op entry and waits for that, because a replica that has
- * an entry has all earlier ones.
+ * an entry has all earlier ones. Without a write since the last such command, only these entries count, so that a follower
+ * that has failed meanwhile does not.
  */
 final class AckWait {
     private static final int MAX_IN_FLIGHT = 16;
@@ -39,7 +41,11 @@ final class AckWait {
     private final LongConsumer callback;
     private final Deque<WriteTracker.LastWrite> remaining = new ArrayDeque<>();
     private final Map<Integer, Optional<Bytes>> probeKeys = new HashMap<>();
+    private WriteTracker writes;
     private int inFlight;
+
+    /** Whether the requested number has been asked for. */
+    private boolean isRepeated;
 
     /**
      * @param wanted the number of replicas, excluding the leader
@@ -48,7 +54,7 @@ final class AckWait {
     AckWait(ClientState client, long wanted, long timeoutMillis, LongConsumer callback) {
         this.client = client;
         this.gateway = client.gateway();
-
+        this.writes = gateway.writes();
         this.wanted = Math.min(wanted, Integer.MAX_VALUE);
         this.hasTimeout = timeoutMillis > 0;
         this.deadlineNanos =
@@ -57,7 +63,29 @@ final class AckWait {
     }
 
     void start() {
-        gateway.writes().all().stream().filter(this::needsMoreAcks).forEach(remaining::addLast);
+        if (writes.takeHasWritten()) {
+            repeat();
+            return;
+        }
+        IntStream partitions = writes.all().isEmpty()
+                ? partitionsOfDatabase()
+                : writes.all().stream().mapToInt(WriteTracker.LastWrite::partition);
+        writes = new WriteTracker();
+        partitions.filter(each -> probeKey(each).isPresent()).forEach(each -> writes.applied(each, 1, gateway.map()));
+        writes.all().stream().filter(write -> write.replicas() > 1).forEach(remaining::addLast);
+        advance();
+    }
+
+    private IntStream partitionsOfDatabase() {
+        Partitioning partitioning = gateway.partitioning().orElseThrow();
+        return client.database() == 0
+                ? IntStream.range(0, partitioning.partitions())
+                : IntStream.of(partitioning.of(Databases.prefix(client.database())));
+    }
+
+    private void repeat() {
+        isRepeated = true;
+        writes.all().stream().filter(this::needsMoreAcks).forEach(remaining::addLast);
         if (remaining.isEmpty() || remainingMillis() <= 0) {
             callback.accept(minAcks());
         } else {
@@ -68,14 +96,11 @@ final class AckWait {
     /** The requested number is capped at the number of replicas. Without a key to probe, no more can be learned. */
     private boolean needsMoreAcks(WriteTracker.LastWrite write) {
         return write.acks() < Math.min(wanted + 1, write.replicas())
-                && probeKey(write).isPresent();
+                && probeKey(write.partition()).isPresent();
     }
 
     private long minAcks() {
-        return gateway.writes().all().stream()
-                .mapToLong(write -> write.acks() - 1L)
-                .min()
-                .orElseGet(() -> Math.max(0, gateway.map().replicas() - 1L));
+        return writes.all().stream().mapToLong(write -> write.acks() - 1L).min().orElse(0);
     }
 
     private long remainingMillis() {
@@ -91,11 +116,13 @@ final class AckWait {
         }
         if (inFlight == 0) {
             remaining.clear();
-            if (remainingMillis() > 0
+            if (!isRepeated) {
+                repeat();
+            } else if (remainingMillis() > 0
                     && gateway.disconnect().isOpen()
                     && (hasTimeout || !gateway.disconnect().isInputClosed())
-                    && gateway.writes().all().stream().anyMatch(this::needsMoreAcks)) {
-                gateway.after(Math.min(PAUSE_MILLIS, remainingMillis()), this::start);
+                    && writes.all().stream().anyMatch(this::needsMoreAcks)) {
+                gateway.after(Math.min(PAUSE_MILLIS, remainingMillis()), this::repeat);
             } else {
                 callback.accept(minAcks());
             }
@@ -103,14 +130,17 @@ final class AckWait {
     }
 
     private void probe(WriteTracker.LastWrite write) {
-        int acks = wanted + 1 >= write.replicas() ? WriteRequest.ALL : Math.max((int) wanted + 1, write.quorum());
-        Bytes key = probeKey(write).orElseThrow();
+        // The quorum comes first, because a request for more may have no outcome before the timeout.
+        int acks = write.acks() < write.quorum()
+                ? write.quorum()
+                : wanted + 1 >= write.replicas() ? WriteRequest.ALL : (int) wanted + 1;
+        Bytes key = probeKey(write.partition()).orElseThrow();
         WriteRequest request = WriteRequest.of(new Command.Get(key)).withAcks(acks);
         long timeoutMillis = Math.min(remainingMillis(), gateway.settings().requestTimeoutMillis());
         gateway.write(request, timeoutMillis, outcome -> {
             inFlight--;
             if (outcome instanceof Outcome.Applied applied) {
-                gateway.writes().applied(write.partition(), applied);
+                writes.applied(write.partition(), applied);
             } else if (!client.permissions().canRead(key)) {
                 probeKeys.remove(write.partition());
             }
@@ -118,10 +148,10 @@ final class AckWait {
         });
     }
 
-    private Optional<Bytes> probeKey(WriteTracker.LastWrite write) {
+    private Optional<Bytes> probeKey(int partition) {
         return probeKeys.computeIfAbsent(
-                write.partition(),
-                partition -> client.permissions().readablePrefixes().stream()
+                partition,
+                _ -> client.permissions().readablePrefixes().stream()
                         .flatMap(prefix -> keyIn(partition, prefix).stream())
                         .findFirst());
     }

@@ -19,6 +19,14 @@ public final class WriteTracker {
 
     private final Map<Integer, LastWrite> byPartition = new HashMap<>();
     private Optional<Publication.Predecessor> lastPublished = Optional.empty();
+    private boolean hasWritten;
+
+    /** Returns whether a write has been tracked since the last call. */
+    public boolean takeHasWritten() {
+        boolean result = hasWritten;
+        hasWritten = false;
+        return result;
+    }
 
     public void applied(int partition, Outcome.Applied write) {
         byPartition.put(partition, new LastWrite(partition, write.acks(), write.replicas(), write.quorum()));
@@ -40,6 +48,7 @@ public final class WriteTracker {
     }
 
     public void applied(int partition, int acks, ClusterMap map) {
+        hasWritten = true;
         LastWrite last = byPartition.get(partition);
         if (last == null
                 || last.acks() != acks

@@ -1,5 +1,8 @@
 package io.quorate.server.redis.scan;
 
+import org.jspecify.annotations.Nullable;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.api.ScanDetail;
@@ -26,11 +29,13 @@ import java.util.stream.IntStream;
 /**
  * The key counts of DBSIZE and INFO. They are those that the leaders maintain (ADR 70), or else the result of a scan.
  *
- * <p>An instance caches the counts of all databases. Some clients request them on every connection and then ignore them, so
- * a slow count runs at most a tenth of the time, and only the first client waits for it. Confined to the event loop.
+ * <p>Some clients request the counts of all databases on every connection and then ignore them. So an instance runs one
+ * count at a time for all who wait, and one that takes longer than they wait at most a tenth of the time. Confined to the event loop.
  */
 public final class KeyCount {
-    public static final long SLOW_THRESHOLD_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    /** How long an INFO that has not asked for the counts by name waits for them. */
+    public static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private static final int IDLE_FACTOR = 10;
 
     /** INFO is a health check, and must not wait long for a partition without a leader. */
@@ -49,12 +54,33 @@ public final class KeyCount {
     }
 
     private final LongSupplier nanos;
-    private final List<Consumer<Optional<List<Count>>>> waiting = new ArrayList<>();
-    private Optional<List<Count>> known = Optional.empty();
+
+    /** Those who wait for the next count. */
+    private final Set<Waiter> waiting = new LinkedHashSet<>();
+
     private final long[] knownBytes = new long[Databases.COUNT];
     private boolean isCounting;
     private long tookNanos;
     private long endedNanos;
+
+    /** An INFO that has no reply yet, unless its callback is null. */
+    private static final class Waiter {
+        final GatewayClient gateway;
+        @Nullable Consumer<Optional<List<Count>>> callback;
+
+        Waiter(GatewayClient gateway, Consumer<Optional<List<Count>>> callback) {
+            this.gateway = gateway;
+            this.callback = callback;
+        }
+
+        void answer(Optional<List<Count>> counts) {
+            var once = callback;
+            callback = null;
+            if (once != null) {
+                once.accept(counts);
+            }
+        }
+    }
 
     public KeyCount(LongSupplier nanos) {
         this.nanos = nanos;
@@ -130,19 +156,13 @@ public final class KeyCount {
         return Optional.of(List.copyOf(sums.values()));
     }
 
-    /** Counts the keys without a time limit. On failure, returns the previous count, if any. */
+    /** Counts all databases without a time limit; returns empty on failure. */
     public void count(GatewayClient gateway, Turn turn, Consumer<Optional<List<Count>>> callback) {
-        long startNanos = nanos.getAsLong();
-        countEach(gateway, List.of(0), turn, counts -> {
-            endedNanos = nanos.getAsLong();
-            tookNanos = endedNanos - startNanos;
-            known = counts.or(() -> known);
-            callback.accept(known);
-        });
+        countEach(gateway, List.of(0), turn, callback);
     }
 
     /**
-     * Counts databases for INFO, bypassing the cache; returns empty on failure. Database 0 is followed by all databases
+     * Counts databases for INFO without a time limit; returns empty on failure. Database 0 is followed by all databases
      * that have a marker.
      */
     public static void countEach(
@@ -208,29 +228,42 @@ public final class KeyCount {
                 }));
     }
 
-    /** Returns a possibly stale count; empty if none is available within the request timeout. */
+    /** Returns a count of all databases that began after this call; empty if there is none within {@link #WAIT_NANOS}. */
     public void recent(GatewayClient gateway, Consumer<Optional<List<Count>>> callback) {
-        boolean isSlow = tookNanos > SLOW_THRESHOLD_NANOS;
-        if (!isCounting && (!isSlow || nanos.getAsLong() - endedNanos >= IDLE_FACTOR * tookNanos)) {
-            isCounting = true;
-            count(gateway, Consumer::accept, this::counted);
-        }
-        if (!isCounting || (isSlow && known.isPresent())) {
-            callback.accept(known);
+        if (tookNanos > WAIT_NANOS && nanos.getAsLong() - endedNanos < IDLE_FACTOR * tookNanos) {
+            callback.accept(Optional.empty());
             return;
         }
-        waiting.add(callback);
-        gateway.after(gateway.settings().requestTimeoutMillis(), () -> {
-            if (waiting.remove(callback)) {
-                callback.accept(known);
-            }
-        });
+        Waiter waiter = new Waiter(gateway, callback);
+        waiting.add(waiter);
+        countNext();
+        if (waiter.callback != null) {
+            gateway.after(TimeUnit.NANOSECONDS.toMillis(WAIT_NANOS), () -> {
+                waiting.remove(waiter);
+                waiter.answer(Optional.empty());
+            });
+        }
     }
 
-    private void counted(Optional<List<Count>> now) {
-        isCounting = false;
-        List<Consumer<Optional<List<Count>>>> waiters = List.copyOf(waiting);
+    private void countNext() {
+        if (isCounting || waiting.isEmpty()) {
+            return;
+        }
+        isCounting = true;
+        List<Waiter> served = List.copyOf(waiting);
         waiting.clear();
-        waiters.forEach(each -> each.accept(now));
+        long startNanos = nanos.getAsLong();
+        Consumer<Optional<List<Count>>> finish = counts -> {
+            isCounting = false;
+            served.forEach(each -> each.answer(counts));
+            countNext();
+        };
+        // Only a scan is costly. Maintained counts are slow while a leader is missing.
+        Turn timed = (scan, done) -> scan.accept(counts -> {
+            endedNanos = nanos.getAsLong();
+            tookNanos = counts.isPresent() ? endedNanos - startNanos : 0;
+            done.accept(counts);
+        });
+        countEach(served.getLast().gateway, List.of(0), timed, finish);
     }
 }
