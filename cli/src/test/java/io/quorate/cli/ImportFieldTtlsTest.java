@@ -26,7 +26,7 @@ class ImportFieldTtlsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "*1 :5000, --dry-run --as-json, 0, no longer expire. Affected keys: h.",
+        "*1 :5000, --dry-run --as-json, 2, no longer expire. Affected keys: h.",
         "*1 :5000, --dry-run --strict, 0, --db 0:1",
         "*1 :5000, --dry-run --strict --as-json, 2, no longer expire",
         "-NOPERM, --dry-run --strict, 2, denied HPEXPIRETIME",

@@ -92,9 +92,9 @@ class BackupIT {
 
         assertThat(done("backup", "start", TARGET, at(old))).contains("restorable up to");
         done("backup", "status", "--check", at(old));
-        assertThat(done("restore", TARGET, "--prefix=absent/", at(old), keyFlag, s3Flag))
+        assertThat(refused("restore", TARGET, "--prefix=absent/", at(old), keyFlag, s3Flag))
                 .contains("Nothing was restored", "--at");
-        assertThat(done("restore", TARGET, "--prefix=doc/", at(old), keyFlag, s3Flag))
+        assertThat(refused("restore", TARGET, "--prefix=doc/", at(old), keyFlag, s3Flag))
                 .contains("Nothing was restored", "--overwrite");
         assertThat(refused("backup", "list", TARGET, s3Flag)).contains("encrypted");
         assertThat(refused("backup", "prune", TARGET, "--keep=7", keyFlag, s3Flag))

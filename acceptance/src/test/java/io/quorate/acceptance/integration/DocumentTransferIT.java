@@ -56,7 +56,11 @@ class DocumentTransferIT {
     }
 
     private String run(ClusterUnderTest cluster, String command) {
-        return new CommandRun(command + " --controller " + cluster.address("c1")).awaitExit(0);
+        return run(cluster, command, 0);
+    }
+
+    private String run(ClusterUnderTest cluster, String command, int exitCode) {
+        return new CommandRun(command + " --controller " + cluster.address("c1")).awaitExit(exitCode);
     }
 
     private void copyPartsOfTheIndexes(ClusterUnderTest source, ClusterUnderTest target, Path directory)
@@ -71,8 +75,11 @@ class DocumentTransferIT {
 
         run(target, "import --db 1:5 " + directory.resolve("dump.rdb"));
         assertThat(call(target, "SELECT 5; FT.SEARCH current @tag:{x}")).contains("book:1");
-        assertThat(run(target, "import --db 1:0 " + directory.resolve("dump.rdb")))
-                .contains("'users' is not copied");
+        assertThat(run(target, "import --db 1:0 " + directory.resolve("dump.rdb"), 2))
+                .contains("'users' is not copied", "The import is incomplete");
+        run(target, "import --db 9:9 " + directory.resolve("dump.rdb"), 4);
+        run(target, restore, 5);
+        run(target, restore + "none", 4);
 
         call(target, "FLUSHALL");
         run(source, "export --prefix {redis:1}book:none --folder " + directory.resolve("books"));

@@ -46,6 +46,7 @@ public final class IndexCopier {
     private final Map<Integer, IndexCatalog> followed = new HashMap<>();
 
     private boolean hasWarned;
+    private boolean hasFailed;
 
     public IndexCopier(Consumer<String> notes) {
         this.notes = notes;
@@ -99,12 +100,18 @@ public final class IndexCopier {
                     worker.select(database);
                     apply(worker, catalog.commands(), replaces);
                 } catch (IOException | CommandFailedException unusable) {
+                    hasFailed = true;
                     warn(subject + " may not be copied, because no worker's Redis port can be used: "
                             + Sentence.terminated(text(unusable.getMessage())));
                 }
             }
         });
         return !hasWarned;
+    }
+
+    /** Whether something is missing for another reason than an option of the caller. */
+    public boolean hasFailed() {
+        return hasFailed;
     }
 
     /** Whether the next {@link #follow} has anything to do. */
@@ -168,7 +175,7 @@ public final class IndexCopier {
         } else if (present == null) {
             run(server, create);
         } else if (!isEquivalent(create, present) && !replaces) {
-            refused(create, "the target has another index of this name");
+            warn(warning(create, "the target has another index of this name"));
         } else if (!isEquivalent(create, present) && run(server, command("FT.DROPINDEX", create.at(1)))) {
             notes.accept(Printable.of("Replacing the search index '" + Errors.abbreviate(create.at(1))
                     + "', which has another definition in the target."));
@@ -204,6 +211,7 @@ public final class IndexCopier {
     public void refused(Arguments command, String error) {
         String harmless = HARMLESS.get(command.keyword(0));
         if (harmless == null || !error.contains(harmless)) {
+            hasFailed = true;
             warn(warning(command, error));
         }
     }

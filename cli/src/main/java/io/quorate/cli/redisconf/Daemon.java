@@ -3,6 +3,7 @@ package io.quorate.cli.redisconf;
 import io.quorate.api.Bytes;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.FileFailure;
+import io.quorate.core.port.Gate;
 import io.quorate.server.wiring.StartupException;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -30,7 +31,7 @@ public final class Daemon {
     }
 
     /**
-     * Returns 0 once the new process is ready or has said what it waits for, or its exit code if it ends before that.
+     * Returns 0 once the new process serves its data, and otherwise the exit code of a failure.
      *
      * @param input what this process has read from standard input
      */
@@ -46,18 +47,28 @@ public final class Daemon {
                     standardInput.write('\n');
                 }
             }
-            BufferedReader lines = process.inputReader(StandardCharsets.UTF_8);
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                output.accept(line);
-                if (line.equals("ready") || line.startsWith("Not ready after ")) {
-                    return ExitCode.OK;
-                }
-            }
-            return process.waitFor();
+            return awaitReady(process, output);
         } catch (IOException e) {
             throw new StartupException(
                     "Cannot start in the background: " + FileFailure.reason(e) + ". Add --daemonize no.", e);
         }
+    }
+
+    /** A load ends by itself. Other nodes may be started only after this command has returned, so it does not wait for them. */
+    static int awaitReady(Process process, Consumer<String> output) throws IOException, InterruptedException {
+        BufferedReader lines = process.inputReader(StandardCharsets.UTF_8);
+        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+            output.accept(line);
+            if (line.equals("ready")) {
+                return ExitCode.OK;
+            }
+            if (line.startsWith("Not ready after ") && !line.contains(Gate.CHECK)) {
+                output.accept("The node does not serve yet. It keeps waiting in the background, as process "
+                        + process.pid() + ".");
+                return ExitCode.UNREACHABLE;
+            }
+        }
+        return Math.max(process.waitFor(), ExitCode.FAILED);
     }
 
     private static List<String> command(List<String> arguments) {

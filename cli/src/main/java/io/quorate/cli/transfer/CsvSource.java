@@ -184,6 +184,12 @@ final class CsvSource implements RecordSource {
         }
     }
 
+    /** What is skipped with a warning is no record. */
+    @Override
+    public boolean isIncomplete() {
+        return false;
+    }
+
     @Override
     public List<String> warnings() {
         return List.copyOf(warnings);

@@ -73,6 +73,7 @@ public final class Importer {
     private final SortedMap<Integer, IndexCatalog> indexes = new TreeMap<>();
     private int warnings;
     private boolean hasWarned;
+    private boolean isIncomplete;
 
     /** Present for an RDB file. */
     private Optional<PayloadPipeline> pipeline = Optional.empty();
@@ -131,6 +132,7 @@ public final class Importer {
                     .flatMap(List::stream)
                     .toList();
             hasWarned |= !losses.isEmpty();
+            isIncomplete |= source.isIncomplete() || !evictions.warnings().isEmpty();
             losses.forEach(notes);
             source.advice().forEach(notes);
             return result;
@@ -147,7 +149,7 @@ public final class Importer {
             return entry;
         }
         indexes.putAll(StoredIndexes.of(List.of(new KeyedRecord(whole.key(), whole.record())), Bytes.EMPTY, warning -> {
-            hasWarned = true;
+            isIncomplete = true;
             warn(warning);
         }));
         return new RecordSource.Entry(entry.location(), new ParseResult.Blank());
@@ -196,6 +198,11 @@ public final class Importer {
     /** Whether the import has warned of data that it could not keep as it was. */
     public boolean hasWarned() {
         return hasWarned;
+    }
+
+    /** Whether the import has warned of data that is left out, changed or evicted. */
+    public boolean isIncomplete() {
+        return isIncomplete;
     }
 
     /** Returns the input's libraries of functions, which the caller stores. */

@@ -21,6 +21,11 @@ public interface RecordSource extends AutoCloseable {
         return List.of();
     }
 
+    /** Whether a warning is about data that is certainly lost or changed. */
+    default boolean isIncomplete() {
+        return !warnings().isEmpty();
+    }
+
     /** Returns remarks that report no loss, such as a better option. */
     default List<String> advice() {
         return List.of();

@@ -49,6 +49,8 @@ final class RedisScan implements RedisSource.Records {
     /** Whether the indexes of the selected database are still to be read. */
     private boolean hasIndexes;
 
+    private boolean isIncomplete;
+
     /** Empty after the last page of a database. */
     private String cursor = "";
 
@@ -92,6 +94,7 @@ final class RedisScan implements RedisSource.Records {
             warnings.add("Warning: this replica is not connected to its primary, so its keys may be out of date.");
         }
         if (!info.getOrDefault("number_of_libraries", "0").equals("0")) {
+            isIncomplete = true;
             warnings.add(
                     "Warning: the server has function libraries, which are not imported. Import its RDB file instead.");
         }
@@ -128,6 +131,7 @@ final class RedisScan implements RedisSource.Records {
                     return Optional.of(new RdbRecord.Unsupported(
                             database, Bytes.EMPTY, "the server rejected SELECT: " + denied.getMessage()));
                 }
+                isIncomplete = true;
                 warnings.add("Warning: database " + database + " was not imported, because the server denied SELECT.");
                 return Optional.empty();
             }
@@ -187,6 +191,11 @@ final class RedisScan implements RedisSource.Records {
             reason = "the server is a Redis Cluster replica, or its slots are migrating; import from each primary";
         }
         return new IOException(reason, failure);
+    }
+
+    @Override
+    public boolean isIncomplete() {
+        return isIncomplete || collections.warnings().findAny().isPresent();
     }
 
     @Override

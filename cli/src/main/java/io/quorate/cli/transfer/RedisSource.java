@@ -37,6 +37,11 @@ final class RedisSource implements RecordSource {
         Optional<RdbRecord> next() throws IOException;
 
         List<String> warnings();
+
+        /** See {@link RecordSource#isIncomplete}. */
+        default boolean isIncomplete() {
+            return !warnings().isEmpty();
+        }
     }
 
     record File(InputStream in, RdbReader reader, List<String> warnings) implements Records {
@@ -155,6 +160,13 @@ final class RedisSource implements RecordSource {
                         merged)
                 .flatMap(each -> each)
                 .toList();
+    }
+
+    @Override
+    public boolean isIncomplete() {
+        return records.isIncomplete()
+                || !indexWarnings.isEmpty()
+                || mapping.warnings(List.copyOf(used)).findAny().isPresent();
     }
 
     @Override

@@ -2,10 +2,10 @@ package io.quorate.server.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.api.Problem;
 import io.quorate.api.ScanOutcome;
 import io.quorate.core.access.Caller;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.server.redis.execution.GatewayClient;
 import io.quorate.server.redis.scan.KeyCount;
 import io.quorate.server.redis.scan.KeyCount.Count;

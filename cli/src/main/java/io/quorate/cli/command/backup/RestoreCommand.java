@@ -1,6 +1,7 @@
 package io.quorate.cli.command.backup;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Problem;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.Sentence;
@@ -18,6 +19,8 @@ import io.quorate.cli.transfer.ImportCounts;
 import io.quorate.cli.transfer.ImportInput;
 import io.quorate.cli.transfer.ImportOptions;
 import io.quorate.cli.transfer.Importer;
+import io.quorate.client.ListOptions;
+import io.quorate.client.PageResult;
 import io.quorate.client.QuorateClient;
 import io.quorate.server.backup.Catalog;
 import io.quorate.server.backup.Replay;
@@ -106,6 +109,7 @@ public final class RestoreCommand extends RemoteCommand {
         catalog.lost().stream()
                 .findFirst()
                 .ifPresent(lost -> out.note("Some restore points may be lost: " + lost + "."));
+        Optional<CommandFailedException> shortfall;
         if (prefix == null) {
             operations.restore(BackupSecretOptions.absolute(target), point.location());
             out.print("restored to " + point.time(), BackupTargetCommands.json(point));
@@ -113,36 +117,54 @@ public final class RestoreCommand extends RemoteCommand {
                     .filter(latest ->
                             point.point().redis().isEmpty() && !latest.limits().isEmpty())
                     .ifPresent(latest -> new LimitCheck(admin, out::note).noteOmitted(latest));
+            shortfall = isEmpty(cluster, out)
+                    ? Optional.of(foundNothing("the backup had no keys", point))
+                    : Optional.empty();
         } else {
             new LimitCheck(admin, out::note)
                     .checkRoom(catalog, point.point(), Bytes.utf8(prefix), Bytes.utf8(keyPrefix));
-            write(catalog, point, Bytes.utf8(prefix), cluster, out);
+            shortfall = write(catalog, point, Bytes.utf8(prefix), cluster, out);
         }
         if (users) {
             operations.restoreUsers(BackupSecretOptions.absolute(target));
             out.note("Missing users and roles are restored. Existing ones and the security setting are unchanged.");
         }
+        if (shortfall.isPresent()) {
+            throw shortfall.get();
+        }
     }
 
-    private void write(
+    /** A user who may restore need not be allowed to list keys. */
+    private static boolean isEmpty(ControllerOption cluster, Output out)
+            throws RequestFailedException, CommandFailedException {
+        try (QuorateClient client = BulkClient.open(cluster, out::note)) {
+            return client.page(ListOptions.of("").pageSize(1)) instanceof PageResult.Page page
+                    && page.items().isEmpty()
+                    && page.cursor().isEmpty();
+        }
+    }
+
+    /** Returns the failure if everything that could be restored is, but that is nothing, or incomplete. */
+    private Optional<CommandFailedException> write(
             Catalog catalog, RestorePoints.Restorable point, Bytes keys, ControllerOption cluster, Output out)
             throws RequestFailedException, CommandFailedException {
         ProgressMeter meter = new ProgressMeter(out, " It is safe to run the restore again.");
         ImportOptions options = new ImportOptions(keyPrefix, !overwrite, false, false, false);
+        IndexCopier indexes = new IndexCopier(out::note);
+        Importer run;
         Importer.Result result;
         try (QuorateClient client = BulkClient.open(cluster, out::note)) {
-            Importer run = new Importer(
+            run = new Importer(
                     options, client, BulkClient.clusterInfo(cluster), System::currentTimeMillis, out::note, meter);
             result = catalog.retryingWithoutLostFiles(() -> {
                 try (Replay replay = Replay.ofAll(catalog, point.point(), keys)) {
                     Importer.Result written = run.run(() -> new ImportInput.Backup(replay, replay.records()));
                     if (written.stopped().isEmpty()) {
-                        new IndexCopier(out::note)
-                                .add(
-                                        StoredIndexes.of(replay.indexes(), keys, out::note),
-                                        Optional.of(() -> BulkClient.redis(cluster)),
-                                        !keyPrefix.isEmpty(),
-                                        overwrite);
+                        indexes.add(
+                                StoredIndexes.of(replay.indexes(), keys, out::note),
+                                Optional.of(() -> BulkClient.redis(cluster)),
+                                !keyPrefix.isEmpty(),
+                                overwrite);
                     }
                     return written;
                 } catch (IOException | CommandFailedException e) {
@@ -155,9 +177,7 @@ public final class RestoreCommand extends RemoteCommand {
         Map<String, Object> json = result.counts().json();
         json.putAll(BackupTargetCommands.json(point));
         out.print("as of " + point.time() + ": " + result.counts(), json);
-        if (result.exitCode() == ExitCode.OK) {
-            hint(result.counts(), point).or(result.counts()::revisionNote).ifPresent(out::note);
-        } else {
+        if (result.exitCode() != ExitCode.OK) {
             throw new CommandFailedException(
                     result.exitCode(),
                     result.stopped()
@@ -165,19 +185,35 @@ public final class RestoreCommand extends RemoteCommand {
                                     + " It is safe to run it again.")
                             .orElse("The cluster rejected the keys listed above."));
         }
+        result.counts().revisionNote().ifPresent(out::note);
+        return indexes.hasFailed() || run.isIncomplete()
+                ? Optional.of(CommandFailedException.usage(
+                        "The restore is incomplete; the warnings above name what is missing."))
+                : ifNothingWritten(result.counts(), point);
     }
 
-    /** Explains why nothing was restored, in the cases where the counts alone would suggest success. */
-    private Optional<String> hint(ImportCounts counts, RestorePoints.Restorable point) {
-        if (counts.total() == 0) {
-            return Optional.of("Nothing was restored: no key had the prefix '" + prefix + "' at " + point.time()
-                    + ". If the keys were deleted before then, choose an earlier time with --at; 'quorate history"
-                    + " KEY' shows when a key was deleted.");
+    private Optional<CommandFailedException> ifNothingWritten(ImportCounts counts, RestorePoints.Restorable point) {
+        if (counts.written() + counts.writtenOrExisting() > 0) {
+            return Optional.empty();
         }
-        if (counts.written() + counts.writtenOrExisting() == 0 && counts.existing() > 0) {
-            return Optional.of("Nothing was restored: the keys exist in the cluster. To replace their values, add"
-                    + " --overwrite" + (at == null ? " and choose a time before the change with --at." : "."));
+        if (counts.existing() > 0) {
+            return Optional.of(new CommandFailedException(
+                    Problem.CONDITION_FAILED.exitCode(),
+                    "Nothing was restored: the keys exist in the cluster. To replace their values, add --overwrite"
+                            + (at == null ? " and choose a time before the change with --at." : ".")));
         }
-        return Optional.empty();
+        return Optional.of(foundNothing(
+                counts.expired() > 0
+                        ? "the TTLs have ended of all keys that had the prefix '" + prefix + "'"
+                        : "no key had the prefix '" + prefix + "'",
+                point));
+    }
+
+    private static CommandFailedException foundNothing(String reason, RestorePoints.Restorable point) {
+        return new CommandFailedException(
+                Problem.KEY_NOT_FOUND.exitCode(),
+                "Nothing was restored: " + reason + " at " + point.time()
+                        + ". If the keys were deleted before then, choose an earlier time with --at; 'quorate history"
+                        + " KEY' shows when a key was deleted.");
     }
 }

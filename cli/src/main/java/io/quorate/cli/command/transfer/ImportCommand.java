@@ -1,6 +1,7 @@
 package io.quorate.cli.command.transfer;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Problem;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.FileFailure;
@@ -156,13 +157,13 @@ public final class ImportCommand extends RemoteCommand {
         } finally {
             meter.finish();
         }
+        IndexCopier indexes = new IndexCopier(out::note);
         boolean hasLostIndexes = result.stopped().isEmpty()
-                && !new IndexCopier(out::note)
-                        .add(
-                                run.indexes(),
-                                dryRun ? Optional.empty() : Optional.of(() -> BulkClient.redis(cluster)),
-                                !keyPrefix.isEmpty(),
-                                !onlyAbsent);
+                && !indexes.add(
+                        run.indexes(),
+                        dryRun ? Optional.empty() : Optional.of(() -> BulkClient.redis(cluster)),
+                        !keyPrefix.isEmpty(),
+                        !onlyAbsent);
         printNotes(run, out);
         Map<String, Object> json = result.counts().json();
         result.stopped().ifPresent(why -> json.put("stopped", why));
@@ -177,8 +178,20 @@ public final class ImportCommand extends RemoteCommand {
         if (!dryRun && location.redis().isEmpty()) {
             result.counts().revisionNote().ifPresent(out::note);
         }
-        if (strict && (run.hasWarned() || hasLostLibraries || hasLostIndexes)) {
-            throw CommandFailedException.usage("--strict does not allow the warnings above."
+        if (!databases.isEmpty()
+                && result.counts().total() == 0
+                && run.indexes().isEmpty()) {
+            throw new CommandFailedException(
+                    Problem.KEY_NOT_FOUND.exitCode(), "The input has no keys in the databases of --db.");
+        }
+        checkComplete(run.isIncomplete() || hasLostLibraries || indexes.hasFailed(), run.hasWarned() || hasLostIndexes);
+    }
+
+    private void checkComplete(boolean isIncomplete, boolean hasWarned) throws CommandFailedException {
+        if (isIncomplete || (strict && hasWarned)) {
+            throw CommandFailedException.usage((isIncomplete
+                            ? "The import is incomplete; the warnings above name what is missing or changed."
+                            : "--strict does not allow the warnings above.")
                     + (dryRun ? "" : " The keys that were written remain in the cluster."));
         }
     }

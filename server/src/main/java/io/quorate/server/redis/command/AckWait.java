@@ -1,12 +1,12 @@
 package io.quorate.server.redis.command;
 
-import io.quorate.core.redis.Databases;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Limits;
 import io.quorate.api.Outcome;
 import io.quorate.api.Partitioning;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.redis.Databases;
 import io.quorate.server.redis.client.ClientState;
 import io.quorate.server.redis.execution.GatewayClient;
 import io.quorate.server.redis.execution.WriteTracker;

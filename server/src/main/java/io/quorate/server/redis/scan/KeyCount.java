@@ -1,8 +1,5 @@
 package io.quorate.server.redis.scan;
 
-import org.jspecify.annotations.Nullable;
-import java.util.LinkedHashSet;
-import java.util.Set;
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.api.ScanDetail;
@@ -16,15 +13,18 @@ import io.quorate.core.scan.CountScan;
 import io.quorate.server.redis.discovery.ServerMode;
 import io.quorate.server.redis.execution.GatewayClient;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The key counts of DBSIZE and INFO. They are those that the leaders maintain (ADR 70), or else the result of a scan.
@@ -66,6 +66,7 @@ public final class KeyCount {
     /** An INFO that has no reply yet, unless its callback is null. */
     private static final class Waiter {
         final GatewayClient gateway;
+
         @Nullable Consumer<Optional<List<Count>>> callback;
 
         Waiter(GatewayClient gateway, Consumer<Optional<List<Count>>> callback) {
