@@ -46,7 +46,8 @@ ENV PATH=/opt/quorate/bin:/bin \
 HEALTHCHECK --interval=5s --timeout=2s --start-period=20s --retries=3 \
     CMD for port in "$PORT" "${CONTROLLERS#*"${ID:-c1}"@*:}" "${ADDRESS##*:}" 8000; do \
             port=${port%%[!0-9]*}; [ -z "$port" ] || break; \
-        done; wget -Y off -S -qO /dev/null "http://127.0.0.1:$port/livez" 2>&1 | grep -E '^ +HTTP/1.1 (200|400) ' || exit 1
+        done; case $HOST in ::) host='[::1]' ;; *) host=127.0.0.1 ;; esac; \
+        wget -Y off -S -qO /dev/null "http://$host:$port/livez" 2>&1 | grep -E '^ +HTTP/1.1 (200|400) ' || exit 1
 
 ENTRYPOINT ["/opt/quorate/bin/quorate"]
 CMD ["controller"]

@@ -3,7 +3,11 @@ imagePullPolicy: ""
 imagePullSecrets: []
 
 # serve: nodes that are both controller and worker. separate: controllers and workers. It cannot be changed later.
+# The layout serve generates a password. The layout separate needs tls and auth, or else protectedMode: false.
 layout: separate
+
+# For the layout separate. false gives anyone who can reach the pods full access without a password.
+protectedMode: true
 
 # The name of the service, and the prefix of all other names; at most 41 characters. It cannot be changed later.
 # Default: the name of the release, followed in a subchart by that of the chart.

@@ -111,7 +111,7 @@ spec:
         - name: quorate
           image: "quorate"
           securityContext: {"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]},"readOnlyRootFilesystem":true}
-          args: [rollout, --ready-file=/tmp/ready, --revision=ed2e1515, quorate-controller, quorate-worker]
+          args: [rollout, --ready-file=/tmp/ready, --revision=6e64e3ab, quorate-controller, quorate-worker]
           readinessProbe: {exec: {command: [test, -e, /tmp/ready]}, periodSeconds: 5, timeoutSeconds: 5, failureThreshold: 1}
           env:
             - {name: QUORATE_JAVA_OPTS, value: "-Xmx64m -XX:TieredStopAtLevel=1 -XX:-UsePerfData"}
@@ -127,7 +127,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: "quorate-controller"
-  annotations: {"quorate.io/revision":"ed2e1515"}
+  annotations: {"quorate.io/revision":"6e64e3ab"}
 spec:
   serviceName: quorate-controller
   replicas: 3
@@ -225,7 +225,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: "quorate-worker"
-  annotations: {"quorate.io/revision":"ed2e1515"}
+  annotations: {"quorate.io/revision":"6e64e3ab"}
 spec:
   serviceName: quorate-worker
   replicas: 4

@@ -3,20 +3,11 @@
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: "quorate-controller"
+  name: "quorate-node"
 spec:
   maxUnavailable: 1
   selector:
-    matchLabels: {"app.kubernetes.io/component":"controller","app.kubernetes.io/name":"quorate"}
----
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: "quorate-worker"
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels: {"app.kubernetes.io/component":"worker","app.kubernetes.io/name":"quorate"}
+    matchLabels: {"app.kubernetes.io/component":"node","app.kubernetes.io/name":"quorate"}
 ---
 apiVersion: v1
 kind: ServiceAccount
@@ -33,7 +24,7 @@ kind: Role
 metadata:
   name: "quorate-rollout"
 rules:
-  - {apiGroups: [apps], resources: [statefulsets], verbs: [get], resourceNames: [quorate-controller, quorate-worker]}
+  - {apiGroups: [apps], resources: [statefulsets], verbs: [get], resourceNames: [quorate-node]}
   - {apiGroups: [""], resources: [pods], verbs: [list]}
   - {apiGroups: [""], resources: [pods/eviction], verbs: [create]}
 ---
@@ -52,8 +43,9 @@ metadata:
   name: "quorate"
 spec:
   type: ClusterIP
-  selector: {"app.kubernetes.io/component":"worker","app.kubernetes.io/name":"quorate"}
+  selector: {"app.kubernetes.io/component":"node","app.kubernetes.io/name":"quorate"}
   ports:
+    - {name: controller, port: 8000, targetPort: controller}
     - {name: http, port: 8001, targetPort: http}
     - {name: redis, port: 6379, targetPort: redis}
     - {name: redis-cluster, port: 7002, targetPort: redis-cluster}
@@ -62,29 +54,17 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: "quorate-controller"
-  labels: {"app.kubernetes.io/component":"controller","app.kubernetes.io/name":"quorate"}
+  name: "quorate-node"
+  labels: {"app.kubernetes.io/component":"node","app.kubernetes.io/name":"quorate"}
 spec:
   clusterIP: None
   # Pods have to find each other before any of them is ready.
   publishNotReadyAddresses: true
-  selector: {"app.kubernetes.io/component":"controller","app.kubernetes.io/name":"quorate"}
+  selector: {"app.kubernetes.io/component":"node","app.kubernetes.io/name":"quorate"}
   ports:
-    - {name: http, port: 8000}
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: "quorate-worker"
-  labels: {"app.kubernetes.io/component":"worker","app.kubernetes.io/name":"quorate"}
-spec:
-  clusterIP: None
-  # Pods have to find each other before any of them is ready.
-  publishNotReadyAddresses: true
-  selector: {"app.kubernetes.io/component":"worker","app.kubernetes.io/name":"quorate"}
-  ports:
+    - {name: controller, port: 8000}
     - {name: http, port: 8001}
-    - {name: redis, port: 7001}
+    - {name: redis, port: 6379}
     - {name: redis-cluster, port: 7002}
     - {name: sentinel, port: 26379}
 ---
@@ -111,7 +91,7 @@ spec:
         - name: quorate
           image: "quorate"
           securityContext: {"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]},"readOnlyRootFilesystem":true}
-          args: [rollout, --ready-file=/tmp/ready, --revision=69bd94c6, quorate-controller, quorate-worker]
+          args: [rollout, --ready-file=/tmp/ready, --revision=a0314f2e, quorate-node]
           readinessProbe: {exec: {command: [test, -e, /tmp/ready]}, periodSeconds: 5, timeoutSeconds: 5, failureThreshold: 1}
           env:
             - {name: QUORATE_JAVA_OPTS, value: "-Xmx64m -XX:TieredStopAtLevel=1 -XX:-UsePerfData"}
@@ -126,119 +106,53 @@ spec:
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: "quorate-controller"
-  annotations: {"quorate.io/revision":"69bd94c6"}
+  name: "quorate-node"
+  annotations: {"quorate.io/revision":"a0314f2e"}
 spec:
-  serviceName: quorate-controller
+  serviceName: quorate-node
   replicas: 3
   # The first pod cannot become ready without the others.
   podManagementPolicy: Parallel
   # quorate-rollout replaces the pods. The null removes the default of an earlier strategy.
   updateStrategy: {type: OnDelete, rollingUpdate: null}
   selector:
-    matchLabels: {"app.kubernetes.io/component":"controller","app.kubernetes.io/name":"quorate"}
+    matchLabels: {"app.kubernetes.io/component":"node","app.kubernetes.io/name":"quorate"}
   template:
     metadata:
-      labels: {"app.kubernetes.io/component":"controller","app.kubernetes.io/name":"quorate"}
+      labels: {"app.kubernetes.io/component":"node","app.kubernetes.io/name":"quorate"}
     spec:
       automountServiceAccountToken: false
       serviceAccountName: "quorate"
       enableServiceLinks: false
       securityContext: {"fsGroup":10001,"fsGroupChangePolicy":"OnRootMismatch","runAsNonRoot":true,"seccompProfile":{"type":"RuntimeDefault"}}
-      affinity: {"podAntiAffinity":{"preferredDuringSchedulingIgnoredDuringExecution":[{"podAffinityTerm":{"labelSelector":{"matchLabels":{"app.kubernetes.io/component":"controller","app.kubernetes.io/name":"quorate"}},"topologyKey":"kubernetes.io/hostname"},"weight":100}]}}
+      affinity: {"podAntiAffinity":{"preferredDuringSchedulingIgnoredDuringExecution":[{"podAffinityTerm":{"labelSelector":{"matchLabels":{"app.kubernetes.io/component":"node","app.kubernetes.io/name":"quorate"}},"topologyKey":"kubernetes.io/hostname"},"weight":100}]}}
       containers:
         - name: quorate
           image: "quorate"
           securityContext: {"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]},"readOnlyRootFilesystem":true}
-          args: [controller]
+          args: [serve]
           env:
             - {name: ID, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
-            - {name: DOMAIN, value: quorate-controller.$(NAMESPACE).svc}
-            - {name: MACHINE, valueFrom: {fieldRef: {fieldPath: "spec.nodeName"}}}
-            - {name: ALLOWED_HOSTS, value: "quorate-controller,quorate-controller.$(NAMESPACE),quorate-controller.$(NAMESPACE).svc,quorate-controller.$(NAMESPACE).svc.cluster.local"}
-            - {name: CONTROLLERS, value: "quorate-controller-0@quorate-controller-0.$(DOMAIN):8000:9000,quorate-controller-1@quorate-controller-1.$(DOMAIN):8000:9000,quorate-controller-2@quorate-controller-2.$(DOMAIN):8000:9000"}
-            - {name: HEARTBEAT_TIMEOUT, value: "20s"}
-            - {name: JOIN, value: "auto"}
-          ports:
-            - {name: http, containerPort: 8000}
-            - {name: peer, containerPort: 9000}
-          startupProbe: {httpGet: {path: /livez, port: http, scheme: HTTP}, periodSeconds: 2, failureThreshold: 300}
-          livenessProbe: {httpGet: {path: /livez, port: http, scheme: HTTP}, timeoutSeconds: 5, failureThreshold: 6}
-          # A rollout continues when the pod has caught up and its old address has left the DNS caches.
-          readinessProbe: {httpGet: {path: /rolloutz, port: http, scheme: HTTP}, initialDelaySeconds: 30, periodSeconds: 2, timeoutSeconds: 2}
-          resources:
-            requests: {cpu: 100m, memory: 512Mi}
-            limits: {memory: 512Mi}
-          volumeMounts:
-            - {name: data, mountPath: /app/data}
-            - {name: tmp, mountPath: /tmp}
-      topologySpreadConstraints:
-        - topologyKey: kubernetes.io/hostname
-          maxSkew: 1
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels: {"app.kubernetes.io/component":"controller","app.kubernetes.io/name":"quorate"}
-        - topologyKey: topology.kubernetes.io/zone
-          maxSkew: 1
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels: {"app.kubernetes.io/component":"controller","app.kubernetes.io/name":"quorate"}
-      volumes:
-        - {name: tmp, emptyDir: {}}
-  volumeClaimTemplates:
-    - metadata:
-        name: data
-      spec:
-        accessModes: [ReadWriteOnce]
-        resources:
-          requests: {storage: 1Gi}
----
-apiVersion: apps/v1
-kind: StatefulSet
-metadata:
-  name: "quorate-worker"
-  annotations: {"quorate.io/revision":"69bd94c6"}
-spec:
-  serviceName: quorate-worker
-  replicas: 4
-  # The first pod cannot become ready without the others.
-  podManagementPolicy: Parallel
-  # quorate-rollout replaces the pods. The null removes the default of an earlier strategy.
-  updateStrategy: {type: OnDelete, rollingUpdate: null}
-  selector:
-    matchLabels: {"app.kubernetes.io/component":"worker","app.kubernetes.io/name":"quorate"}
-  template:
-    metadata:
-      labels: {"app.kubernetes.io/component":"worker","app.kubernetes.io/name":"quorate"}
-    spec:
-      automountServiceAccountToken: false
-      serviceAccountName: "quorate"
-      enableServiceLinks: false
-      securityContext: {"fsGroup":10001,"fsGroupChangePolicy":"OnRootMismatch","runAsNonRoot":true,"seccompProfile":{"type":"RuntimeDefault"}}
-      affinity: {"podAntiAffinity":{"preferredDuringSchedulingIgnoredDuringExecution":[{"podAffinityTerm":{"labelSelector":{"matchLabels":{"app.kubernetes.io/component":"worker","app.kubernetes.io/name":"quorate"}},"topologyKey":"kubernetes.io/hostname"},"weight":100}]}}
-      containers:
-        - name: quorate
-          image: "quorate"
-          securityContext: {"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]},"readOnlyRootFilesystem":true}
-          args: [worker]
-          env:
-            - {name: ID, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
-            - {name: NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
-            - {name: DOMAIN, value: quorate-controller.$(NAMESPACE).svc}
+            - {name: DOMAIN, value: quorate-node.$(NAMESPACE).svc}
             - {name: MACHINE, valueFrom: {fieldRef: {fieldPath: "spec.nodeName"}}}
             - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: "status.podIP"}}}
             - {name: ZONE, valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}}
-            - {name: ADDRESS, value: "http://$(ID).quorate-worker.$(NAMESPACE).svc:8001"}
+            - {name: ADDRESS, value: "http://$(ID).$(DOMAIN):8000"}
             - {name: ADVERTISE_PEER, value: "$(POD_IP):9001"}
             - {name: ALLOWED_HOSTS, value: "quorate,quorate.$(NAMESPACE),quorate.$(NAMESPACE).svc,quorate.$(NAMESPACE).svc.cluster.local"}
-            - {name: CONTROLLER, value: "http://quorate-controller-0.$(DOMAIN):8000,http://quorate-controller-1.$(DOMAIN):8000,http://quorate-controller-2.$(DOMAIN):8000"}
+            - {name: HEARTBEAT_TIMEOUT, value: "20s"}
+            - {name: JOIN, value: "http://quorate-node-0.$(DOMAIN):8000,http://quorate-node-1.$(DOMAIN):8000,http://quorate-node-2.$(DOMAIN):8000"}
+            - {name: PASSWORD_FILE, value: "/secrets/password"}
+            - {name: SECRET_FILE, value: "/secrets/secret"}
           ports:
+            - {name: controller, containerPort: 8000}
             - {name: http, containerPort: 8001}
-            - {name: redis, containerPort: 7001}
+            - {name: redis, containerPort: 6379}
             - {name: redis-cluster, containerPort: 7002}
             - {name: sentinel, containerPort: 26379}
             - {name: peer, containerPort: 9001}
+            - {name: controller-peer, containerPort: 9000}
           startupProbe: {httpGet: {path: /livez, port: http, scheme: HTTP}, periodSeconds: 2, failureThreshold: 300}
           livenessProbe: {httpGet: {path: /livez, port: http, scheme: HTTP}, timeoutSeconds: 5, failureThreshold: 6}
           # A rollout continues when the pod has caught up and its old address has left the DNS caches.
@@ -252,19 +166,25 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /app/data}
             - {name: tmp, mountPath: /tmp}
+            - {name: secrets, mountPath: /secrets, readOnly: true}
       topologySpreadConstraints:
         - topologyKey: kubernetes.io/hostname
           maxSkew: 1
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
-            matchLabels: {"app.kubernetes.io/component":"worker","app.kubernetes.io/name":"quorate"}
+            matchLabels: {"app.kubernetes.io/component":"node","app.kubernetes.io/name":"quorate"}
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
-            matchLabels: {"app.kubernetes.io/component":"worker","app.kubernetes.io/name":"quorate"}
+            matchLabels: {"app.kubernetes.io/component":"node","app.kubernetes.io/name":"quorate"}
       volumes:
         - {name: tmp, emptyDir: {}}
+        - name: secrets
+          projected:
+            defaultMode: 288 # 0440
+            sources:
+              - secret: {name: "quorate-auth", items: [{key: password, path: password}, {key: secret, path: secret}]}
   volumeClaimTemplates:
     - metadata:
         name: data

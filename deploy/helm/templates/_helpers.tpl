@@ -7,6 +7,12 @@ With --reuse-values, the values are those of an earlier version of the chart, so
 {{ if eq (default "separate" .Values.layout) "serve" }}yes{{ end }}
 {{- end }}
 
+{{/* Not empty if the values of the layout separate ask for clients without a password. */}}
+{{- define "quorate.isOpen" -}}
+{{- $isOptional := and .Values.auth.secret (has (lower (toString .Values.auth.security)) (list "optional" "off")) }}
+{{- if or $isOptional (has (lower (toString .Values.protectedMode)) (list "false" "no")) }}yes{{ end }}
+{{- end }}
+
 {{/*
 The prefix of all names. Kubernetes labels a pod with its StatefulSet's name and 11 more characters, within 63, which leaves
 41 before "-controller". A release that already has pods under its plain name keeps it, and with it its volumes.

@@ -15,6 +15,14 @@
 {{- $security := lower (toString (default "" .Values.auth.security)) }}
 {{- if not (has $security (list "required" "optional" "off" "")) }}{{ fail "auth.security must be required, optional or an empty string" }}{{ end }}
 {{- if and .Values.auth.previousSecret (not (and .Values.auth.secret .Values.auth.security)) }}{{ fail "auth.previousSecret requires auth.secret and auth.security" }}{{ end }}
+{{- if not (or $serves (include "quorate.isOpen" .) (and .Values.auth.secret (eq $security "required"))) }}
+  {{- range list .Values.controller .Values.worker }}
+    {{- $settings := default dict .settings }}
+    {{- if not (or (hasKey $settings "PROTECTED_MODE") (hasKey $settings "REQUIRE_AUTH")) }}
+      {{- fail "these pods would have no password, so nothing was changed. For a new release, set layout=serve, which generates one. For layout=separate, set tls.enabled and auth.secret, with auth.security=required. To serve anyone who can reach the pods without a password, set protectedMode=false instead" }}
+    {{- end }}
+  {{- end }}
+{{- end }}
 {{- $backup := .Values.backup }}
 {{- if and $backup.s3 $backup.s3Secret }}{{ fail "set only one of backup.s3 and backup.s3Secret" }}{{ end }}
 {{- if and $backup.target (not (or $backup.s3 $backup.s3Secret)) }}{{ fail "backup.target requires backup.s3 or backup.s3Secret" }}{{ end }}

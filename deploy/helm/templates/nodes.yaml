@@ -73,6 +73,9 @@ spec:
   {{- if $.Values.auth.secret }}{{ $_ = set $env "ADMIN_PASSWORD_FILE" "/secrets/admin-password" }}{{ end }}
 {{- end }}
 {{- if and $.Values.auth.secret (eq (lower (toString $.Values.auth.security)) "required") }}{{ $_ := set $env "REQUIRE_AUTH" "yes" }}{{ end }}
+{{- if and (not $serves) (include "quorate.isOpen" $) }}{{ $_ := set $env "PROTECTED_MODE" "no" }}{{ end }}
+{{- /* The image binds every IPv4 address. */}}
+{{- if hasPrefix "[" (toString (dig "settings" "ADVERTISE_PEER" "" (get $.Values (include "quorate.dataRole" $)))) }}{{ $_ := set $env "HOST" "::" }}{{ end }}
 {{- if $.Values.tls.enabled }}{{ $_ := set $env "TLS_DIR" "/secrets" }}{{ end }}
 {{- if or $backup.s3 $backup.s3Secret }}{{ $_ := set $env "BACKUP_S3_FILE" "/secrets/s3" }}{{ end }}
 {{- if $backup.keySecret }}{{ $_ := set $env "BACKUP_KEY_FILE" "/secrets/backup-key" }}{{ end }}

@@ -37,6 +37,13 @@ class UsageErrorTest {
                 Arguments.of("up --storage tape", "one of rocksdb, json"),
                 Arguments.of("worker --port none", "PORT is 'none' (from --port)"),
                 Arguments.of("worker --host 0.0.0.0 --port 8001", "Set ADDRESS"),
+                Arguments.of("up --host 0.0.0.0", "Add --secure. To serve"),
+                Arguments.of("worker --host 0.0.0.0 --address http://192.0.2.1:8001", "PROTECTED_MODE=no"),
+                Arguments.of("worker --redis-bind 192.0.2.1", "PROTECTED_MODE=no"),
+                Arguments.of("controller --host 192.0.2.1", "TLS_DIR"),
+                Arguments.of("controller --host 0.0.0.0 --controllers c1@192.0.2.1:1:2 --id c1", "PROTECTED_MODE=no"),
+                Arguments.of("serve --host 0.0.0.0", "Set PASSWORD"),
+                Arguments.of("serve --address http://192.0.2.1:8000", "PROTECTED_MODE=no"),
                 Arguments.of("worker --port 65000", "PEER_PORT"),
                 Arguments.of("controller --controllers c1@a:1:2,c2@b:1:2", "1, 3 or 5"),
                 Arguments.of("controller --config none.properties", "--config"),
@@ -48,7 +55,9 @@ class UsageErrorTest {
     @ParameterizedTest
     @MethodSource("wrongCommandLines")
     void anInvalidSettingExitsWithOneLineAndCode2(String line, String expected) {
-        String data = line.startsWith("up") ? " --data " + directory : "";
+        String data = line.startsWith("up")
+                ? " --data " + directory
+                : line.startsWith("serve") ? " --data-dir " + directory : "";
 
         assertThat(run(line + data)).isEqualTo(ExitCode.USAGE);
         assertThat(errors.toString().lines()).singleElement().asString().contains(expected);

@@ -30,6 +30,8 @@ class DebianScriptsIT {
         upgrade trained
         QUORATE_AOT_TRAINING=no upgrade variable
         echo QUORATE_AOT_TRAINING=no >/etc/quorate/serve.env && upgrade file && rm /etc/quorate/serve.env
+        echo ADDRESS=http://192.0.2.1:8000 >/etc/quorate/serve.env && ! sh "$0/preinst" upgrade
+        echo PROTECTED_MODE=no >>/etc/quorate/serve.env && sh "$0/preinst" upgrade
         training 'exit 1'
         upgrade failed
         """;
@@ -51,6 +53,7 @@ class DebianScriptsIT {
                             "trained: quorate.aot root 644 verbs.aot root 644 nobody nobody",
                             "variable:",
                             "file:",
+                            "The settings in /etc/quorate/serve.env let other machines reach Quorate without a password, so it was not upgraded. Secure the cluster first, or add PROTECTED_MODE=no to keep it open.",
                             "To create it later, run: sudo /usr/lib/quorate/bin/rehearse",
                             "failed:");
         }

@@ -61,17 +61,19 @@ class ImageIT {
     @Test
     void theDefaultImageRunsAControllerAndAWorker() throws IOException {
         image = Image.assemble(stages, Optional.empty());
+        JsonNode compose = composeServices("compose.yaml");
+        for (JsonNode file : List.of(compose, composeServices("compose.redis.yaml"))) {
+            assertThat(file.findValues("ports").stream().flatMap(JsonNode::valueStream))
+                    .isNotEmpty()
+                    .allMatch(port -> port.asString().startsWith("127.0.0.1:"));
+        }
         Container controller = run(
                 "controller",
                 volume("controller"),
                 Optional.empty(),
-                Map.of("WORKERS", "1", "REPLICAS", "1", "WRITE_QUORUM", "1", "ALLOWED_HOSTS", "controller"));
+                environment(compose, "controller", Map.of("WORKERS", "1", "REPLICAS", "1", "WRITE_QUORUM", "1")));
         Container worker = run(
-                "worker1",
-                volume("worker1"),
-                Optional.empty(),
-                Map.of("ID", "w1", "CONTROLLER", "http://controller:8000", "ADDRESS", "http://worker1:8001"),
-                "worker");
+                "worker1", volume("worker1"), Optional.empty(), environment(compose, "worker1", Map.of()), "worker");
 
         for (Container each : List.of(controller, worker)) {
             assertRunsTuned(each.awaitHealthy(image.healthCheck()), 10001);
@@ -90,7 +92,7 @@ class ImageIT {
         Path first = volumeOfValkey();
         takeOver(first);
 
-        services = composeServices();
+        services = composeServices("compose.serve.yaml");
         node(
                 "node1",
                 first,
@@ -136,6 +138,10 @@ class ImageIT {
         assertThat(open.exec("valkey-cli -h redis ping").output())
                 .as("protected mode is off")
                 .isEqualTo("PONG");
+        for (String port : List.of("8000", "8001", "9000", "9001", "26379")) {
+            assertThat(open.exec("valkey-cli -h redis -p " + port + " ping").output())
+                    .contains("Connection refused");
+        }
         assertThat(open.exec("test -s /usr/share/doc/redis-tools/copyright && bash -c 'quorate status'")
                         .output())
                 .contains("Survives restarts");
@@ -168,10 +174,10 @@ class ImageIT {
         return volume;
     }
 
-    private static JsonNode composeServices() throws IOException {
+    private static JsonNode composeServices(String file) throws IOException {
         String secret = Quorate.run(Map.of(), List.of("secret")).lines().getFirst();
         Object compose = new Yaml()
-                .load(Files.readString(Path.of("../compose.serve.yaml"))
+                .load(Files.readString(Path.of("..", file))
                         .replace("${SECRET:?}", secret)
                         .replace("${PASSWORD:?}", PASSWORD));
         return new JsonMapper().valueToTree(compose).path("services");
@@ -179,9 +185,15 @@ class ImageIT {
 
     /** Starts a service of the manual's Compose file. */
     private Container node(String name, Path volume, Optional<String> user, String... command) throws IOException {
-        Map<String, String> environment = new HashMap<>();
-        services.path(name).path("environment").forEachEntry((key, value) -> environment.put(key, value.asString()));
-        return run(name, volume, user, environment, command);
+        return run(name, volume, user, environment(services, name, Map.of()), command);
+    }
+
+    private static Map<String, String> environment(JsonNode services, String name, Map<String, String> overrides) {
+        Map<String, String> environment = new HashMap<>(overrides);
+        services.path(name)
+                .path("environment")
+                .forEachEntry((key, value) -> environment.putIfAbsent(key, value.asString()));
+        return environment;
     }
 
     private Container run(

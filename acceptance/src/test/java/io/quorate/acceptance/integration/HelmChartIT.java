@@ -41,13 +41,17 @@ class HelmChartIT {
 
     @Test
     void theChartIsValidAndTheSourceOfThePlainManifests() throws IOException {
-        helm("lint --strict");
+        helm("lint --strict --set protectedMode=false");
         helm("lint --strict --set monitoring.enabled=true " + SECURE + BACKUP);
         helm(
                 "lint --strict --set layout=serve,networkPolicy.enabled=true,monitoring.enabled=true,monitoring.secret=scraper"
                         + BACKUP);
         programs.run(List.of(DEPLOY + "/render", "."));
-        for (String file : List.of("kubernetes/quorate.yaml", "kubernetes-secure/quorate.yaml", "helm/alerts.yml")) {
+        for (String file : List.of(
+                "kubernetes/quorate.yaml",
+                "kubernetes-no-password/quorate.yaml",
+                "kubernetes-secure/quorate.yaml",
+                "helm/alerts.yml")) {
             assertThat(DEPLOY.resolve(file))
                     .as("run deploy/render")
                     .hasSameTextualContentAs(programs.directory.resolve(file));
@@ -96,7 +100,7 @@ class HelmChartIT {
         }
         Files.writeString(
                 programs.directory.resolve("plain.yaml"),
-                programs.run(List.of("kubectl", "kustomize", DEPLOY + "/kubernetes")));
+                programs.run(List.of("kubectl", "kustomize", DEPLOY + "/kubernetes-no-password")));
         assertThat(kubernetes.kubectl("apply -n plain --validate=false -f plain.yaml"))
                 .contains("statefulset.apps/quorate-worker configured");
     }
@@ -247,8 +251,8 @@ class HelmChartIT {
     void theJobPassesValuesUnchangedAndGivesUp() throws IOException {
         String target = "s3://bucket/it's \"$HOME\" $(DOMAIN) $$ `id` \\ #1";
         Files.writeString(programs.directory.resolve("target"), target + "\n");
-        String manifests =
-                helm("template no --set-file backup.target=target --set backup.s3.region=1,backup.keySecret=1");
+        String manifests = helm(
+                "template no --set-file backup.target=target --set protectedMode=false,backup.s3.region=1,backup.keySecret=1");
         String commands = """
             sleep() { :; }
             quorate() { echo all healthy; printf '<%s>' "$@"; [ "$1" != backup ]; }

@@ -80,7 +80,8 @@ class HelmReleasesIT {
                 """.formatted(size)).collect(Collectors.joining("---\n")));
         Process scheduler = kubernetes.startScheduler();
         String namespace = namespace("spread");
-        String values = " -n spread --set %s.tolerations[0].key=spread,%1$s.tolerations[0].operator=Exists";
+        String values =
+                " -n spread --set protectedMode=false,%s.tolerations[0].key=spread,%1$s.tolerations[0].operator=Exists";
         helm.run("install a " + Helm.CHART + values.formatted("worker") + values.formatted("controller"));
         helm.run("install b " + Helm.CHART + values.formatted("node") + ",layout=serve");
 
@@ -99,7 +100,7 @@ class HelmReleasesIT {
     @CsvSource({"serve, 3", "separate, 7"})
     void theLongestReleaseNameGetsItsPods(String layout, int count) throws IOException {
         String namespace = namespace("long-" + layout);
-        helm.run("install %s %s -n %s --set layout=%s,databases.1.size=1GiB"
+        helm.run("install %s %s -n %s --set protectedMode=false,layout=%s,databases.1.size=1GiB"
                 .formatted("a".repeat(53), Helm.CHART, namespace, layout));
         pods(namespace, "node,controller,worker,rollout,setup", count + 2);
     }
@@ -117,7 +118,7 @@ class HelmReleasesIT {
     @CsvSource({"serve, node", "separate, worker"})
     void aSubchartLeavesTheNameOfTheReleaseToItsParent(String layout, String role) throws IOException {
         String namespace = namespace("sub-" + layout);
-        helm.run("install shop %s -n %s --set quorate.layout=%s"
+        helm.run("install shop %s -n %s --set quorate.protectedMode=false,quorate.layout=%s"
                 .formatted(parent(namespace, Helm.CHART), namespace, layout));
         assertThat(names("/api/v1/namespaces/" + namespace + "/services"))
                 .contains("shop-quorate", "shop-quorate-" + role)
@@ -135,8 +136,12 @@ class HelmReleasesIT {
                 .map(set -> set.at("/metadata/uid"))
                 .toList();
 
-        helm.run("upgrade quorate " + Helm.CHART + " -n former --reuse-values");
-        helm.run("upgrade shop " + parent("next-parent", Helm.CHART) + " -n former");
+        String upgrade = "upgrade quorate " + Helm.CHART + " -n former --reuse-values";
+        assertThat(exitCode(programs.start("open", Map.of(), Helm.command(upgrade))))
+                .isOne();
+        assertThat(programs.printed("open")).contains("nothing was changed", "protectedMode=false");
+        helm.run(upgrade + " --set protectedMode=false");
+        helm.run("upgrade shop " + parent("next-parent", Helm.CHART) + " -n former --set quorate.protectedMode=false");
         Process change = programs.start(
                 "change", Map.of(), Helm.command("upgrade quorate " + Helm.CHART + " -n former --set layout=serve"));
 
@@ -166,7 +171,8 @@ class HelmReleasesIT {
     @CsvSource({"serve, 3", "separate, 7"})
     void helmWaitsUntilAllPodsAreReady(String layout, int count) throws IOException {
         String namespace = namespace("wait-" + layout);
-        String release = "quorate %s -n %s --set layout=%s".formatted(Helm.CHART, namespace, layout);
+        String release =
+                "quorate %s -n %s --set protectedMode=false,layout=%s".formatted(Helm.CHART, namespace, layout);
         helm.run("install " + release);
         Process upgrade = programs.start(
                 "upgrade", Map.of(), Helm.command("upgrade " + release + ",tools.podLabels.next=yes --wait"));
@@ -198,7 +204,8 @@ class HelmReleasesIT {
     })
     void podsAreRemovedOnlyOnceTheyAreDrained(String layout, String role, String scaleIn) throws IOException {
         String namespace = namespace(scaleIn.split(" ", -1)[0] + "-" + layout);
-        String release = "quorate %s -n %s --set layout=%s,%s.replicas=".formatted(Helm.CHART, namespace, layout, role);
+        String release = "quorate %s -n %s --set protectedMode=false,layout=%s,%s.replicas="
+                .formatted(Helm.CHART, namespace, layout, role);
         helm.run("install " + release + 4);
         helm.run("upgrade " + release + 6);
         String set = "/apis/apps/v1/namespaces/%s/statefulsets/quorate-%s".formatted(namespace, role);

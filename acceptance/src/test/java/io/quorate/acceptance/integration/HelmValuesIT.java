@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,8 @@ import tools.jackson.databind.JsonNode;
 /** What the chart renders. */
 class HelmValuesIT {
     /** With the job that applies values. */
-    private static final String RELEASE = "quorate " + Helm.CHART + " --set databases.1.size=1GiB,layout=";
+    private static final String RELEASE =
+            "quorate " + Helm.CHART + " --set protectedMode=false,databases.1.size=1GiB,layout=";
 
     private final Programs programs = new Programs();
     private final Helm helm = new Helm(programs);
@@ -39,13 +41,35 @@ class HelmValuesIT {
     @Test
     void theValuesOfRelease050KeepTheirNamesSelectorsAndClaims() throws IOException {
         String values =
-                " --no-hooks --set redisProfile=true,worker.replicas=5,worker.storageClass=fast,tls.enabled=true";
+                " --no-hooks --set protectedMode=false,redisProfile=true,worker.replicas=5,worker.storageClass=fast,tls.enabled=true";
         String former = helm.formerChart().toString();
         for (String release : List.of("quorate ", "a".repeat(41) + " ")) {
             assertThat(identities(helm.template(release + Helm.CHART + values)))
                     .hasSize(12)
                     .containsExactlyInAnyOrderElementsOf(identities(helm.template(release + former + values)));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"layout=separate", "tls.enabled=true", "tls.enabled=true,auth.secret=a,auth.security="})
+    void podsWithoutAPasswordMustBeAskedFor(String values) throws IOException {
+        String line = "template quorate " + Helm.CHART + " --set " + values;
+
+        assertThat(programs.start("refused", Map.of(), Helm.command(line)).onExit())
+                .succeedsWithin(Programs.TIMEOUT);
+        assertThat(programs.printed("refused"))
+                .contains("layout=serve", "auth.secret", "protectedMode=false")
+                .doesNotContain("kind:");
+        assertThat(helm.run(line + ",protectedMode=false")).contains("{name: PROTECTED_MODE, value: \"no\"}");
+    }
+
+    @Test
+    void podsThatAdvertiseAnIpv6AddressBindIpv6() throws IOException {
+        String line = "template " + RELEASE + "separate,worker.settings.ADVERTISE_PEER=[$(POD_IP)]:9001";
+
+        assertThat(helm.run(line).lines())
+                .filteredOn(each -> each.contains("{name: HOST, value: \"::\"}"))
+                .hasSize(2);
     }
 
     private static List<List<JsonNode>> identities(List<JsonNode> resources) {

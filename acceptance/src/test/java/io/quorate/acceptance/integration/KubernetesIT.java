@@ -70,7 +70,7 @@ class KubernetesIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"kubernetes", "kubernetes-secure"})
+    @ValueSource(strings = {"kubernetes-no-password", "kubernetes-secure"})
     void theManifestsHaveNoUnknownFields(String directory) throws IOException {
         assertThat(manifests(directory))
                 .hasSize(12)
@@ -80,7 +80,7 @@ class KubernetesIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"kubernetes", "kubernetes-secure"})
+    @ValueSource(strings = {"kubernetes-no-password", "kubernetes-secure"})
     void theReadinessProbePacesARollingUpdate(String directory) throws IOException {
         assertThat(manifests(directory).stream()
                         .filter(StatefulSet.class::isInstance)
@@ -90,8 +90,25 @@ class KubernetesIT {
                 .allMatch(probe -> probe.getHttpGet().getPath().matches("/rolloutz|/trafficz"));
     }
 
+    @Test
+    void theDefaultManifestsNeedAPassword() throws IOException {
+        programs.run(
+                List.of("cp", "-r", Path.of("../deploy/kubernetes").toRealPath().toString(), "manifests"));
+        List<String> kustomize = List.of("kubectl", "kustomize", "manifests");
+        for (String file : List.of("password", "secret")) {
+            Files.deleteIfExists(programs.directory.resolve("manifests/" + file));
+            assertThat(programs.start(file, Map.of(), kustomize).onExit().join().exitValue())
+                    .isOne();
+            Files.writeString(programs.directory.resolve("manifests/" + file), "x");
+        }
+
+        assertThat(programs.run(kustomize))
+                .contains("kind: Secret", "PASSWORD_FILE")
+                .doesNotContain("PROTECTED_MODE");
+    }
+
     private void loadSets() throws IOException {
-        manifests("kubernetes").stream()
+        manifests("kubernetes-no-password").stream()
                 .filter(StatefulSet.class::isInstance)
                 .forEach(each -> sets.put(each.getMetadata().getName(), (StatefulSet) each));
     }

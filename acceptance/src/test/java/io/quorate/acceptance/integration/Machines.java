@@ -53,7 +53,8 @@ final class Machines implements AutoCloseable {
 
     void start(String id, List<String> command) throws IOException {
         running.computeIfAbsent(id, _ -> new ArrayList<>())
-                .add(programs.start(id, Map.of("HOST", network.host(id)), network.inside(id, command)));
+                .add(programs.start(
+                        id, Map.of("HOST", network.host(id), "PROTECTED_MODE", "no"), network.inside(id, command)));
     }
 
     void startController(String flags) throws IOException {

@@ -49,7 +49,10 @@ final class WanLink implements AutoCloseable {
     }
 
     Process start(String name, String region, String line) throws IOException {
-        return programs.start(name, Map.of("HOST", network.host(region)), network.inside(region, Programs.words(line)));
+        return programs.start(
+                name,
+                Map.of("HOST", network.host(region), "PROTECTED_MODE", "no"),
+                network.inside(region, Programs.words(line)));
     }
 
     private long shore(String region, String other) throws IOException {

@@ -171,7 +171,10 @@ class RedisFeaturesIT {
         }
     }
 
-    /** The node has a network namespace of its own, in which connections to 192.0.2.3 come from another address. */
+    /**
+     * The node has a network namespace of its own, in which connections to 192.0.2.3 come from another address. It starts
+     * because a cluster with a secret may have a password.
+     */
     @Test
     void protectedModeRefusesOtherMachinesOnEveryPort() {
         Prerequisites.require(
@@ -179,7 +182,9 @@ class RedisFeaturesIT {
         String network = "ip link set lo up && ip address add 192.0.2.1 dev lo && ip address add 192.0.2.2 dev lo"
                 + " && ip route add local 192.0.2.3 dev lo src 192.0.2.2";
         String serve = System.getProperty("quorate.dist") + "/bin/quorate serve --address http://192.0.2.1:8000"
-                + " --redis-bind 0.0.0.0 --protected-mode yes --data-dir " + directory.resolve("node");
+                + " --redis-bind 0.0.0.0 --secret "
+                + Quorate.run(Map.of(), List.of("secret")).lines().getFirst() + " --data-dir "
+                + directory.resolve("node");
         try (ChildProcess node = start("unshare -rn sh -c '" + network + " && exec " + serve + "'")) {
             node.await(TIMEOUT, () -> node.output().lines().anyMatch("ready"::equals));
             String inside =
@@ -188,7 +193,8 @@ class RedisFeaturesIT {
                     shell(inside + "bash -c 'exec 3<>/dev/tcp/" + address + "; printf \"" + text + "\" >&3; cat <&3'");
 
             assertThat(shell(inside + "redis-cli ping")).isEqualTo("PONG");
-            assertThat(exchange.apply("192.0.2.3/6379", "")).startsWith("-DENIED ");
+            // A connection that arrives before the node knows its cluster's rules is closed without a reply.
+            node.await(TIMEOUT, () -> exchange.apply("192.0.2.3/6379", "").startsWith("-DENIED "));
             assertThat(exchange.apply("192.0.2.3/26379", "")).startsWith("-DENIED ");
             String get = "GET /map HTTP/1.1\\r\\nHost: localhost\\r\\nConnection: close\\r\\n\\r\\n";
             for (String port : List.of("/8000", "/8001")) {
@@ -197,6 +203,9 @@ class RedisFeaturesIT {
             }
             // The Raft port would otherwise wait for the rest of this message.
             assertThat(exchange.apply("192.0.2.3/9000", "zz")).isEmpty();
+            for (String port : List.of("6379", "26379", "8000", "8001", "9000", "9001")) {
+                assertThat(exchange.apply("::1/" + port, "zz")).as(port).contains("Connection refused");
+            }
             assertThat(node.output()).doesNotContain("without authentication");
         }
     }

@@ -90,7 +90,7 @@ public final class NodeOptions {
     /** Returns the host for use in a URL: an IPv6 address in brackets, and loopback for a wildcard address. */
     public static String reachable(String host) {
         if (WILDCARD_HOSTS.contains(host)) {
-            return "127.0.0.1";
+            return host.contains(":") ? "[::1]" : "127.0.0.1";
         }
         return host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
     }

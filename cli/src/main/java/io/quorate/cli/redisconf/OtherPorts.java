@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * Chooses the numbers and the address of the ports that Redis does not have: those for HTTP, for peers and for Sentinel.
- * Without a password, nobody may reach them who cannot reach Redis. A secret is not enough: it does not keep clients out.
+ * Without a password, they stay on the loopback address unless the user asks for more, and nobody may reach them who cannot
+ * reach Redis. A secret is not enough: it does not keep clients out.
  */
 final class OtherPorts {
     private static final int REDIS_PORT = 6_379;
@@ -30,7 +31,9 @@ final class OtherPorts {
     /** A prime, so that instances on 6379, 6479, 7379 and 16379 get different blocks. */
     private static final int BLOCKS = 97;
 
-    private static final String REMEDY = "Set requirepass, and give all nodes the same --secret-file.";
+    private static final String REMEDY =
+            "Set requirepass, and give all nodes the same --secret-file. To serve anyone on a trusted network without a"
+                    + " password, set 'protected-mode no' and a 'bind' that includes the address instead.";
 
     private OtherPorts() {}
 
@@ -46,8 +49,7 @@ final class OtherPorts {
         List<String> bound = redisPorts.isEmpty() ? List.of() : settings.list(Setting.REDIS_BIND);
         String likeRedis = hostOf(bound);
         if (needsPassword(settings, users)) {
-            // ServePlan binds all interfaces if the node is in a cluster of several machines.
-            derived.put(Setting.HOST, settings.given(Setting.HOST).orElse(likeRedis.equals(LOOPBACK) ? "" : likeRedis));
+            derived.put(Setting.HOST, settings.given(Setting.HOST).orElse(hostOrDerived(settings, likeRedis)));
             return settings.with(derived);
         }
         if (redisPorts.isEmpty() && !hasPort && !inImage) {
@@ -56,19 +58,25 @@ final class OtherPorts {
                     .error("is the only way to Redis, but every local user could reach the data through Quorate's HTTP"
                             + " ports. Set requirepass, or accept that by adding 'http-port 8000'.");
         }
-        String allowed = settings.isTrue(Setting.PROTECTED_MODE) ? LOOPBACK : likeRedis;
-        String host = settings.given(Setting.HOST).orElse(allowed);
+        // The image's default opens only Redis's port.
+        String allowed = config.isYes(Directive.PROTECTED_MODE, true) ? LOOPBACK : likeRedis;
+        String host = settings.given(Setting.HOST).orElse(hasRemoteNodes(settings) ? allowed : LOOPBACK);
         boolean isWider = Authenticator.isExposed(host)
                 ? !allowed.equals(ALL_INTERFACES) && (allowed.equals(LOOPBACK) || !bound.contains(host))
                 : allowed.equals(LOOPBACK) && hasRemoteNodes(settings);
         if (isWider) {
-            throw exposure(config, likeRedis.equals(allowed));
+            throw exposure(config, likeRedis.equals(allowed), inImage);
         }
-        derived.put(Setting.HOST, host);
+        derived.put(Setting.HOST, settings.given(Setting.HOST).orElse(hostOrDerived(settings, host)));
         return settings.with(derived);
     }
 
-    private static InvalidSettingsException exposure(RedisConf config, boolean isByBind) {
+    /** In a cluster of several machines, ServePlan replaces an empty host by all interfaces of the right address family. */
+    private static String hostOrDerived(Settings settings, String host) {
+        return hasRemoteNodes(settings) && List.of(LOOPBACK, ALL_INTERFACES).contains(host) ? "" : host;
+    }
+
+    private static InvalidSettingsException exposure(RedisConf config, boolean isByBind, boolean inImage) {
         String problem =
                 "keeps other machines from Redis, but --host, --address or --join would let them reach the data"
                         + " through Quorate's other ports. " + REMEDY;
@@ -76,7 +84,11 @@ final class OtherPorts {
                 ? config.line(Directive.BIND).or(() -> config.line(Directive.PORT))
                 : config.line(Directive.PROTECTED_MODE);
         return line.map(cause -> cause.error(problem))
-                .orElseGet(() -> new InvalidSettingsException("Protected mode " + problem));
+                .orElseGet(() -> new InvalidSettingsException(
+                        inImage
+                                ? "By default, the image opens only Redis's port without a password, but --host, --address or --join would open Quorate's other ports too. "
+                                        + REMEDY
+                                : "Protected mode " + problem));
     }
 
     private static List<Integer> redisPorts(Settings settings) {

@@ -25,10 +25,20 @@ final class NodeAddress {
 
     /** Without HOST, a node binds all interfaces only if ADDRESS or JOIN shows that other machines must reach it. */
     static String bindHost(Settings settings) {
-        boolean isRemote = Stream.concat(settings.given(Setting.ADDRESS).stream(), seeds(settings).stream())
+        return Stream.concat(settings.given(Setting.ADDRESS).stream(), seeds(settings).stream())
                 .map(Urls::host)
-                .anyMatch(Authenticator::isExposed);
-        return isRemote && !settings.isGiven(Setting.HOST) ? "0.0.0.0" : settings.text(Setting.HOST);
+                .filter(host -> Authenticator.isExposed(host) && !settings.isGiven(Setting.HOST))
+                .findFirst()
+                .map(host -> hasOnlyIpv6(host) ? "::" : "0.0.0.0")
+                .orElse(settings.text(Setting.HOST));
+    }
+
+    private static boolean hasOnlyIpv6(String host) {
+        try {
+            return Stream.of(InetAddress.getAllByName(host)).noneMatch(Inet4Address.class::isInstance);
+        } catch (IOException unknown) {
+            return false;
+        }
     }
 
     /**
@@ -42,7 +52,9 @@ final class NodeAddress {
                         .filter(seed -> Urls.components(seed).getPort() == port && isLocal(Urls.host(seed), bound))
                         .findFirst())
                 .map(Urls::host)
-                .or(() -> NodeOptions.isWildcard(bound) ? localAddress(seeds(settings)) : Optional.empty())
+                .or(() -> NodeOptions.isWildcard(bound)
+                        ? localAddress(seeds(settings), !bound.contains(":"))
+                        : Optional.empty())
                 .orElse(bound));
     }
 
@@ -64,12 +76,11 @@ final class NodeAddress {
         }
     }
 
-    private static Optional<String> localAddress(List<String> seeds) {
-        return seeds.stream()
-                .flatMap(seed -> towards(Urls.host(seed)).stream())
+    private static Optional<String> localAddress(List<String> seeds, boolean isIpv4) {
+        return Stream.concat(seeds.stream().flatMap(seed -> towards(Urls.host(seed)).stream()), ofInterfaces())
+                .filter(address -> address instanceof Inet4Address == isIpv4)
                 .findFirst()
-                .or(NodeAddress::ofFirstInterface)
-                .map(InetAddress::getHostAddress);
+                .map(address -> address.getHostAddress().replaceFirst("%.*", ""));
     }
 
     private static Optional<InetAddress> towards(String host) {
@@ -81,15 +92,14 @@ final class NodeAddress {
         }
     }
 
-    private static Optional<InetAddress> ofFirstInterface() {
+    private static Stream<InetAddress> ofInterfaces() {
         try {
             return NetworkInterface.networkInterfaces()
                     .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
                     .flatMap(NetworkInterface::inetAddresses)
-                    .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
-                    .min(Comparator.comparing(address -> !(address instanceof Inet4Address)));
+                    .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress());
         } catch (IOException unknown) {
-            return Optional.empty();
+            return Stream.empty();
         }
     }
 }

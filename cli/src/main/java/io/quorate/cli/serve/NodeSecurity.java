@@ -2,6 +2,7 @@ package io.quorate.cli.serve;
 
 import io.netty.handler.ssl.ClientAuth;
 import io.quorate.cli.client.SecretSetting;
+import io.quorate.cli.node.ProtectedMode;
 import io.quorate.core.access.AccessRules;
 import io.quorate.server.access.DeclaredUser;
 import io.quorate.server.access.Secrets;
@@ -52,6 +53,14 @@ record NodeSecurity(
         NodeSecurity security = new NodeSecurity(plan, users, secret, files);
         if (security.lacksSecret() && plan.seeds().stream().anyMatch(seed -> !plan.isOwn(seed))) {
             throw missingSecret();
+        }
+        // A node with an identity may belong to a cluster that has a password.
+        if (!security.hasIdentity() && users.isEmpty()) {
+            ProtectedMode.check(
+                    plan.settings(),
+                    plan.seeds().isEmpty()
+                            ? "Set PASSWORD (--password)."
+                            : "Set PASSWORD (--password) on the first node. " + HOW_TO_GET_SECRET);
         }
         return security;
     }

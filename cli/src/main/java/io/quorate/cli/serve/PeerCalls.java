@@ -4,9 +4,12 @@ import io.quorate.cli.node.NodeOptions;
 import io.quorate.server.net.LocalSockets;
 import io.quorate.server.peer.link.Greeting;
 import java.io.IOException;
+import java.net.Inet4Address;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.StandardProtocolFamily;
+import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -27,10 +30,13 @@ final class PeerCalls {
         if (LocalSockets.PROCESS.isEnabled()) {
             return Optional.empty();
         }
-        try (ServerSocket server = new ServerSocket()) {
-            server.setReuseAddress(true);
-            server.bind(new InetSocketAddress(host, port));
-            return await(server, time);
+        InetSocketAddress address = new InetSocketAddress(host, port);
+        try (ServerSocketChannel server = address.getAddress() instanceof Inet4Address
+                ? ServerSocketChannel.open(StandardProtocolFamily.INET)
+                : ServerSocketChannel.open()) {
+            server.socket().setReuseAddress(true);
+            server.socket().bind(address);
+            return await(server.socket(), time);
         } catch (IOException timedOutOrUnusable) {
             // The worker reports a port that it cannot bind.
             return Optional.empty();

@@ -132,9 +132,11 @@ class NodeSettingsTest {
     @CsvSource(delimiter = '|', textBlock = """
         hz 1                                                   | 127.0.0.1
         bind 0.0.0.0                                           | 127.0.0.1
-        protected-mode no                                      | 0.0.0.0
+        protected-mode no                                      | 127.0.0.1
+        protected-mode no; host 0.0.0.0                        | 0.0.0.0
+        protected-mode no; join http://192.0.2.1:8000          | 0.0.0.0
         protected-mode no; bind 127.0.0.1 -::1                 | 127.0.0.1
-        protected-mode no; bind 127.0.0.1 192.0.2.1            | 192.0.2.1
+        protected-mode no; bind 127.0.0.1 192.0.2.1; join http://192.0.2.2:8000 | 192.0.2.1
         protected-mode no; bind ::*                            | 127.0.0.1
         protected-mode no; host 127.0.0.1                      | 127.0.0.1
         protected-mode no; port 0; unixsocket s; http-port 8000 | 127.0.0.1
@@ -183,14 +185,13 @@ class NodeSettingsTest {
     }
 
     @Test
-    void inTheImageProtectedModeIsOffUnlessAskedFor() throws Exception {
-        assertThat(new NodeSettings(Configs.ofLines(""), true).plan().settings().text(Setting.HOST))
-                .isEqualTo("0.0.0.0");
-        assertThat(new NodeSettings(Configs.ofLines("protected-mode yes"), true)
-                        .plan()
-                        .settings()
-                        .text(Setting.HOST))
-                .isEqualTo("127.0.0.1");
+    void theImageOpensOnlyThePortOfRedis() throws Exception {
+        Settings image = new NodeSettings(Configs.ofLines(""), true).plan().settings();
+
+        assertThat(image.isTrue(Setting.PROTECTED_MODE)).isFalse();
+        assertThat(image.text(Setting.HOST)).isEqualTo("127.0.0.1");
+        assertThatThrownBy(() -> new NodeSettings(Configs.ofLines("join http://192.0.2.1:8000"), true).plan())
+                .hasMessageContainingAll("requirepass", "'protected-mode no'");
     }
 
     @Test

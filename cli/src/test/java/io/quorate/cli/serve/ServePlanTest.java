@@ -46,6 +46,7 @@ class ServePlanTest {
     void aNodeBindsAllInterfacesOnlyIfOtherMachinesMustReachIt() throws Exception {
         assertThat(host(Map.of("JOIN", "http://localhost:8100"))).isEqualTo("127.0.0.1");
         assertThat(host(Map.of("ADDRESS", "http://a.example:8000"))).isEqualTo("0.0.0.0");
+        assertThat(host(Map.of("ADDRESS", "http://[2001:db8::1]:8000"))).isEqualTo("::");
         assertThat(host(Map.of("ADDRESS", "http://a.example:8000", "HOST", "10.0.0.1")))
                 .isEqualTo("10.0.0.1");
     }

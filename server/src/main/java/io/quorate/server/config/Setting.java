@@ -68,7 +68,11 @@ public enum Setting {
                     + "bound address.",
             CONTROLLER,
             WORKER),
-    HOST(text(), "127.0.0.1", "Address to bind to; 0.0.0.0 binds all interfaces.", Role.values()),
+    HOST(
+            text(),
+            "127.0.0.1",
+            "Address to bind to; 0.0.0.0 is every IPv4 address, and :: every IPv6 one.",
+            Role.values()),
     PORT(
             port(),
             "",
@@ -252,10 +256,12 @@ public enum Setting {
             Role.values()),
     PROTECTED_MODE(
             bool(),
-            "no",
-            "Whether the node refuses clients on other machines, on every port, while it requires no authentication.",
+            "yes",
+            "Whether the node refuses other machines, on every port, while it requires no authentication. 'no' gives "
+                    + "anyone who can reach it full access without a password.",
             CONTROLLER,
-            WORKER),
+            WORKER,
+            CLUSTER),
     TLS_DIR(
             text(),
             "",

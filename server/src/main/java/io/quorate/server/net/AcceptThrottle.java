@@ -29,7 +29,7 @@ public final class AcceptThrottle extends ChannelInboundHandlerAdapter {
     /** Returns the best transport of this platform, with a throttle on each port. Vert.x has no other hook for that. */
     public static Transport transport(DescriptorBudget budget) {
         int maxWaiting = Math.clamp(budget.limit() / DESCRIPTORS_PER_WAITING, 1, MAX_WAITING);
-        if (Transport.EPOLL != null && Transport.EPOLL.available()) {
+        if (AddressFamilies.hasEpoll()) {
             return new TransportInternal("epoll", true, null, new EpollTransport() {
                 @Override
                 public ChannelFactory<ServerChannel> serverChannelFactory(boolean domainSocket) {
@@ -47,8 +47,9 @@ public final class AcceptThrottle extends ChannelInboundHandlerAdapter {
 
     private static ChannelFactory<ServerChannel> throttled(
             ChannelFactory<? extends ServerChannel> plain, int maxWaiting) {
+        ChannelFactory<? extends ServerChannel> ofFamily = AddressFamilies.factory(plain);
         return () -> {
-            ServerChannel port = plain.newChannel();
+            ServerChannel port = ofFamily.newChannel();
             port.pipeline().addFirst(new AcceptThrottle(maxWaiting));
             return port;
         };

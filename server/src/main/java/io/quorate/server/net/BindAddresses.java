@@ -6,18 +6,23 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The addresses of Redis's {@code bind}.
  *
- * <p>In Java, a socket for either wildcard accepts both IPv4 and IPv6, and excludes every other socket on its port. With a
- * wildcard there is therefore one socket, and {@link #covers} tells which of its connections to keep.
+ * <p>A socket for a wildcard excludes the other sockets of its address family on that port. Without epoll, one for
+ * {@code ::} also takes IPv4, and {@link #covers} tells which of its connections to keep.
  */
 public record BindAddresses(List<Entry> entries) {
     private static final String ANY_IPV4 = "0.0.0.0";
 
     /** @param isOptional whether the machine may lack it */
-    public record Entry(InetAddress address, boolean isOptional) {}
+    public record Entry(InetAddress address, boolean isOptional) {
+        boolean isWildcard() {
+            return address.isAnyLocalAddress();
+        }
+    }
 
     /** Returns the host of an entry such as {@code -::*}. */
     public static String host(String entry) {
@@ -44,9 +49,24 @@ public record BindAddresses(List<Entry> entries) {
 
     /** The addresses that need a socket. */
     public List<Entry> sockets() {
-        return entries.stream().anyMatch(each -> each.address().isAnyLocalAddress())
-                ? List.of(new Entry(InetAddress.ofLiteral(ANY_IPV4), false))
-                : entries.stream().distinct().toList();
+        return sockets(AddressFamilies.hasEpoll());
+    }
+
+    List<Entry> sockets(boolean canExcludeIpv4) {
+        List<Entry> ipv4 = socketsOfFamily(true);
+        List<Entry> ipv6 = socketsOfFamily(false);
+        if (!canExcludeIpv4 && !ipv4.isEmpty() && ipv6.stream().anyMatch(Entry::isWildcard)) {
+            return ipv6.getFirst().isOptional() ? ipv4 : ipv6;
+        }
+        return Stream.concat(ipv4.stream(), ipv6.stream()).toList();
+    }
+
+    private List<Entry> socketsOfFamily(boolean isIpv4) {
+        List<Entry> all = entries.stream()
+                .filter(each -> each.address() instanceof Inet4Address == isIpv4)
+                .distinct()
+                .toList();
+        return all.stream().filter(Entry::isWildcard).findFirst().map(List::of).orElse(all);
     }
 
     /** Whether clients may connect to this address of the machine. */

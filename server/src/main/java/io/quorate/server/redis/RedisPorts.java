@@ -1,6 +1,7 @@
 package io.quorate.server.redis;
 
 import io.netty.channel.Channel;
+import io.quorate.server.net.AddressFamilies;
 import io.quorate.server.net.BindAddresses;
 import io.quorate.server.net.HostResolver;
 import io.quorate.server.net.SocketFile;
@@ -125,7 +126,8 @@ final class RedisPorts {
                 socket.close();
             }
         });
-        return server.listen(port.number(), ip).map(NetServer::actualPort);
+        return AddressFamilies.listen(ip, () -> server.listen(port.number(), ip))
+                .map(NetServer::actualPort);
     }
 
     /** Binds REDIS_SOCKET if it is set. Its clients use no TLS: the file's permissions protect it. */

@@ -42,6 +42,7 @@ import javax.net.ssl.SSLSession;
 public final class SecureLinks implements Certificates {
     private final Optional<NodeTls> nodeTls;
     private boolean isProtected;
+    private boolean authenticatesClients;
 
     private SecureLinks(Optional<NodeTls> nodeTls) {
         this.nodeTls = nodeTls;
@@ -86,7 +87,9 @@ public final class SecureLinks implements Certificates {
         } catch (IOException failed) {
             throw new StartupException("Cannot write " + required + " (" + failed + "). Check the disk.", failed);
         }
-        return of(Optional.of(tls), self, required, strict);
+        SecureLinks links = of(Optional.of(tls), self, required, strict);
+        links.authenticatesClients = true;
+        return links;
     }
 
     /** Enables TLS on a new HTTP connection. */
@@ -110,9 +113,12 @@ public final class SecureLinks implements Certificates {
         nodeTls.orElseThrow().offerTls(pipeline);
     }
 
-    /** Sets PROTECTED_MODE. Call before opening ports. */
+    /**
+     * Sets PROTECTED_MODE. Call before opening ports. It does not apply with REQUIRE_AUTH, which decides by itself for how long
+     * the nodes that have yet to restart may use plaintext.
+     */
     public void protectedMode(boolean isOn) {
-        isProtected = isOn;
+        isProtected = isOn && !authenticatesClients;
     }
 
     /** Returns the dialer for requests to controllers. */

@@ -92,6 +92,7 @@ public final class TorturedCluster implements AutoCloseable {
         EnumMap<Setting, String> flags = new EnumMap<>(Setting.class);
         flags.put(Setting.ID, id);
         flags.put(Setting.HOST, network.host(id));
+        flags.put(Setting.PROTECTED_MODE, "no");
         secure.ifPresent(run -> flags.putAll(run.issueCertificate(id, network.host(id))));
         flags.put(Setting.ADDRESS, advertised(id));
         flags.put(Setting.PORT, Integer.toString(node.httpPort()));

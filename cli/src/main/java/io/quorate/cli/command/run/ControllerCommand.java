@@ -5,6 +5,7 @@ import io.quorate.cli.command.admin.ControllerGroupCommands;
 import io.quorate.cli.node.EmbeddedController;
 import io.quorate.cli.node.EventLoops;
 import io.quorate.cli.node.NodeOptions;
+import io.quorate.cli.node.ProtectedMode;
 import io.quorate.server.config.InvalidSettingsException;
 import io.quorate.server.config.Role;
 import io.quorate.server.config.Settings;
@@ -44,6 +45,7 @@ public final class ControllerCommand implements Callable<Integer> {
                 SettingFlags.settings(spec.commandLine().getParseResult(), Role.CONTROLLER, System.getenv());
         SettingFlags.configureLogging(settings);
         ControllerOptions options = new NodeOptions(settings, HostEnvironment.inImage()).controller();
+        ProtectedMode.checkSeparate(settings);
         Vertx vertx = EventLoops.open(1);
         NodeRunner run = new NodeRunner(vertx, output);
         EmbeddedController node = new EmbeddedController(vertx, options, run::exited);

@@ -12,6 +12,7 @@ import io.quorate.cli.command.DataDirectoryOption;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.ShutdownHook;
 import io.quorate.cli.node.IdleMemory;
+import io.quorate.cli.node.ProtectedMode;
 import io.quorate.cli.node.RequestClasses;
 import io.quorate.server.config.InvalidSettingsException;
 import io.quorate.server.config.MemoryBudget;
@@ -95,6 +96,11 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
     @Override
     public Integer call() throws CommandFailedException, InvalidSettingsException {
         Settings settings = SettingFlags.settings(spec.commandLine().getParseResult(), Role.CLUSTER, System.getenv());
+        if (!secure
+                && !settings.isGiven(Setting.TLS_DIR)
+                && data.directory().plan().filter(ClusterPlan::secure).isEmpty()) {
+            ProtectedMode.check(settings, "Add --secure.");
+        }
         SettingFlags.configureLogging(settings, data.directory().logFile());
         ClusterRequest request = new ClusterRequest(
                 Optional.ofNullable(controllers),

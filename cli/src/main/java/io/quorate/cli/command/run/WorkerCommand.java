@@ -4,6 +4,7 @@ import io.quorate.cli.command.Output;
 import io.quorate.cli.node.EventLoops;
 import io.quorate.cli.node.NodeOptions;
 import io.quorate.cli.node.OldGeneration;
+import io.quorate.cli.node.ProtectedMode;
 import io.quorate.cli.node.RequestClasses;
 import io.quorate.cli.node.WorkerProcess;
 import io.quorate.server.config.InvalidSettingsException;
@@ -34,6 +35,7 @@ public final class WorkerCommand implements Callable<Integer> {
         Settings settings = SettingFlags.settings(spec.commandLine().getParseResult(), Role.WORKER, System.getenv());
         SettingFlags.configureLogging(settings);
         List<WorkerOptions> loops = new NodeOptions(settings, HostEnvironment.inImage()).loops();
+        ProtectedMode.checkSeparate(settings);
         if (loops.size() == 1) {
             HostEnvironment.warnIfLowMemory(settings, loops.getFirst().memory(), 1, output);
         } else {

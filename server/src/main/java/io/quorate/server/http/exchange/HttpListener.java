@@ -11,6 +11,7 @@ import io.quorate.server.http.message.HttpDate;
 import io.quorate.server.http.message.ProblemException;
 import io.quorate.server.http.message.Problems;
 import io.quorate.server.http.message.RequestTarget;
+import io.quorate.server.net.AddressFamilies;
 import io.quorate.server.net.DescriptorBudget;
 import io.quorate.server.net.HostResolver;
 import io.quorate.server.net.LocalSockets;
@@ -96,7 +97,8 @@ public final class HttpListener {
             server = started;
             HostResolver.SYSTEM
                     .bindAddress(context, settings.host())
-                    .compose(ip -> started.listen(LocalSockets.PROCESS.address(ip, settings.port())))
+                    .compose(ip -> AddressFamilies.listen(
+                            ip, () -> started.listen(LocalSockets.PROCESS.address(ip, settings.port()))))
                     .onSuccess(listening -> timeoutTimer = vertx.setPeriodic(
                             AlignedTicks.untilNextMillis(System.nanoTime(), TIMEOUT_CHECK_MILLIS),
                             TIMEOUT_CHECK_MILLIS,

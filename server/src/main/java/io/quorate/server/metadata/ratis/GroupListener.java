@@ -4,7 +4,9 @@ import io.quorate.server.metadata.GroupTls;
 import io.quorate.server.metadata.MetadataLogLimits;
 import io.quorate.server.net.LocalSockets;
 import java.io.IOException;
+import java.net.Inet4Address;
 import java.net.InetSocketAddress;
+import java.nio.channels.spi.SelectorProvider;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -23,12 +25,15 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.io.netty.bootstrap.ServerBootstrap;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBuf;
 import org.apache.ratis.thirdparty.io.netty.channel.Channel;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelFactory;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelInitializer;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelPipeline;
 import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
+import org.apache.ratis.thirdparty.io.netty.channel.ServerChannel;
 import org.apache.ratis.thirdparty.io.netty.channel.SimpleChannelInboundHandler;
 import org.apache.ratis.thirdparty.io.netty.channel.nio.NioEventLoopGroup;
+import org.apache.ratis.thirdparty.io.netty.channel.socket.InternetProtocolFamily;
 import org.apache.ratis.thirdparty.io.netty.channel.socket.nio.NioServerSocketChannel;
 import org.apache.ratis.thirdparty.io.netty.handler.codec.ByteToMessageDecoder;
 import org.apache.ratis.thirdparty.io.netty.handler.codec.TooLongFrameException;
@@ -98,11 +103,16 @@ final class GroupListener {
         try {
             channel = Optional.of(new ServerBootstrap()
                     .group(acceptorGroup, handlerGroup)
-                    .channel(NioServerSocketChannel.class)
+                    .channelFactory((ChannelFactory<ServerChannel>) this::newSocket)
                     .childHandler(new ChannelInitializer<>() {
                         @Override
                         protected void initChannel(Channel opened) {
-                            opened.pipeline().addLast(new TlsDetector());
+                            // A socket of the JDK for :: cannot exclude IPv4.
+                            if (isIpv4((InetSocketAddress) opened.localAddress()) == isIpv4(address)) {
+                                opened.pipeline().addLast(new TlsDetector());
+                            } else {
+                                var _ = opened.close();
+                            }
                         }
                     })
                     .bind(address)
@@ -111,6 +121,16 @@ final class GroupListener {
         } catch (Exception e) {
             throw new IOException("Cannot listen on " + address, e);
         }
+    }
+
+    private ServerChannel newSocket() {
+        return isIpv4(address)
+                ? new NioServerSocketChannel(SelectorProvider.provider(), InternetProtocolFamily.IPv4)
+                : new NioServerSocketChannel();
+    }
+
+    private static boolean isIpv4(InetSocketAddress socket) {
+        return socket.getAddress() instanceof Inet4Address;
     }
 
     void close() {

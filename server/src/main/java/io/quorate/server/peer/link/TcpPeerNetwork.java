@@ -1,5 +1,6 @@
 package io.quorate.server.peer.link;
 
+import io.quorate.server.net.AddressFamilies;
 import io.quorate.server.net.HostPort;
 import io.quorate.server.net.HostResolver;
 import io.quorate.server.net.LocalSockets;
@@ -87,7 +88,7 @@ public final class TcpPeerNetwork implements PeerNetwork {
         return environment
                 .onContext(HostResolver.SYSTEM
                         .bindAddress(environment.context(), address.host())
-                        .compose(ip -> server.listen(address.port(), ip)))
+                        .compose(ip -> AddressFamilies.listen(ip, () -> server.listen(address.port(), ip))))
                 .<PeerLinks>map(listening -> {
                     links.onListening(listening, new HostPort(address.host(), listening.actualPort()));
                     return links;

@@ -185,6 +185,7 @@ final class LocalControllerService implements ControllerService {
 
     private boolean isOpen() {
         return access().allowsAnonymous()
+                && !options.settings().isTrue(Setting.PROTECTED_MODE)
                 && Stream.concat(
                                 Stream.of(options.host()),
                                 loop.core().map().workers().values().stream()
