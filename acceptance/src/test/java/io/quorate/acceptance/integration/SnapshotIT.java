@@ -53,10 +53,11 @@ class SnapshotIT {
 
             String before = call(port, "LASTSAVE");
             assertThat(call(port, "BGSAVE")).startsWith("+Background saving started");
-            eventually(() -> assertThat(call(port, "LASTSAVE")).isNotEqualTo(before));
+            eventually(() -> assertThat(call(port, "INFO persistence")).contains("rdb_bgsave_in_progress:0"));
+            assertThat(call(port, "LASTSAVE")).as(node::output).isNotEqualTo(before);
             loaded(dump).assertEqualTo(expected, 0);
             assertThat(call(port, "INFO persistence"))
-                    .contains("rdb_changes_since_last_save:0", "in_progress:0", "bgsave_status:ok", "rdb_saves:1");
+                    .contains("rdb_changes_since_last_save:0", "bgsave_status:ok", "rdb_saves:1");
 
             assertThat(call(port, "MSET a 1 b 1; INFO persistence")).contains("rdb_changes_since_last_save:2");
             loaded(fetch(port, "--rdb")).assertEqualTo(RedisContents.of(port, Release.ORACLE), 0);

@@ -1,5 +1,6 @@
 package io.quorate.cli.export;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.CollectionSummary;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Limits;
@@ -7,6 +8,7 @@ import io.quorate.api.Value;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.collection.ElementSpool;
 import io.quorate.cli.collection.WholeKey;
+import io.quorate.cli.transfer.ProgressFile;
 import io.quorate.redis.transfer.StringElements;
 import io.quorate.server.files.Directories;
 import io.quorate.server.files.DurableFiles;
@@ -17,6 +19,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Exports to a new or empty directory, with one JSON file per key. */
 public final class DirectoryTarget extends PartialExport {
@@ -37,8 +43,11 @@ public final class DirectoryTarget extends PartialExport {
         ExportProgress start = start(prefix, resume);
         Path part = Directories.ensurePrivate(part());
         unwritten.clear();
-        for (Path file : start.cursor().isEmpty() ? DurableFiles.list(part) : List.<Path>of()) {
-            Files.delete(file);
+        Set<String> kept = start.cursor().isEmpty() ? Set.of() : firstNames(start.keys());
+        for (Path file : DurableFiles.list(part)) {
+            if (!kept.contains(String.valueOf(file.getFileName()))) {
+                Files.delete(file);
+            }
         }
         Path other = part.resolveSibling(String.valueOf(part.getFileName()).toUpperCase(Locale.ROOT));
         if (Files.exists(other) && Files.isSameFile(part, other)) {
@@ -46,6 +55,20 @@ public final class DirectoryTarget extends PartialExport {
                     + " is case-insensitive, so one key's file could overwrite another's. Export to a file instead.");
         }
         return start;
+    }
+
+    /** Returns the files of the lowest keys. Those written after the progress was saved may have been deleted since. */
+    private Set<String> firstNames(long keys) throws IOException, CommandFailedException {
+        RecordDirectory directory = new RecordDirectory(part());
+        SortedMap<Bytes, String> byKey = new TreeMap<>();
+        for (Path file : DurableFiles.list(part())) {
+            String name = String.valueOf(file.getFileName());
+            if (directory.read(name, _ -> false) instanceof RecordDirectory.Content.Found(KeyedRecord found)) {
+                byKey.put(found.key(), name);
+            }
+        }
+        ProgressFile.require(byKey.size() >= keys, part() + " lacks some of its files.");
+        return byKey.values().stream().limit(keys).collect(Collectors.toSet());
     }
 
     @Override

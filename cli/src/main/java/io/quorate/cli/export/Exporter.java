@@ -47,10 +47,8 @@ public final class Exporter {
 
     private static final int MAX_NAMED_KEYS = 5;
 
-    /** How often the export starts again because a snapshot has ended. After that, it continues with a new one. */
+    /** How often the export starts again because a snapshot has ended. After that, it fails. */
     private static final int MAX_RESTARTS = 3;
-
-    private static final int MAX_SNAPSHOTS = 1_000;
 
     /** A snapshot ends after a minute without a page, which a large collection or a slow reader could cause. */
     private static final long RENEWAL_MILLIS = 15_000;
@@ -82,14 +80,15 @@ public final class Exporter {
     public void run(String cluster, boolean resume) throws RequestFailedException, IOException, CommandFailedException {
         open(cluster, resume);
         boolean isResumed = !done.cursor().isEmpty();
-        for (int snapshots = 1; !copy(cluster, snapshots == MAX_SNAPSHOTS); snapshots++) {
-            if (keys == 0 || (snapshots <= MAX_RESTARTS && target instanceof PartialExport)) {
-                notes.accept("A partition has lost its snapshot, so the export starts again.");
-                open(cluster, isResumed);
-            } else {
-                notes.accept(Printable.of("Warning: a partition has lost its snapshot, so the keys after " + lastKey
-                        + " are from a later one."));
+        for (int restarts = 0; !copy(cluster); restarts++) {
+            if (restarts == MAX_RESTARTS || (keys > 0 && !(target instanceof PartialExport))) {
+                throw RequestFailedException.notApplied(
+                        Problem.POSITION_GONE,
+                        "A partition has lost its snapshot, because its leader has changed, and the remaining keys would"
+                                + " be from a later one. Try again.");
             }
+            notes.accept("A partition has lost its snapshot, so the export starts again.");
+            open(cluster, isResumed);
         }
         if (omitted > 0) {
             throw CommandFailedException.usage("The export is incomplete: it lacks " + omitted + " of the collections ("
@@ -117,7 +116,7 @@ public final class Exporter {
     }
 
     /** Writes the remaining keys. Returns false if the snapshot has ended first. */
-    private boolean copy(String cluster, boolean isLastAttempt) throws RequestFailedException, IOException {
+    private boolean copy(String cluster) throws RequestFailedException, IOException {
         snapshot = takeSnapshot();
         Thread renewal = Thread.startVirtualThread(() -> {
             while (Pause.millis(RENEWAL_MILLIS)) {
@@ -141,7 +140,7 @@ public final class Exporter {
             } while (!done.cursor().isEmpty());
             return true;
         } catch (RequestFailedException failure) {
-            if (isLastAttempt || !failure.is(Problem.POSITION_GONE)) {
+            if (!failure.is(Problem.POSITION_GONE)) {
                 throw failure;
             }
             return false;

@@ -11,7 +11,6 @@ import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import io.quorate.cli.client.RequestFailedException;
-import io.quorate.cli.collection.ClusterCalls;
 import io.quorate.cli.collection.ClusterReads;
 import io.quorate.cli.collection.ElementSpool;
 import io.quorate.cli.collection.WholeKey;
@@ -43,14 +42,10 @@ final class NodeReads implements ClusterReads {
     /** The gateway retries across a failover for this long. */
     private static final long TIMEOUT_MILLIS = 20_000;
 
-    /** The export would continue a further snapshot where the last has ended, and so mix two states. */
-    private static final int MAX_SNAPSHOTS = 4;
-
     private final SnapshotLink.Loop loop;
     private final Partitioning partitioning;
     private final SaveLimits limits;
     private final Path spoolDirectory;
-    private int snapshots;
 
     NodeReads(SnapshotLink.Loop loop, Partitioning partitioning, SaveLimits limits, Path spoolDirectory) {
         this.loop = loop;
@@ -88,9 +83,6 @@ final class NodeReads implements ClusterReads {
     public PageResult.Page list(ListOptions options) throws RequestFailedException {
         limits.beforeRead(0);
         Cursors.Snapshot cursor = Cursors.Snapshot.of(options.from());
-        if (options.from().equals(Optional.of(ClusterCalls.SNAPSHOT)) && ++snapshots > MAX_SNAPSHOTS) {
-            throw RequestFailedException.notApplied(Problem.NOT_READY, "partitions keep changing their leaders");
-        }
         MergedScan scan = new MergedScan(
                 partitioning, options.prefix(), Cursors.next(cursor.position()), options.pageSize(), ScanDetail.VALUES);
         while (!scan.isFinished()) {

@@ -179,7 +179,7 @@ class NodeSnapshotsTest {
         Instant saved = snapshots.status().lastSave();
         problem = Optional.of(Problem.POSITION_GONE);
 
-        assertThat(snapshots.save().join()).contains("partitions keep changing their leaders");
+        assertThat(snapshots.save().join().orElseThrow()).contains("lost its snapshot");
         assertThat(snapshots.status().hasFailed()).isTrue();
         assertThat(snapshots.status().lastSave()).isEqualTo(saved);
         assertThat(directory.toFile().list()).containsExactlyInAnyOrder("dump.rdb.outdated", "quorate");

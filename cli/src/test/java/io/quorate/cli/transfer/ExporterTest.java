@@ -215,23 +215,37 @@ class ExporterTest {
     }
 
     @Test
-    void afterALostSnapshotAFileStartsAgainAndAStreamContinuesWithAWarning() throws Exception {
+    void afterALostSnapshotAFileStartsAgainAndAStreamFails() throws Exception {
         cluster.failure = FakeCluster.problem("position-gone", "not_applied");
         cluster.failureStatus = 410;
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        for (ExportTarget target : List.of(new JsonLinesTarget(file), new StreamTarget(out))) {
-            cluster.failsAt = 1;
-            cluster.failures = 1;
-            cluster.pages = 0;
-            assertThat(export(target, "", false)).isEqualTo(5);
-            assertThat(cluster.pages).isEqualTo(target instanceof StreamTarget ? 3 : 4);
-        }
+        cluster.failsAt = 1;
+        cluster.failures = 1;
+        assertThat(export(new JsonLinesTarget(file), "", false)).isEqualTo(5);
         assertThat(file).hasContent(LINES);
-        assertThat(out.toString(StandardCharsets.UTF_8)).isEqualTo(LINES);
-        assertThat(notes)
-                .satisfiesExactly(
-                        note -> assertThat(note).contains("starts again"),
-                        note -> assertThat(note).startsWith("Warning"));
+        assertThat(notes).singleElement().asString().contains("starts again");
+
+        cluster.failsAt = 1;
+        cluster.failures = 1;
+        cluster.pages = 0;
+        assertThatExceptionOfType(RequestFailedException.class)
+                .isThrownBy(() -> export(new StreamTarget(new ByteArrayOutputStream()), "", false))
+                .withMessageContaining("lost its snapshot");
+    }
+
+    @Test
+    void aResumedFolderLacksTheKeysThatWereDeletedFromItsDatabase() throws Exception {
+        Path folder = file.resolveSibling("folder");
+        cluster.records.clear();
+        List.of("a", "b", "{redis:1}a", "{redis:1}b", "{redis:1}c")
+                .forEach(key -> cluster.put(Bytes.utf8(key), "{\"value\":\"old\"}"));
+        cluster.failsAt = 2;
+        assertThatExceptionOfType(RequestFailedException.class)
+                .isThrownBy(() -> export(new DirectoryTarget(folder), "", false));
+        cluster.failsAt = -1;
+        cluster.records.remove(Bytes.utf8("{redis:1}a"));
+
+        assertThat(export(new DirectoryTarget(folder), "", true)).isEqualTo(4);
+        assertThat(folder.toFile().list()).hasSize(4);
     }
 
     @Test
