@@ -3,6 +3,7 @@ package io.quorate.redis.delivery;
 import io.quorate.api.Bytes;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Record;
+import io.quorate.core.collection.BytePacker;
 import io.quorate.core.collection.PageUnavailable;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
@@ -12,6 +13,7 @@ import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import io.quorate.redis.command.CommandFamily;
 import io.quorate.redis.command.CommandSpec;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +31,11 @@ import java.util.stream.Stream;
  * </pre>
  */
 public final class DeliveryCommands {
+
+    /** A pop is undone this often. The next time, its elements go to the key with the {@link #UNDELIVERED} suffix. */
+    public static final int MAX_RETURNS = 5;
+
+    public static final Bytes UNDELIVERED = Bytes.utf8(":quorate-undelivered");
 
     /** A sweep puts back this much, or else one larger pop, and leaves further deliveries to the next one. */
     private static final long MAX_SWEPT_BYTES = 4 << 20;
@@ -88,8 +95,7 @@ public final class DeliveryCommands {
                 && keyspace.budget().retain(2 * (Reply.size(reply) - largest) - largest)
                 && !keyspace.budget().isExceeded()) {
             Arguments undo = Popped.undoOf(pop, taken);
-            pending.add(
-                    arguments.integer(1), arguments.integer(2), new Popped(undo, expiries[keys.indexOf(undo.at(1))]));
+            pending.add(arguments.integer(1), arguments.integer(2), undo, expiries[keys.indexOf(undo.at(1))]);
             pending.save();
             keyspace.budget().retain(-largest);
         }
@@ -109,13 +115,14 @@ public final class DeliveryCommands {
     /**
      * Undoes the gateway's deliveries up to the last number that are not open, and those of other gateways that were last
      * renewed by that sequence number. Renews the open ones unless they share a lease. Replies with the number of pops
-     * undone, and the last sequence number.
+     * undone, the key that has got each pop beyond {@link #MAX_RETURNS}, and the last sequence number.
      */
     private Reply sweep(Arguments arguments, Keyspace keyspace) throws CommandException {
         Set<Long> open = numbers(arguments, 4);
         PendingDeliveries pending = new PendingDeliveries(keyspace);
         keyspace.budget().retain(-BOOKKEEPING_BYTES);
         long undone = 0;
+        List<Reply> reply = new ArrayList<>();
         boolean isFull = false;
         boolean renews = !pending.hasSharedLease(arguments.integer(1));
         for (PendingDeliveries.Lease lease : pending.collect()) {
@@ -127,8 +134,13 @@ public final class DeliveryCommands {
                 Optional<Popped> popped = pending.popped(lease);
                 long bytes = popped.map(each -> each.undo().bytes()).orElse(0L);
                 isFull = undone > 0 && keyspace.budget().changedBytes() + bytes > MAX_SWEPT_BYTES;
-                if (!isFull && popped.map(each -> putBack(each, keyspace)).orElse(true)) {
+                if (!isFull
+                        && popped.map(each -> putBack(destined(each), keyspace)).orElse(true)) {
                     pending.remove(lease.gateway(), lease.number());
+                    popped.filter(each -> each.returns() < MAX_RETURNS).ifPresent(pending::returned);
+                    popped.filter(each -> each.returns() >= MAX_RETURNS)
+                            .ifPresent(each -> reply.add(
+                                    new Reply.Bulk(destined(each).undo().at(1))));
                     undone++;
                     isFull = keyspace.budget().changedBytes() > MAX_SWEPT_BYTES;
                 }
@@ -137,7 +149,15 @@ public final class DeliveryCommands {
             }
         }
         pending.save();
-        return new Reply.Array(List.of(new Reply.Int(undone), new Reply.Int(pending.lastSequence())));
+        reply.addFirst(new Reply.Int(undone));
+        reply.add(new Reply.Int(pending.lastSequence()));
+        return new Reply.Array(reply);
+    }
+
+    private static Popped destined(Popped popped) {
+        return popped.returns() < MAX_RETURNS
+                ? popped
+                : popped.into(BytePacker.join(List.of(popped.undo().at(1), UNDELIVERED)));
     }
 
     /** Returns false if the key cannot take the elements at present, such as when it has another type. */

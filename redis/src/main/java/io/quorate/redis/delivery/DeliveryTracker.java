@@ -166,7 +166,8 @@ public final class DeliveryTracker {
         return Optional.empty();
     }
 
-    public void ended(Request request, RedisOutcome outcome, long nowMillis) {
+    /** Returns the key of each pop that the request has moved aside, because it was undone too often. */
+    public List<Bytes> ended(Request request, RedisOutcome outcome, long nowMillis) {
         Reply reply = outcome instanceof RedisOutcome.Done done ? done.replies().getFirst() : Reply.NULL;
         switch (request) {
             case Renewal _ -> {
@@ -187,9 +188,11 @@ public final class DeliveryTracker {
                 sweepAtMillis = nowMillis + SWEEP_MILLIS;
                 if (reply instanceof Reply.Array(List<Reply> items)) {
                     swept(((Reply.Int) items.getFirst()).number(), ((Reply.Int) items.getLast()).number());
+                    return Popped.flatten(reply).toList();
                 }
             }
         }
+        return List.of();
     }
 
     private void swept(long undone, long sequence) {

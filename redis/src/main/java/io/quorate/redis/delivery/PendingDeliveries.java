@@ -28,7 +28,8 @@ import java.util.stream.Stream;
  * sequence number.
  *
  * <p>From feature level 7, a gateway with deliveries also has the field {@code gateway:u64} among the leases. Its value,
- * {@code renewed:u64}, renews them all, so that a renewal is small however many there are.
+ * {@code renewed:u64}, renews them all, so that a renewal is small however many there are. From feature level 8,
+ * the leases also have the {@link ReturnCounts}.
  *
  * <p>Release 0.4.0 let clients write to both keys. A value of another type is therefore replaced, a TTL is removed, and
  * elements whose leases are gone get new ones.
@@ -70,7 +71,8 @@ final class PendingDeliveries {
                 .isPresent();
     }
 
-    void add(long gateway, long number, Popped popped) {
+    void add(long gateway, long number, Arguments undo, long expiresMillis) {
+        Popped popped = new Popped(undo, expiresMillis, new ReturnCounts(leases.dictionary()).take(undo));
         if (elements.length() == 0) {
             elements.dictionary().put(Bytes.EMPTY, Bytes.EMPTY);
         }
@@ -78,6 +80,13 @@ final class PendingDeliveries {
         renew(new Lease(gateway, number, sequence(), 0));
         if (keyspace.partition().level() >= FeatureLevel.V0_6 && !hasSharedLease(gateway)) {
             leases.dictionary().put(single(gateway), single(sequence()));
+        }
+    }
+
+    /** Counts that a pop's elements are back in their key. Its delivery must be removed too. */
+    void returned(Popped popped) {
+        if (keyspace.partition().level() >= FeatureLevel.V0_7) {
+            new ReturnCounts(leases.dictionary()).put(popped.undo(), popped.returns() + 1, keyspace.nowMillis());
         }
     }
 
@@ -129,7 +138,7 @@ final class PendingDeliveries {
 
     /**
      * Returns the leases, newest first, because undoing the pops in that order restores the order of a list. It also removes
-     * the shared leases of the gateways that have no delivery.
+     * the shared leases of the gateways that have no delivery, and old counts.
      */
     List<Lease> collect() {
         List<Item> items = leases.dictionary().range(0, leases.length());
@@ -153,6 +162,7 @@ final class PendingDeliveries {
         all.forEach(lease -> shared.remove(lease.gateway()));
         shared.keySet().forEach(gateway -> leases.dictionary().remove(single(gateway)));
         isChanged |= !shared.isEmpty();
+        isChanged |= new ReturnCounts(leases.dictionary()).trim(items, keyspace.nowMillis());
         return all;
     }
 

@@ -14,12 +14,13 @@ import java.util.stream.Stream;
 /**
  * What a pop has taken, as the command that puts it back.
  * <pre>
- * popped = version:u8 expiresMillis:u64 (length:u32 argument)...
+ * popped = (1:u8 | 2:u8 returns:u8) expiresMillis:u64 (length:u32 argument)...
  * </pre>
  *
  * @param expiresMillis that of the key, which a pop of the last element deletes
+ * @param returns how often a pop of these elements has been undone; 0 below feature level 8
  */
-record Popped(Arguments undo, long expiresMillis) {
+record Popped(Arguments undo, long expiresMillis, int returns) {
 
     /** The pops whose replies do not name the key. */
     private static final List<String> OF_ONE_KEY = List.of("LPOP", "RPOP", "SPOP", "ZPOPMIN", "ZPOPMAX");
@@ -27,6 +28,7 @@ record Popped(Arguments undo, long expiresMillis) {
     private static final List<String> OF_SEVERAL_KEYS =
             List.of("BLPOP", "BRPOP", "LMPOP", "BLMPOP", "BZPOPMIN", "BZPOPMAX", "ZMPOP", "BZMPOP");
     private static final int VERSION = 1;
+    private static final int VERSION_WITH_RETURNS = 2;
 
     static boolean isPop(String name) {
         return OF_ONE_KEY.contains(name) || OF_SEVERAL_KEYS.contains(name);
@@ -67,10 +69,22 @@ record Popped(Arguments undo, long expiresMillis) {
         return pop.keyword(countIndex + 1 + (int) pop.integer(countIndex)).equals("LEFT") ? "LPUSH" : "RPUSH";
     }
 
+    /** Returns the same for another key. */
+    Popped into(Bytes key) {
+        List<Bytes> argv = new ArrayList<>(undo.argv());
+        argv.set(1, key);
+        return new Popped(new Arguments(argv), expiresMillis, returns);
+    }
+
     Bytes encode() {
         // The exact size saves two copies of a large element.
-        int bytes = Math.toIntExact(1 + Long.BYTES + (long) undo.count() * Integer.BYTES + undo.bytes());
-        BytePacker packer = new BytePacker(bytes).varint(VERSION).bigEndian(expiresMillis, Long.BYTES);
+        int bytes = Math.toIntExact(
+                (returns == 0 ? 1 : 2) + Long.BYTES + (long) undo.count() * Integer.BYTES + undo.bytes());
+        BytePacker packer = new BytePacker(bytes);
+        (returns == 0
+                        ? packer.varint(VERSION)
+                        : packer.varint(VERSION_WITH_RETURNS).varint(returns))
+                .bigEndian(expiresMillis, Long.BYTES);
         undo.argv()
                 .forEach(argument ->
                         packer.bigEndian(argument.length(), Integer.BYTES).raw(argument));
@@ -80,9 +94,11 @@ record Popped(Arguments undo, long expiresMillis) {
     /** Returns empty for anything that {@link #encode} has not produced; release 0.4.0 let clients write there. */
     static Optional<Popped> decode(Bytes encoded) {
         ByteBuffer from = encoded.asBuffer();
-        if (from.remaining() < 1 + Long.BYTES || from.get() != VERSION) {
+        int version = from.remaining() < 2 + Long.BYTES ? 0 : from.get();
+        if (version != VERSION && version != VERSION_WITH_RETURNS) {
             return Optional.empty();
         }
+        int returns = version == VERSION ? 0 : from.get();
         long expiresMillis = from.getLong();
         List<Bytes> argv = new ArrayList<>();
         while (from.remaining() >= Integer.BYTES) {
@@ -94,6 +110,6 @@ record Popped(Arguments undo, long expiresMillis) {
                 .filter(_ -> argv.size() > 2)
                 .map(Arguments::new)
                 .filter(undo -> List.of("LPUSH", "RPUSH", "SADD", "ZADD").contains(undo.keyword(0)))
-                .map(undo -> new Popped(undo, expiresMillis));
+                .map(undo -> new Popped(undo, expiresMillis, returns));
     }
 }

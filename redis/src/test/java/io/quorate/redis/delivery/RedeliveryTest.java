@@ -78,6 +78,71 @@ class RedeliveryTest {
         assertThat(calls("LLEN l", "LINDEX l 0")).containsExactly(Reply.ONE, Reply.bulk("b"));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "RPUSH q a, BRPOP q 0, LRANGE %s 0 -1",
+        "RPUSH q a b a, LPOP q 3, LRANGE %s 0 -1",
+        "SADD q 1 2, SPOP q 2, SMEMBERS %s",
+        "ZADD q 1 a 2 b, ZPOPMAX q 2, ZRANGE %s 0 -1 WITHSCORES"
+    })
+    void aPopThatIsNeverDeliveredEndsInAnotherKey(String push, String pop, String read) {
+        calls(push, "PEXPIREAT q 5000");
+        List<Reply> before = calls(read.formatted("q"), "PEXPIRETIME q");
+        for (int returns = 0; returns < 5; returns++) {
+            gateway.abandon(pop(pop));
+            sweep(1, gateway);
+            assertThat(calls(read.formatted("q"), "PEXPIRETIME q")).isEqualTo(before);
+        }
+
+        pop(pop);
+        sweep(2 * DeliveryTracker.LEASE_SWEEPS, other);
+
+        assertThat(calls("EXISTS q")).containsExactly(Reply.ZERO);
+        assertThat(calls(read.formatted("q:quorate-undelivered"), "PEXPIRETIME q:quorate-undelivered"))
+                .isEqualTo(before);
+    }
+
+    @Test
+    void equalElementsDoNotAddUpTheirReturns() {
+        calls("RPUSH q" + " tick".repeat(20));
+        for (int round = 0; round < 20; round++) {
+            IntStream.range(round, 20).forEach(_ -> gateway.abandon(pop("LPOP q")));
+            sweep(1, gateway);
+            gateway.confirm(pop("LPOP q"));
+        }
+        assertThat(calls("EXISTS q:quorate-undelivered")).containsExactly(Reply.ZERO);
+    }
+
+    @Test
+    void theCountsOfElementsThatNobodyPopsAreLimited() {
+        calls("RPUSH q "
+                + String.join(
+                        " ", IntStream.range(0, 1_100).mapToObj(String::valueOf).toList()));
+        IntStream.range(0, 1_100).forEach(_ -> gateway.abandon(pop("LPOP q")));
+        sweep(2, gateway);
+
+        Record leases =
+                partition.unexpired(Databases.stored(1, ReservedKeys.LEASES)).orElseThrow();
+        assertThat(StoredCollection.lengthOf(leases.value())).isEqualTo(1_024 + 2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7, 01, false", "8, 0201, true"})
+    void theCountOfReturnsHasAFixedFormatFromItsLevel(int level, String start, boolean isCounted) {
+        partition.level = level;
+        calls("RPUSH l a");
+        gateway.abandon(pop("RPOP l"));
+        sweep(1, gateway);
+        assertThat(field(ReservedKeys.LEASES, "00").isPresent()).isEqualTo(isCounted);
+        assertThat(field(ReservedKeys.LEASES, "7ef80fe3c1d0433000000001"))
+                .isEqualTo(Optional.of(hex("010000000000000000")).filter(_ -> isCounted));
+
+        pop("RPOP l");
+
+        assertThat(field(ReservedKeys.ELEMENTS, GATEWAY + "0000000000000002"))
+                .contains(hex(start + "7fffffffffffffff000000055250555348000000016c0000000161"));
+    }
+
     @Test
     void aPopFromBeforeAnUpgradeIsRenewedAfterIt() {
         calls("RPUSH l a b");

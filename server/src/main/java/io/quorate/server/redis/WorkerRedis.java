@@ -248,6 +248,11 @@ public final class WorkerRedis {
         return shared.redelivery().redelivered();
     }
 
+    /** The number of those whose elements it has moved aside. Thread-safe. */
+    public long undelivered() {
+        return shared.redelivery().undelivered();
+    }
+
     private void tick() {
         long now = System.nanoTime();
         List.copyOf(connections).forEach(each -> each.tick(now));

@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioner;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.Reply;
 import io.quorate.server.redis.execution.Deliveries;
 import io.quorate.server.redis.execution.Redelivery;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,11 +24,11 @@ class DeliveriesTest {
     private final Deque<Runnable> sweeps = new ArrayDeque<>();
     private long nanos;
     private boolean hasLeader = true;
+    private final FakeWorkers workers = new FakeWorkers(Partitioner.SHA256);
     private final Redelivery redelivery = redelivery();
     private final Deliveries deliveries = new Deliveries(redelivery);
 
     private Redelivery redelivery() {
-        FakeWorkers workers = new FakeWorkers(Partitioner.SHA256);
         workers.keyspace.held = Optional.of(sweeps);
         return new Redelivery(workers.keyspace, workers.settings("w1"), () -> nanos);
     }
@@ -140,6 +144,75 @@ class DeliveriesTest {
         deliveries.tick();
 
         assertThat(redelivery.isConfirming()).isEqualTo(confirms);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "redis-py"})
+    void aConsumerThatResetsAgainAfterTheSameElementGetsNoFurtherDuplicate(String library) {
+        popAndReset(library, "a");
+        popAndReset(library, "b");
+        run(1_000);
+        popAndReset("other", "a");
+        assertThat(redelivery.isConfirming()).isFalse();
+
+        popAndReset(library, "a");
+        popAndReset(library, "c");
+
+        assertThat(confirmed()).containsExactlyInAnyOrder("2", "4", "5");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 0", "3, 1"})
+    void aConsumerThatResetsAfterSeveralEmptyPopsGetsNoDuplicate(int polls, int confirmed) {
+        for (int poll = 0; poll < polls; poll++) {
+            deliveries.begin(9, false).replied(Reply.NULL);
+            deliveries.reset(Bytes.EMPTY);
+        }
+
+        popAndReset("", "a");
+
+        assertThat(confirmed()).hasSize(confirmed);
+    }
+
+    @Test
+    void theOldConnectionsOfARestartedMachineConfirmNothing() {
+        Deliveries.Delivery blocked = deliveries.begin(9, true);
+        popAndReset("redis-py", "a");
+        run(1_000);
+        deliveries.buffered(blocked.replied(Reply.bulk("a")));
+        write();
+        deliveries.reset(Bytes.utf8("redis-py"));
+        run(4_000);
+
+        assertThat(confirmed()).isEmpty();
+        assertThat(sent("QUORATE.SWEEP").toList().getLast().from(4))
+                .as("the open pops")
+                .isEmpty();
+    }
+
+    private void popAndReset(String library, String element) {
+        Deliveries connection = new Deliveries(redelivery);
+        connection.buffered(connection.begin(9, false).replied(Reply.bulk(element)));
+        connection.writing();
+        connection.written();
+        connection.reset(Bytes.utf8(library));
+        connection.abandon();
+    }
+
+    /** Returns the numbers of the pops that have been confirmed. */
+    private List<String> confirmed() {
+        run(1_000);
+        return sent("QUORATE.CONFIRM")
+                .flatMap(command -> command.from(2).stream())
+                .map(Bytes::toString)
+                .distinct()
+                .toList();
+    }
+
+    private Stream<Arguments> sent(String name) {
+        return workers.keyspace.runs.stream()
+                .map(RedisBatch::command)
+                .filter(command -> command.keyword(0).equals(name));
     }
 
     private void write() {

@@ -8,6 +8,7 @@ import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ReservedKeys;
+import io.quorate.redis.delivery.DeliveryCommands;
 import io.quorate.redis.delivery.DeliveryTracker;
 import io.quorate.simulation.cluster.Feature;
 import io.quorate.simulation.cluster.InjectedBug;
@@ -129,16 +130,23 @@ public final class Jobs {
         clients.cluster.holdTasksUntil(time.nanos() + millis * Now.NANOS_PER_MILLI);
     }
 
-    /** Checks that every job arrives, unless a flush or an eviction may have removed it, and that no delivery stays pending. */
+    /**
+     * Checks that every job arrives, unless a flush or an eviction may have removed it or it was moved aside, and that no
+     * delivery stays pending.
+     */
     void awaitEnd() {
         clients.cluster.workers().forEach(this::startConsumer);
         boolean mayEvict =
                 clients.cluster.redisConfig().limitOf(database).policy().mayEvict(false);
         Bytes queue = DatabaseClient.key(database, QUEUE);
+        Bytes undelivered = DatabaseClient.key(database, QUEUE + DeliveryCommands.UNDELIVERED);
         boolean isDone = clients.await(() -> {
             pushed.keySet().removeAll(received);
             pushed.values().removeIf(index -> mayEvict || clients.log.wasCleared(queue, index, clients.log.last()));
-            return pushing == 0 && pushed.isEmpty() && length(queue) == 0 && pendingDeliveries() == 0;
+            return pushing == 0
+                    && pushed.size() <= length(undelivered)
+                    && length(queue) == 0
+                    && pendingDeliveries() == 0;
         });
         if (!isDone) {
             throw clients.violation(

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Follows the replies to one connection's pops until its client evidently has them. Confined to the event loop. */
 public final class Deliveries {
@@ -33,6 +34,9 @@ public final class Deliveries {
     /** TCP would have reported a reply that does not arrive: Linux gives up after about 15 minutes (tcp_retries2). */
     private static final long IDLE_MILLIS = 20 * 60_000;
 
+    /** A larger reply is recognized by its size, because hashing it would delay the event loop. */
+    private static final long MAX_HASHED_BYTES = 64 << 10;
+
     private enum Stage {
         RUNNING,
         BUFFERED,
@@ -44,7 +48,10 @@ public final class Deliveries {
     public final class Delivery {
         private final DeliveryTracker tracker;
         private final long number;
+        private final long beganMillis = redelivery.nowMillis();
         private Stage stage = Stage.RUNNING;
+        private int commandHash;
+        private int replyHash;
         private long lateAtMillis;
         private long writtenMillis;
 
@@ -52,12 +59,13 @@ public final class Deliveries {
         private boolean isLate;
 
         private Delivery(DeliveryTracker tracker, boolean blocks) {
-            this.lateAtMillis = blocks ? Long.MAX_VALUE : redelivery.nowMillis() + LATE_MILLIS;
+            this.lateAtMillis = blocks ? Long.MAX_VALUE : beganMillis + LATE_MILLIS;
             this.tracker = tracker;
             this.number = tracker.begin();
         }
 
         public Call wrap(Call pop) {
+            commandHash = pop.atomicCommand().hashCode();
             return pop.set(pop.partition, pop.mode, tracker.wrap(number, (Arguments) pop.atomicCommand()));
         }
 
@@ -65,8 +73,11 @@ public final class Deliveries {
         public Reply replied(Reply reply) {
             if (tracker.popped(number, reply)) {
                 byReply.put(reply, this);
-                lateAtMillis = Reply.size(reply) >= SLOW_REPLY_BYTES ? Long.MAX_VALUE : lateAtMillis;
+                long bytes = Reply.size(reply);
+                replyHash = bytes > MAX_HASHED_BYTES ? Long.hashCode(bytes) : reply.hashCode();
+                lateAtMillis = bytes >= SLOW_REPLY_BYTES ? Long.MAX_VALUE : lateAtMillis;
             } else {
+                emptyPop = reply instanceof Reply.ErrorReply ? null : this;
                 open.remove(this);
             }
             return reply;
@@ -109,6 +120,9 @@ public final class Deliveries {
 
     /** The replies that wait for those of earlier commands. */
     private final IdentityHashMap<Reply, Delivery> byReply = new IdentityHashMap<>(1);
+
+    /** The latest pop that has found nothing, until the client sends more. */
+    private @Nullable Delivery emptyPop;
 
     public Deliveries(Redelivery redelivery) {
         this.redelivery = redelivery;
@@ -162,6 +176,7 @@ public final class Deliveries {
 
     /** Confirms the written replies, because the client has sent more. */
     public void confirm() {
+        emptyPop = null;
         confirmIf(each -> each.stage == Stage.WRITTEN);
     }
 
@@ -173,12 +188,27 @@ public final class Deliveries {
     /**
      * The client has reset the connection. Its operating system does that if a reply is unread, but some libraries always
      * do. A library without a name may be an old release of one of those, so then the time since the reply decides.
+     * Otherwise the client's other {@link Resets} do.
      */
     public void reset(Bytes library) {
         if (RESETTING_LIBRARIES.stream().anyMatch(library::startsWith)) {
             confirmIf(each -> each.stage == Stage.WRITTEN && !each.isLate);
         } else if (library.isEmpty()) {
             confirmIf(each -> each.wasWrittenBefore(READ_MILLIS) && !each.isLate && !each.mayHaveTimedOut());
+        }
+        long now = redelivery.nowMillis();
+        if (emptyPop != null && now - emptyPop.beganMillis < READ_MILLIS) {
+            redelivery.resets.afterEmptyPop(
+                    new Resets.Consumer(library, emptyPop.commandHash), emptyPop.beganMillis, now);
+        }
+        for (Delivery each : List.copyOf(open)) {
+            if (each.stage == Stage.WRITTEN && !each.isLate && !each.mayHaveTimedOut()) {
+                open.remove(each);
+                redelivery.resets.afterElement(
+                        new Resets.Consumer(library, each.commandHash),
+                        new Resets.Pop(each.tracker, each.number, each.beganMillis, each.replyHash),
+                        now);
+            }
         }
     }
 

@@ -1,10 +1,13 @@
 package io.quorate.server.redis.execution;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.RedisBatch;
+import io.quorate.redis.delivery.DeliveryCommands;
 import io.quorate.redis.delivery.DeliveryTracker;
 import io.quorate.redis.delivery.DeliveryTracker.Stall;
 import java.security.SecureRandom;
@@ -16,6 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends the commands of a worker's {@link DeliveryTracker}s, one for each database in REDELIVER. If the cluster has redelivery for all
@@ -25,12 +30,17 @@ public final class Redelivery {
 
     public static final long POLL_MILLIS = DeliveryTracker.SWEEP_MILLIS / 4;
 
+    private static final Logger LOG = LoggerFactory.getLogger(Redelivery.class);
+
+    final Resets resets = new Resets();
+
     private final WorkerService service;
     private final RedisSettings settings;
     private final Map<Integer, DeliveryTracker> trackers = new TreeMap<>();
 
     private final LongSupplier nanos;
     private final LongAdder redelivered = new LongAdder();
+    private final LongAdder undelivered = new LongAdder();
     private long polledMillis;
     private Optional<Stall> lastPause = Optional.empty();
     private Runnable whenActive = () -> {};
@@ -90,6 +100,7 @@ public final class Redelivery {
         lastPause = pause();
         long now = nowMillis();
         polledMillis = now;
+        resets.poll(now);
         if (isOn()) {
             trackers.forEach((database, tracker) -> {
                 for (var next = tracker.next(now); next.isPresent(); next = tracker.next(now)) {
@@ -113,13 +124,25 @@ public final class Redelivery {
                 Optional.empty());
         service.run(batch, settings.commandTimeoutMillis(), outcome -> {
             long before = tracker.redelivered();
-            tracker.ended(request, outcome, nowMillis());
+            reportUndelivered(database, tracker.ended(request, outcome, nowMillis()));
             redelivered.add(tracker.redelivered() - before);
             if (tracker.isIdle() && !settings.redeliver().contains(database)) {
                 trackers.remove(database, tracker);
             }
             poll();
         });
+    }
+
+    private void reportUndelivered(int database, List<Bytes> keys) {
+        undelivered.add(keys.size());
+        keys.stream()
+                .distinct()
+                .forEach(key -> LOG.warn(
+                        "Popped elements were put back {} times without reaching a client, and are now in the key '{}' of"
+                                + " database {}. Check why the consumers' connections fail, then requeue or delete them.",
+                        DeliveryCommands.MAX_RETURNS,
+                        Errors.abbreviate(key),
+                        settings.swapped(database)));
     }
 
     /** Whether a confirmation has not been committed yet. */
@@ -130,6 +153,11 @@ public final class Redelivery {
     /** The number of pops that this worker has undone. Thread-safe. */
     public long redelivered() {
         return redelivered.sum();
+    }
+
+    /** The number of those whose elements it has moved aside. Thread-safe. */
+    public long undelivered() {
+        return undelivered.sum();
     }
 
     long nowMillis() {

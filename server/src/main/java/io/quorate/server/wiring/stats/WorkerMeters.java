@@ -188,6 +188,10 @@ public final class WorkerMeters {
                 "quorate.redis.redelivered",
                 "Pops that this worker undid because their replies may not have arrived.",
                 current -> current.redis().redelivered());
+        counter(
+                "quorate.redis.undelivered",
+                "Pops that were undone too often, whose elements this worker moved to another key.",
+                current -> current.redis().undelivered());
         gauge(
                 "quorate.redis.tracking.clients",
                 "Number of Redis connections with client-side caching.",

@@ -282,6 +282,7 @@ final class ClientServers {
                 ofLeaders.partitionLocks.sum(),
                 longRequests,
                 redis.map(WorkerRedis::redelivered).orElse(0L),
+                redis.map(WorkerRedis::undelivered).orElse(0L),
                 redis.map(server -> server.tracking().clients()).orElse(0),
                 redis.map(server -> server.tracking().flushes()).orElse(0L),
                 redis.map(server -> server.discovery().forwarded()).orElse(0L),
