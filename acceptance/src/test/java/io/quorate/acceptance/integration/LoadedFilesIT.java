@@ -106,11 +106,15 @@ class LoadedFilesIT {
         int port = PortBlock.free();
         List<String> arguments = List.of("serve", "--port=" + port, "--data-dir=" + directory);
         try (ServedNode node = new ServedNode(port, directory, arguments).awaitReady()) {
+            Path aside = Stream.of(directory.toFile().listFiles((_, name) -> name.startsWith("redis-files-")))
+                    .findFirst()
+                    .orElseThrow()
+                    .toPath();
             for (String file : files) {
                 programs.run(List.of(
                         "diff",
                         "-r",
-                        directory.resolve(file).toString(),
+                        aside.resolve(file).toString(),
                         copy.resolve(file).toString()));
             }
             start(release, flags, copy);

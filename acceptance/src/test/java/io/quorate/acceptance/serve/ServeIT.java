@@ -60,10 +60,13 @@ class ServeIT {
     }
 
     @Test
-    void aNodeSaysWhenNoNodeAnswersAtTheUrlThatItJoins() {
+    void aNodeGivesUpWhenNoNodeAnswersAtTheUrlThatItJoins() {
         try (ServedNode first = ServedNode.serve().awaitReady();
-                ServedNode second = ServedNode.serve("--join=http://127.0.0.1:" + (first.port() + 1))) {
-            second.process().await(Duration.ofMinutes(1), () -> second.output().contains("not a node's first port"));
+                ServedNode second =
+                        ServedNode.serve("--join=http://127.0.0.1:" + (first.port() + 1), "--start-timeout=5")) {
+            assertThat(second.process().awaitExit(Duration.ofMinutes(1))).isTrue();
+            assertThat(second.process().process().exitValue()).isOne();
+            assertThat(second.output()).contains("not a node's first port", "No active controller has answered");
         }
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.cli.cluster;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.server.files.Directories;
 import io.quorate.server.files.LockFile;
+import io.quorate.server.wiring.DataDirectory;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -113,6 +114,10 @@ public final class ClusterDirectory {
     /** Locks the directory against a second {@code up}, in this or another process. */
     LockFile lock() throws CommandFailedException {
         try {
+            Optional<String> taken = DataDirectory.nodeProblem(root);
+            if (taken.isPresent()) {
+                throw new CommandFailedException(taken.get());
+            }
             Directories.createPrivate(root);
             return LockFile.tryLock(root.resolve("up.lock")).orElseThrow(this::alreadyLocked);
         } catch (IOException e) {

@@ -28,29 +28,29 @@ record Dataset(List<Path> files, boolean isAppendOnly) {
         files = List.copyOf(files);
     }
 
-    /** Returns empty if there are no files. */
-    static Optional<Dataset> choose(RedisFiles config, Consumer<String> warnings) throws IOException {
+    static Dataset ofSnapshot(RedisFiles config, Consumer<String> warnings) {
         Path dump = config.directory().resolve(config.dbFilename());
-        Optional<Dataset> snapshot = exists(dump) ? Optional.of(new Dataset(List.of(dump), false)) : Optional.empty();
         if (!config.appendOnly().orElse(true)) {
             ignored(config, dump).ifPresent(warnings);
-            return snapshot;
         }
-        List<Path> appendOnly = appendOnlyFiles(config, warnings);
-        if (!appendOnly.isEmpty()) {
-            return Optional.of(new Dataset(appendOnly, true));
-        }
-        if (snapshot.isPresent() && config.appendOnly().isPresent()) {
-            warnings.accept("appendonly is yes, but there are no append-only files. Loading " + dump + " instead.");
-        }
-        return snapshot;
+        return new Dataset(List.of(dump), false);
     }
 
-    /** Unlike {@link Files#exists}, it does not take a file without permission for a missing one. */
-    private static boolean exists(Path file) throws IOException {
+    /** Falls back to the snapshot if the manifest lists no file. */
+    static Dataset ofAppendOnlyFiles(RedisFiles config, Consumer<String> warnings) throws IOException {
+        List<Path> files = appendOnlyFiles(config, warnings);
+        return files.isEmpty() ? ofSnapshot(config, warnings) : new Dataset(files, true);
+    }
+
+    /** Whether this file or directory has the data. */
+    boolean isIn(Path path) {
+        return files.getFirst().startsWith(path);
+    }
+
+    /** Unlike {@link Files#exists}, it does not take a file without permission for a missing one. A guard counts as missing. */
+    static boolean exists(Path file) throws IOException {
         try {
-            Files.readAttributes(file, BasicFileAttributes.class);
-            return true;
+            return Files.readAttributes(file, BasicFileAttributes.class).isDirectory() || !FoundFiles.isGuard(file);
         } catch (NoSuchFileException missing) {
             return false;
         }
@@ -89,7 +89,7 @@ record Dataset(List<Path> files, boolean isAppendOnly) {
         }
     }
 
-    private static boolean hasData(Path directory) throws IOException {
+    static boolean hasData(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.anyMatch(file -> String.valueOf(file.getFileName()).matches("(?!temp-).*\\.(aof|rdb)")
                     && file.toFile().length() > 0);
@@ -108,7 +108,7 @@ record Dataset(List<Path> files, boolean isAppendOnly) {
                 .filter(file -> file.toFile().lastModified() > dump.toFile().lastModified())
                 .findFirst()
                 .map(file -> file + " is ignored, as in Redis, because appendonly is no. It may have writes that "
-                        + dump.getFileName() + " lacks. To load it, set appendonly yes, and start over.");
+                        + dump.getFileName() + " lacks. It is kept, and can be restored.");
     }
 
     /** Returns a number that changes when Redis writes to the files, but not when they are copied. */

@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
- * The file {@code redis-files} in a node's data directory. It exists if the node has ever had files to load.
+ * The file {@code redis-files} in a node's data directory. It exists from the start of a load until the files have
+ * been moved aside.
  *
  * @param isComplete whether the load has ended, so that clients may have written since
  * @param digest see {@link Dataset#digest}
@@ -38,7 +39,7 @@ record LoadStateV1(boolean isComplete, long digest) {
             }
         }
         throw new LoadException("File " + file + " is corrupt, or from a later release. If the node has ever served"
-                + " clients, delete that file. Otherwise start over.");
+                + " clients, delete that file. Otherwise remove 'node', 'controller' and 'worker' too.");
     }
 
     /** Replaces the file atomically and durably. */

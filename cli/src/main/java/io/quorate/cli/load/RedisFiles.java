@@ -21,14 +21,21 @@ public record RedisFiles(
         return new RedisFiles(directory, "dump.rdb", Optional.empty(), "appendonly.aof", "appendonlydir", true);
     }
 
-    /**
-     * Describes the Redis server for which a node stands: {@code serve}, or for the default data directory of {@code
-     * redis-server}, that word and any append-only file.
-     */
-    public String owner(Path dataDirectory) {
-        if (appendOnly.isEmpty() || !directory.toAbsolutePath().normalize().equals(dataDirectory.getParent())) {
-            return "serve";
-        }
-        return "redis-server" + (appendOnly.get() ? " " + appendDirname + "/" + appendFilename : "");
+    /** Returns the same names in another directory. */
+    public RedisFiles movedTo(Path other) {
+        return new RedisFiles(other, dbFilename, appendOnly, appendFilename, appendDirname, loadsTruncated);
+    }
+
+    /** The default data directory of {@code redis-server}. Instances that share a directory have different file names. */
+    public Path dataDirectory() {
+        String instance = dbFilename.replaceFirst("\\.rdb$", "");
+        return directory.resolve(instance.equals("dump") ? "quorate" : "quorate-" + instance);
+    }
+
+    /** Names the command that uses these files: {@code serve}, or {@code redis-server} and any append-only file. */
+    public String owner() {
+        return appendOnly
+                .map(isOn -> "redis-server" + (isOn ? " " + appendDirname + "/" + appendFilename : ""))
+                .orElse("serve");
     }
 }

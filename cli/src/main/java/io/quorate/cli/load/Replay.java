@@ -308,7 +308,7 @@ final class Replay {
             case "OOM" -> "raise the heap (QUORATE_JAVA_OPTS=-Xmx)";
             case "TRYAGAIN", "UNKNOWN", "NOREPLICAS", "LOADING" ->
                 "start again, on a slow disk with a higher REDIS_TIMEOUT";
-            case "CROSSSLOT" -> "set REDIS_DATABASE to a database that Redis did not use, and start over";
+            case "CROSSSLOT" -> "set REDIS_DATABASE to a database that Redis did not use";
             // Redis gets the same error when it loads the files, and ignores it.
             case "WRONGTYPE", "BUSYGROUP", "NOGROUP" -> LoadException.REWRITE;
             default ->

@@ -66,7 +66,8 @@ public final class SnapshotFile {
     }
 
     private Origin compare(SnapshotStateV1 state, FileStamp written, FileStamp found) throws IOException {
-        if (!state.home().equals(home())) {
+        // After a graceful shutdown, a copy of the snapshot has nothing to restore.
+        if (state.isStopped() || !state.home().equals(home())) {
             return Origin.NODE;
         }
         if (!written.identity().equals(found.identity()) || !written.modified().equals(found.modified())) {
@@ -149,8 +150,7 @@ public final class SnapshotFile {
     private void record(List<Written> snapshots, boolean isStopped) throws IOException {
         List<Path> earlier = generations();
         long generation = lastGeneration() + 1;
-        new SnapshotStateV1(generation, isStopped, files.owner(directory), home(), lockChanged(), snapshots)
-                .write(directory);
+        new SnapshotStateV1(generation, isStopped, files.owner(), home(), lockChanged(), snapshots).write(directory);
         Files.createFile(directory.resolve(GENERATION + generation));
         for (Path file : earlier) {
             Files.delete(file);

@@ -45,8 +45,6 @@ public final class NodeSettings {
     /** Adds the other ports, the users and Redis's files. This creates loggers, so logging must be configured by now. */
     public ServePlan plan() throws InvalidSettingsException {
         List<DeclaredUser> users = Users.of(config, settings);
-        // Instances that share a directory have different names for their files.
-        String instance = config.files().dbFilename().replaceFirst("\\.rdb$", "");
         return ServePlan.of(
                         OtherPorts.add(
                                 settings,
@@ -54,7 +52,7 @@ public final class NodeSettings {
                                 users,
                                 !settings.isGiven(Setting.ADDRESS)
                                         && !settings.text(Setting.JOIN).contains("://")),
-                        config.directory().resolve(instance.equals("dump") ? "quorate" : "quorate-" + instance))
+                        config.files().dataDirectory())
                 .with(config.files())
                 .with(values.containsKey(Setting.REDIS_TLS_PORT) ? TlsDirectives.of(config) : TlsOptions.DEFAULT)
                 .withUsers(users)

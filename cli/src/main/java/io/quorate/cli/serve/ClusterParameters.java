@@ -44,6 +44,8 @@ final class ClusterParameters {
         }
     }
 
+    static final String FILE = "parameters";
+
     private static final Logger LOG = LoggerFactory.getLogger(ClusterParameters.class);
     private static final Pattern FORMAT_V1 = Pattern.compile(
             "format=1\nmaxmemory=(\\d{1,18})\nmaxmemory-policy=(.*)\nnotify-keyspace-events=(.*)\nchecksum=.*\n");
@@ -60,14 +62,15 @@ final class ClusterParameters {
                 SizeLimit.Policy.parse(settings.text(Setting.MAXMEMORY_POLICY)).orElse(SizeLimit.Policy.NOEVICTION),
                 KeyspaceEvents.parse(settings.text(Setting.NOTIFY_KEYSPACE_EVENTS))
                         .orElseThrow());
-        this.file = directory.resolve("parameters");
+        this.file = directory.resolve(FILE);
         this.isFounder = isFounder;
     }
 
     /** Applies the edits since the last start. After a failure or a crash, it may be repeated. */
     void applyTo(Cluster cluster) throws IOException {
-        Optional<Configured> stored =
-                Files.exists(file) ? read() : Optional.of(Configured.DEFAULT).filter(_ -> isFounder);
+        Optional<Configured> stored = Files.exists(file)
+                ? read(file)
+                : Optional.of(Configured.DEFAULT).filter(_ -> isFounder);
         Configured before = stored.orElse(configured);
         if (!configured.equals(Configured.DEFAULT) || !before.equals(configured)) {
             Values current = cluster.apply(new Values(
@@ -87,6 +90,19 @@ final class ClusterParameters {
         }
     }
 
+    /** Makes the next start apply NOTIFY_KEYSPACE_EVENTS again, which a cluster stores with its data. */
+    static void forgetEvents(Path directory) throws IOException {
+        Path file = directory.resolve(FILE);
+        Optional<Configured> stored = Files.exists(file) ? read(file) : Optional.empty();
+        if (stored.isPresent()) {
+            DurableFiles.replace(
+                    file,
+                    Bytes.utf8(
+                            new Configured(stored.get().maxBytes(), stored.get().policy(), "").encode()));
+            Directories.sync(directory);
+        }
+    }
+
     private static <T> Optional<T> ifEdited(T before, T now) {
         return before.equals(now) ? Optional.empty() : Optional.of(now);
     }
@@ -101,7 +117,7 @@ final class ClusterParameters {
         }
     }
 
-    private Optional<Configured> read() throws IOException {
+    private static Optional<Configured> read(Path file) throws IOException {
         String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
         Matcher lines = FORMAT_V1.matcher(text);
         Optional<Configured> stored = Optional.of(lines)

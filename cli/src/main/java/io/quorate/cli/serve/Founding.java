@@ -23,7 +23,8 @@ import tools.jackson.databind.node.MissingNode;
  * Decides whether a node that belongs to no cluster creates one (ADR 111).
  *
  * <p>With JOIN, only the node that is listed first does, once all others have replied that they belong to none. Without
- * it, a node does unless another one {@linkplain PeerCalls calls} it, which shows that it has lost its disk.
+ * it, a node does unless another one {@linkplain PeerCalls calls} it or a {@link MemberMarker} exists. Both show that it has lost
+ * its data.
  */
 final class Founding {
     private static final Logger LOG = LoggerFactory.getLogger(Founding.class);
@@ -44,10 +45,6 @@ final class Founding {
         if (stored.isPresent()) {
             check(plan, stored.get());
             return isUndecided(plan, stored.get()) ? decideAgain(plan, stored.get()) : stored.get();
-        }
-        if (Files.exists(plan.controllerDirectory()) || Files.exists(plan.workerDirectory())) {
-            throw new StartupException("The data directory " + plan.directory() + " has the data of a node, but no"
-                    + " file 'node'. Restore that file, or choose another directory with --data-dir or DATA_DIR.");
         }
         NodeFile node = decide(plan, plan.settings().given(Setting.ID));
         node.write(plan.directory());
@@ -102,13 +99,20 @@ final class Founding {
             return NodeFile.create(id, mayFound(plan));
         }
         if (plan.seeds().size() > 1) {
-            return NodeFile.create(
-                    id, areAllEmpty(plan.seeds().subList(1, plan.seeds().size()), NodeSecurity.client(plan)));
+            return NodeFile.create(id, areOthersEmpty(plan));
         }
         String bound = plan.settings().text(Setting.HOST);
-        return PeerCalls.await(bound, plan.workerPeerPort(), Authenticator.isExposed(bound) ? REMOTE_WAIT : LOCAL_WAIT)
-                .map(call -> called(plan, id, call))
-                .orElseGet(() -> NodeFile.create(id, true));
+        Optional<PeerCalls.Call> call = PeerCalls.await(
+                bound, plan.workerPeerPort(), Authenticator.isExposed(bound) ? REMOTE_WAIT : LOCAL_WAIT);
+        if (call.isEmpty() && Files.exists(MemberMarker.of(plan))) {
+            throw new StartupException(
+                    "The data directory " + plan.directory() + " is empty, but had a node of a larger"
+                            + " cluster, whose other nodes are not running. They may have the only copy of the data, so this node"
+                            + " creates no cluster. Start them, and then this node with --join. If they have no majority of"
+                            + " the votes, see docs/growth.md#recovery. For a new, empty cluster, remove "
+                            + MemberMarker.of(plan) + ".");
+        }
+        return call.map(caller -> called(plan, id, caller)).orElseGet(() -> NodeFile.create(id, true));
     }
 
     /**
@@ -128,7 +132,10 @@ final class Founding {
     }
 
     /** Waits for every reply, because a node that is down may have the only copy of the data. */
-    private static boolean areAllEmpty(List<String> others, NodeClient client) throws StartupException {
+    private static boolean areOthersEmpty(ServePlan plan) throws StartupException {
+        List<String> others = plan.seeds().subList(1, plan.seeds().size());
+        NodeClient client = NodeSecurity.client(plan);
+        StartDeadline deadline = new StartDeadline(plan, System.nanoTime());
         List<String> silent = new ArrayList<>(others);
         LOG.info(
                 "This node creates the cluster when these have replied that they are empty: {}",
@@ -142,6 +149,11 @@ final class Founding {
                 } else if (health.has("cluster")) {
                     silent.remove(other);
                 }
+            }
+            if (!silent.isEmpty() && deadline.hasPassed(System.nanoTime())) {
+                throw new StartupException("No node has answered at " + String.join(", ", silent) + deadline.ending()
+                        + "This node is empty, and creates no cluster while another may have the data. Start that node,"
+                        + " and then this one again.");
             }
             if (!silent.isEmpty() && !Pause.millis(QUERY_PAUSE_MILLIS)) {
                 throw new StartupException("Interrupted while waiting for " + String.join(", ", silent) + ".");

@@ -18,6 +18,7 @@ import io.quorate.server.files.LockFile;
 import io.quorate.server.metadata.ControllerPeer;
 import io.quorate.server.net.LocalSockets;
 import io.quorate.server.redis.LoaderConnection;
+import io.quorate.server.wiring.SettingsCopy;
 import io.quorate.server.wiring.StartupException;
 import io.quorate.server.wiring.controller.ControllerOptions;
 import io.quorate.server.wiring.worker.NodeLink;
@@ -25,7 +26,6 @@ import io.quorate.server.wiring.worker.WorkerOptions;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -42,6 +42,7 @@ public final class ServeNode implements Node {
             ServePlan plan,
             LockFile lock,
             NodeFile file,
+            SnapshotFile snapshot,
             Optional<Load> load,
             SecurityTasks security,
             ControllerOptions controller,
@@ -52,6 +53,7 @@ public final class ServeNode implements Node {
     }
 
     private static final long ROUTE_POLL_MILLIS = 5;
+    private static final long DEADLINE_POLL_MILLIS = 200;
     private static final int MAX_HOLD_POLLS = 1_000;
     private static final int MAX_LOCK_POLLS = 600;
     private static final long PARAMETERS_RETRY_MILLIS = 200;
@@ -59,43 +61,43 @@ public final class ServeNode implements Node {
     private final Prepared prepared;
     private final NodeListener onExit;
     private final StartupGate gate;
+    private final NodeLink link;
     private final EmbeddedController controller;
     private final WorkerProcess worker;
     private final NodeSnapshots snapshots;
     private final AtomicReference<List<String>> knownControllers;
     private volatile List<String> unmetParameters = List.of("cluster has this node's Redis parameters");
     private volatile boolean isStopping;
+    private volatile boolean isLoading;
 
     public ServeNode(Vertx vertx, Prepared prepared, NodeListener listener) {
         this.prepared = prepared;
         this.onExit = (_, message) -> Thread.startVirtualThread(() -> {
             stop();
-            listener.exited(this, message);
+            listener.exited(this, explained(message));
         });
         this.gate = prepared.loops().getFirst().process().gate();
         this.controller = new EmbeddedController(vertx, prepared.controller(), gate, onExit);
         this.worker = new WorkerProcess(vertx, prepared.loops(), onExit);
         this.snapshots = NodeSnapshots.attach(
                 prepared.loops().getFirst(),
-                new SnapshotFile(prepared.plan().redisFiles(), prepared.plan().directory()),
+                prepared.snapshot(),
                 prepared.plan().redisFiles());
         this.knownControllers = new AtomicReference<>(prepared.file().controllers());
         prepared.loops().getFirst().process().controllersListener().set(this::remember);
         ControllerOptions.Peer own = prepared.controller().group().getFirst();
         String peer = new ControllerPeer(own.id(), own.peerHost(), own.peerPort()).address();
-        NodeLink link = prepared.loops().getFirst().process().node();
+        this.link = prepared.loops().getFirst().process().node();
         link.announce(new NodeController(own.id(), own.http(), peer));
+        var _ = link.hasOthers().thenRunAsync(() -> MemberMarker.write(prepared.plan()), Thread::startVirtualThread);
         controller.withoutVoteForwardTo(link::activeController);
     }
 
     /** Locks the data directory, and gives a new node its identity. */
     public static Prepared prepare(ServePlan wanted) throws StartupException, InvalidSettingsException {
         Path directory = wanted.directory();
-        if (Files.exists(directory.resolve("cluster.json")) || Files.exists(directory.resolve(".quorate"))) {
-            throw new StartupException("The directory " + directory + " has the data of 'quorate up', 'controller' or"
-                    + " 'worker'. Choose another with --data-dir or DATA_DIR.");
-        }
         try {
+            DirectoryOwner.check(wanted);
             Directories.createPrivate(directory);
             LockFile lock = lock(directory.resolve("node.lock"))
                     .orElseThrow(() -> new StartupException("The data directory " + directory + " is in use by another"
@@ -104,8 +106,10 @@ public final class ServeNode implements Node {
                 turnTcpOff(directory);
             }
             NodeSecurity given = NodeSecurity.read(wanted);
-            NodeFile file = Founding.identify(wanted);
-            ServePlan plan = file.isAlone() ? wanted.onFreePorts() : wanted;
+            ServePlan claimed = DirectoryOwner.claim(wanted);
+            DirectoryStart start = DirectoryStart.of(claimed);
+            NodeFile file = start.file();
+            ServePlan plan = file.isAlone() ? claimed.onFreePorts() : claimed;
             if (plan.port() != wanted.port()) {
                 LoggerFactory.getLogger(ServeNode.class)
                         .warn(
@@ -115,12 +119,12 @@ public final class ServeNode implements Node {
                                 plan.port());
             }
             SecurityTasks security = new SecurityTasks(given.with(plan), file);
-            Optional<Load> load = Load.prepare(plan.redisFiles(), directory, kind(plan, file));
             return new Prepared(
                     plan,
                     lock,
                     file,
-                    load,
+                    start.snapshot(),
+                    start.load(),
                     security,
                     security.options(plan.controller(file)).controller(),
                     security.options(plan.worker(file)).loops());
@@ -135,13 +139,6 @@ public final class ServeNode implements Node {
                             + "). Choose another with --data-dir or DATA_DIR.",
                     e);
         }
-    }
-
-    private static Load.Node kind(ServePlan plan, NodeFile file) {
-        boolean isNew = file.controllers().size() <= 1
-                && Files.notExists(plan.controllerDirectory())
-                && Files.notExists(plan.workerDirectory());
-        return !file.isFounder() ? Load.Node.JOINER : isNew ? Load.Node.NEW_FOUNDER : Load.Node.FOUNDER;
     }
 
     private static void turnTcpOff(Path directory) throws IOException, StartupException {
@@ -202,6 +199,32 @@ public final class ServeNode implements Node {
         prepared.security().start(knownControllers::get, message -> onExit.exited(this, message));
         startParts();
         Thread.ofPlatform().daemon().name("startup").start(this::open);
+        Thread.ofVirtual().name("start-deadline").start(this::limitStart);
+    }
+
+    private void limitStart() {
+        StartDeadline deadline = new StartDeadline(prepared.plan(), System.nanoTime());
+        while (Pause.millis(DEADLINE_POLL_MILLIS) && !isStopping) {
+            List<String> unmet = unmetChecks();
+            if (unmet.isEmpty()) {
+                return;
+            }
+            Optional<String> reason =
+                    deadline.check(link.contact(), unmet, hasOnlyCopy(), isLoading, System.nanoTime());
+            if (reason.isPresent()) {
+                onExit.exited(this, reason.get());
+                return;
+            }
+        }
+    }
+
+    private boolean hasOnlyCopy() {
+        return prepared.isAlone() && !new SettingsCopy(prepared.plan().workerDirectory()).exists();
+    }
+
+    /** A failed load has its own remedy. */
+    private String explained(String failure) {
+        return prepared.load().isPresent() ? failure : StartDeadline.explain(failure, prepared.plan(), hasOnlyCopy());
     }
 
     /** Starts both at once, and stops the other if one fails. */
@@ -223,7 +246,7 @@ public final class ServeNode implements Node {
             controller.stop();
             Throwable cause = e instanceof ExecutionException ? e.getCause() : e;
             if (cause instanceof StartupException failure) {
-                throw failure;
+                throw new StartupException(explained(String.valueOf(failure.getMessage())), failure);
             }
             throw new IllegalStateException("The node has failed to start", cause);
         }
@@ -266,6 +289,7 @@ public final class ServeNode implements Node {
         while (!isStopping && !(worker.first().canRoute() && unmetChecks().equals(List.of(Gate.CHECK)))) {
             Pause.millis(ROUTE_POLL_MILLIS);
         }
+        isLoading = true;
         String reason;
         try {
             LoaderConnection connection = worker.first()
@@ -308,8 +332,15 @@ public final class ServeNode implements Node {
         snapshots.beforeStop(worker.isRunning());
         prepared.security().stop();
         worker.stop();
-        snapshots.afterStop();
+        boolean isCurrent = snapshots.afterStop();
         controller.stop();
+        try {
+            if (isCurrent) {
+                prepared.snapshot().record(true);
+            }
+        } catch (IOException e) {
+            LoggerFactory.getLogger(ServeNode.class).warn("Cannot record the shutdown: {}", e.toString());
+        }
     }
 
     @Override

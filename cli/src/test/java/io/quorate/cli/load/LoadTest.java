@@ -15,6 +15,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -55,12 +56,12 @@ class LoadTest {
         return Files.writeString(directory.resolve(name), content, StandardCharsets.ISO_8859_1);
     }
 
-    private Optional<Load> prepare(Load.Node node) throws StartupException {
+    private Load prepare() throws StartupException, IOException {
         sent.clear();
         warnings.clear();
         var files =
                 new RedisFiles(directory, "dump.rdb", appendOnly, "appendonly.aof", "appendonlydir", loadsTruncated);
-        return Load.prepare(files, directory, node, warnings::add);
+        return Load.prepare(FoundFiles.find(files, true), directory, () -> keep(files), warnings::add);
     }
 
     private CompletableFuture<List<Reply>> run(List<Arguments> batch) {
@@ -74,13 +75,18 @@ class LoadTest {
                 .toList());
     }
 
-    private String load(Load.Node node) throws StartupException {
-        prepare(node).orElseThrow().run(this::run);
-        return String.join("; ", sent);
+    /** Ends a load before it moves the files, which most tests use again. */
+    private static void keep(RedisFiles files) {
+        throw new CancellationException(files.dbFilename());
     }
 
-    private String load() throws StartupException {
-        return load(Load.Node.NEW_FOUNDER);
+    private String load() throws StartupException, IOException {
+        try {
+            prepare().run(this::run);
+        } catch (CancellationException complete) {
+            return String.join("; ", sent);
+        }
+        throw new AssertionError("The load was not committed");
     }
 
     private void assertStops(String... parts) {
@@ -112,19 +118,12 @@ class LoadTest {
     }
 
     @Test
-    void anEmptyDirectoryGetsNoFile() throws Exception {
-        assertThat(prepare(Load.Node.NEW_FOUNDER)).isEmpty();
-        assertThat(directory).isEmptyDirectory();
-    }
-
-    @Test
     void theFilesAreChosenAsByRedis() throws Exception {
         Path dump = write("dump.rdb", snapshot("dump"));
         assertThat(load()).isEqualTo("SET dump v");
         assertThat(warnings).isEmpty();
         appendOnly = Optional.of(true);
         assertThat(load()).isEqualTo("SET dump v");
-        assertThat(warnings).singleElement().asString().contains("no append-only files");
 
         write("appendonly.aof", snapshot("preamble") + commands("INCR single"));
         assertThat(load()).isEqualTo("SET preamble v; INCR single");
@@ -137,7 +136,7 @@ class LoadTest {
         appendOnly = Optional.of(false);
         Files.setLastModifiedTime(dump, FileTime.fromMillis(1_000));
         assertThat(load()).isEqualTo("SET dump v");
-        assertThat(warnings).singleElement().asString().contains("3.aof is ignored", "remove 'node'");
+        assertThat(warnings).singleElement().asString().contains("3.aof is ignored");
     }
 
     @Test
@@ -213,41 +212,27 @@ class LoadTest {
     }
 
     @Test
-    void anUnfinishedLoadBeginsAgainAndAFinishedOneNever() throws Exception {
-        Path dump = write("dump.rdb", snapshot("key"));
-        assertThat(prepare(Load.Node.NEW_FOUNDER)).isPresent();
+    void filesAreLoadedOnlyWhenTheLoadIsCompleteAndUntilTheyChange() throws Exception {
+        write("dump.rdb", snapshot("key"));
+        FoundFiles found = FoundFiles.find(RedisFiles.in(directory), true);
         replies = line -> line.startsWith("SET") ? new Reply.ErrorReply("MISCONF the disk is full") : Reply.OK;
-        assertThatThrownBy(() -> load(Load.Node.FOUNDER)).hasMessageContaining("free disk space");
-        Files.delete(dump);
-        assertThatThrownBy(() -> prepare(Load.Node.FOUNDER)).hasMessageContaining("no longer has them");
+        assertStops("free disk space");
+        assertThat(found.wereLoaded(directory)).isFalse();
 
-        write("dump.rdb", snapshot("key"));
         replies = _ -> Reply.OK;
-        assertThat(load(Load.Node.FOUNDER)).isEqualTo("SELECT 0; FLUSHALL; FUNCTION FLUSH; SET key v");
-        write("dump.rdb", snapshot("key"));
-        assertThat(prepare(Load.Node.FOUNDER)).isEmpty();
-        assertThat(warnings).isEmpty();
+        load();
+        assertThat(found.wereLoaded(directory)).isTrue();
         write("dump.rdb", snapshot("new"));
-        assertThat(prepare(Load.Node.FOUNDER)).isEmpty();
-        assertThat(warnings).singleElement().asString().contains("Redis has run again");
-    }
-
-    @Test
-    void otherNodesIgnoreTheFilesAndSaySo() throws Exception {
-        write("dump.rdb", snapshot("key"));
-        assertThat(prepare(Load.Node.JOINER)).isEmpty();
-        assertThat(warnings).singleElement().asString().contains("joins a cluster");
-        assertThat(prepare(Load.Node.FOUNDER)).isEmpty();
-        assertThat(warnings).singleElement().asString().contains("first start");
+        assertThat(found.wereLoaded(directory)).isFalse();
     }
 
     @Test
     void filesThatChangeDuringTheLoadLeaveItUnfinished() throws Exception {
         write("appendonly.aof", commands("INCR a"));
-        Load load = prepare(Load.Node.NEW_FOUNDER).orElseThrow();
+        Load load = prepare();
         write("appendonly.aof", commands("INCR a; INCR a"));
         assertThatThrownBy(() -> load.run(this::run)).hasMessageContaining("Redis is still running");
-        assertThat(prepare(Load.Node.FOUNDER)).isPresent();
+        assertThat(Load.isUnfinished(directory)).isTrue();
     }
 
     @Test
@@ -257,6 +242,6 @@ class LoadTest {
         assertThat(directory.resolve(LoadStateV1.NAME)).hasContent(golden);
         assertThat(LoadStateV1.read(directory)).contains(new LoadStateV1(true, 0xabc));
         write(LoadStateV1.NAME, golden.replace("true", "false"));
-        assertThatThrownBy(() -> prepare(Load.Node.FOUNDER)).hasMessageContaining("is corrupt");
+        assertThatThrownBy(() -> Load.isUnfinished(directory)).hasMessageContaining("is corrupt");
     }
 }

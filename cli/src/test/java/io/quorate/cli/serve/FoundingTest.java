@@ -109,10 +109,21 @@ class FoundingTest {
     }
 
     @Test
-    void dataWithoutTheNodesFileIsRefused() throws Exception {
-        Files.createDirectory(directory.resolve("worker"));
+    void anEmptiedMemberCreatesNoClusterWhileTheOthersAreStopped() throws Exception {
+        Path emptied = Files.createDirectory(directory.resolve("first"));
+        String port;
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = Integer.toString(free.getLocalPort() - 1_001);
+        }
+        ServePlan plan =
+                ServePlan.of(Settings.of(Role.NODE, Map.of(), Map.of("PORT", port), PropertiesFile.NONE), emptied);
+        MemberMarker.write(plan);
 
-        assertThatThrownBy(() -> Founding.identify(plan("no"))).hasMessageContaining("no file 'node'");
+        assertThatThrownBy(() -> Founding.identify(plan)).hasMessageContaining("creates no cluster");
+        assertThat(emptied).isEmptyDirectory();
+
+        Files.delete(MemberMarker.of(plan));
+        assertThat(Founding.identify(plan).isFounder()).isTrue();
     }
 
     @Test

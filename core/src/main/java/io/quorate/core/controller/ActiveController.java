@@ -1,6 +1,5 @@
 package io.quorate.core.controller;
 
-import io.quorate.api.Partitioner;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Security;
 import io.quorate.core.backup.RoundId;
@@ -30,16 +29,14 @@ import io.quorate.core.controller.output.RecentEvents;
 import io.quorate.core.controller.placement.Balancer;
 import io.quorate.core.controller.placement.BusyPartitions;
 import io.quorate.core.controller.placement.InitialPlacement;
-import io.quorate.core.controller.state.ClusterSettings;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.ControllerSettings;
-import io.quorate.core.controller.state.Growth;
 import io.quorate.core.controller.state.MetadataBatch;
 import io.quorate.core.controller.state.MetadataCodec;
 import io.quorate.core.controller.state.MetadataCommand;
 import io.quorate.core.controller.state.MetadataRecord;
-import io.quorate.core.controller.state.MetadataRecord.ClusterCreated;
+import io.quorate.core.controller.state.NewCluster;
 import io.quorate.core.controller.state.StateChanges;
 import io.quorate.core.message.DirectiveReply;
 import io.quorate.core.message.Heartbeat;
@@ -52,7 +49,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
@@ -81,7 +77,7 @@ final class ActiveController {
     private final ControllerSettings settings;
     private final ClusterState state;
     private final ControllerRules rules;
-    private final UUID newCluster;
+    private final NewCluster newCluster;
     final long epoch;
     final Workers workers;
     final PartitionReconciler partitions;
@@ -117,7 +113,7 @@ final class ActiveController {
     ActiveController(
             ControllerSettings settings,
             ClusterState state,
-            UUID newCluster,
+            NewCluster newCluster,
             long epoch,
             Map<String, Link> links,
             SortedMap<String, Software> controllers,
@@ -415,15 +411,7 @@ final class ActiveController {
             settingRequests.propose(batch, effects);
             drains.request().propose(batch);
         } else if (state.cluster().isEmpty()) {
-            batch.add(new ClusterCreated(newCluster, initialSettings()));
-            // A new cluster has nothing to roll back to, so it does not wait for the nodes' reports.
-            if (rules.initialLevel() > state.level()) {
-                batch.add(new MetadataRecord.LevelRaised(rules.initialLevel()));
-            }
-            if (settings.isNode()) {
-                batch.add(new MetadataRecord.GrowthChanged(Growth.initial(
-                        settings.replicas().isEmpty(), settings.writeQuorum().isEmpty())));
-            }
+            newCluster.propose(settings, rules.initialLevel(), batch);
         } else {
             registrations.propose(now, batch, effects);
             settingRequests.propose(batch, effects);
@@ -450,16 +438,6 @@ final class ActiveController {
             effects.accept(
                     new ControllerEffect.Propose(proposal, MetadataCodec.encode(new MetadataCommand(epoch, records))));
         }
-    }
-
-    /** A node starts with the least that its settings allow, and {@link GrowthPolicy} raises that. */
-    private ClusterSettings initialSettings() {
-        int leastQuorum = settings.writeQuorum().orElse(1);
-        return new ClusterSettings(
-                settings.partitions().orElse(ControllerSettings.DEFAULT_PARTITIONS),
-                settings.replicas().orElse(settings.isNode() ? leastQuorum : ControllerSettings.DEFAULT_REPLICAS),
-                settings.isNode() ? Optional.of(leastQuorum) : settings.writeQuorum(),
-                settings.partitioner().orElse(Partitioner.SHA256));
     }
 
     /** Replies to all pending requests, because this controller is no longer active. */

@@ -29,6 +29,7 @@ import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.ControllerSettings;
 import io.quorate.core.controller.state.GroupChange;
 import io.quorate.core.controller.state.MetadataCodec;
+import io.quorate.core.controller.state.NewCluster;
 import io.quorate.core.controller.state.StateChanges;
 import io.quorate.core.message.HeartbeatResponse.NotActive;
 import io.quorate.core.port.ChangePlan;
@@ -81,7 +82,7 @@ public final class ControllerCore {
             "This controller is not active. Send the request to the active controller.";
 
     private final ControllerSettings settings;
-    private final UUID newCluster;
+    private final NewCluster newCluster;
     private final ControllerRules rules;
     private final ClusterState state = new ClusterState();
     private final MapCache maps = new MapCache(state);
@@ -115,6 +116,10 @@ public final class ControllerCore {
 
     /** Accepts other rules, so that the simulation can inject bugs. */
     public ControllerCore(ControllerSettings settings, UUID newCluster, ControllerRules rules) {
+        this(settings, new NewCluster(newCluster, Optional.empty()), rules);
+    }
+
+    public ControllerCore(ControllerSettings settings, NewCluster newCluster, ControllerRules rules) {
         this.settings = settings;
         this.newCluster = newCluster;
         this.rules = rules;

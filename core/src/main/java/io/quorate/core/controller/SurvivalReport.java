@@ -149,6 +149,7 @@ final class SurvivalReport {
                 active.workers.all().stream().anyMatch(each -> each.software.certified()) ? " --secret-file FILE" : "";
         return state.growth().isPresent()
                 ? "add " + counted(missing, "node") + " with 'quorate serve --join " + address + secret + "'"
+                        + ", and then give every node all their URLs in --join, the first node's first"
                 : "add " + counted(missing, "worker");
     }
 

@@ -77,8 +77,8 @@ class SurvivalTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            a     | 1 | 1 | a     | 0 | 0 | Survives restarts, but not the loss of its disk: add two nodes with 'quorate serve --join http://n1:8000'.
-            ab    | 2 | 2 | a     | 0 | 1 | Loses no acknowledged write if any one node fails, but may become unavailable: add one node with 'quorate serve --join http://n1:8000'.
+            a     | 1 | 1 | a     | 0 | 0 | Survives restarts, but not the loss of its disk: add two nodes with 'quorate serve --join http://n1:8000', and then give every node all their URLs in --join, the first node's first.
+            ab    | 2 | 2 | a     | 0 | 1 | Loses no acknowledged write if any one node fails, but may become unavailable: add one node with 'quorate serve --join http://n1:8000', and then give every node all their URLs in --join, the first node's first.
             abc   | 3 | 2 | abc   | 1 | 1 | Survives the failure of any one node or machine.
             aaa   | 3 | 2 | aaa   | 1 | 1 | Survives the failure of any one node, but not of the machine that w1, w2 and w3 share: run them on different machines.
             abb   | 3 | 2 | abb   | 1 | 1 | Survives the failure of any one node, but not of the machine that w2 and w3 share: run them on different machines.

@@ -294,6 +294,11 @@ public enum Setting {
                     + "sets security to required. Needs TLS_DIR, and on a controller ADMIN_PASSWORD_FILE.",
             CONTROLLER,
             WORKER),
+    START_TIMEOUT(
+            new Time(0, 86_400_000),
+            "60",
+            "Seconds after which a starting node exits if it makes no progress, for example because no other node answers; 0 for no limit.",
+            Role.NODE),
     PASSWORD(
             text(),
             "",

@@ -1,9 +1,13 @@
 package io.quorate.server.wiring;
 
 import io.quorate.server.files.Directories;
+import io.quorate.server.files.DurableFiles;
 import io.quorate.server.files.LockFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * A node's data directory, locked by one process at a time.
@@ -35,6 +39,10 @@ public final class DataDirectory implements AutoCloseable {
     public static DataDirectory open(Path root) throws StartupException {
         Path internal = root.resolve(".quorate");
         try {
+            Optional<String> taken = nodeProblem(root);
+            if (taken.isPresent()) {
+                throw new StartupException(taken.get());
+            }
             Directories.createPrivate(root);
             Directories.ensurePrivate(internal);
             return new DataDirectory(
@@ -45,6 +53,31 @@ public final class DataDirectory implements AutoCloseable {
                             + "). Choose another with --data-dir or DATA_DIR.",
                     e);
         }
+    }
+
+    /** Returns why a directory is not for {@code up}, a controller or a worker, if a node has its data there. */
+    public static Optional<String> nodeProblem(Path root) throws IOException {
+        if (Files.exists(root.resolve(".quorate")) || Files.exists(root.resolve("cluster.json"))) {
+            return Optional.empty();
+        }
+        return hasNode(root) || !nestedNodes(root).isEmpty()
+                ? Optional.of("The directory " + root + " has the data of 'quorate "
+                        + (hasNode(root) ? "serve" : "redis-server")
+                        + "', which this command would not use. Start that command, or choose another directory.")
+                : Optional.empty();
+    }
+
+    /** Returns the data directories of {@code redis-server} in Redis's directory. */
+    public static List<Path> nestedNodes(Path directory) throws IOException {
+        return !Files.isDirectory(directory) || !Files.isReadable(directory)
+                ? List.of()
+                : DurableFiles.list(directory).stream()
+                        .filter(each -> String.valueOf(each.getFileName()).matches("quorate(-.*)?") && hasNode(each))
+                        .toList();
+    }
+
+    private static boolean hasNode(Path directory) {
+        return Files.isRegularFile(directory.resolve("node")) && Files.isDirectory(directory.resolve("worker"));
     }
 
     private static StartupException inUse(Path root) {

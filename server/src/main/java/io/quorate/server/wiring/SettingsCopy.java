@@ -67,6 +67,11 @@ public final class SettingsCopy {
         }
     }
 
+    /** Whether the node has ever been one of several. */
+    public boolean exists() {
+        return Files.exists(file);
+    }
+
     /** Returns empty if there is no copy. */
     public Optional<ClusterState> read() throws IOException {
         return Files.exists(file)

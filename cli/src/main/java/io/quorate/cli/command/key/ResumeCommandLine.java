@@ -1,6 +1,6 @@
 package io.quorate.cli.command.key;
 
-import io.quorate.cli.command.ShellLine;
+import io.quorate.cli.ShellLine;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

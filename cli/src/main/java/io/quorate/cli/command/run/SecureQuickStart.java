@@ -1,11 +1,11 @@
 package io.quorate.cli.command.run;
 
+import io.quorate.cli.ShellLine;
 import io.quorate.cli.cluster.ClusterDirectory;
 import io.quorate.cli.cluster.ClusterPlan;
 import io.quorate.cli.cluster.NodePlan;
 import io.quorate.cli.cluster.SecurityFiles;
 import io.quorate.cli.command.Output;
-import io.quorate.cli.command.ShellLine;
 import io.quorate.server.text.Urls;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -21,7 +21,8 @@ import java.util.OptionalLong;
 public final class InitialCatchUp {
     /**
      * How long partitions without a leader are waited for once all others have caught up. An election takes far less. In
-     * a longer outage there is nothing to catch up with, and the worker is needed for the other partitions.
+     * a longer outage there is nothing to catch up with, and the worker is needed for the other partitions. The only
+     * worker of a cluster keeps waiting.
      */
     public static final long LEADERLESS_WAIT_NANOS = 30_000 * Now.NANOS_PER_MILLI;
 
@@ -53,7 +54,8 @@ public final class InitialCatchUp {
         }
         long sinceNanos = onlyLeaderlessSinceNanos.orElse(now.monotonicNanos());
         onlyLeaderlessSinceNanos = OptionalLong.of(sinceNanos);
-        complete = behind.isEmpty() || now.monotonicNanos() - sinceNanos >= LEADERLESS_WAIT_NANOS;
+        complete =
+                behind.isEmpty() || (map.processes() > 1 && now.monotonicNanos() - sinceNanos >= LEADERLESS_WAIT_NANOS);
         return complete;
     }
 }

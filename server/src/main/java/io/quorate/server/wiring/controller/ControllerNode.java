@@ -9,7 +9,9 @@ import io.quorate.core.cluster.Software;
 import io.quorate.core.controller.ControllerCore;
 import io.quorate.core.controller.ControllerInput;
 import io.quorate.core.controller.liveness.Link;
+import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.ControllerSettings;
+import io.quorate.core.controller.state.NewCluster;
 import io.quorate.core.message.Message;
 import io.quorate.core.port.Gate;
 import io.quorate.core.wire.MalformedException;
@@ -106,6 +108,7 @@ public final class ControllerNode {
         this.adminPassword = password.isPresent()
                 ? Optional.of(AdminPassword.read(password.get(), requiresAuth()))
                 : Optional.empty();
+        NewCluster newCluster = new NewCluster(UUID.randomUUID(), Predecessor.read(options.dataDir()));
         this.directory = DataDirectory.open(options.dataDir());
         this.secure = openSecureLinks();
         this.audit = new AuditLog(directory.internal(DataDirectory.AUDIT), options.audit());
@@ -131,7 +134,7 @@ public final class ControllerNode {
         this.loop = new ControllerLoop(
                 vertx,
                 context,
-                new ControllerCore(settings, UUID.randomUUID()),
+                new ControllerCore(settings, newCluster, ControllerRules.STANDARD),
                 Clock.SYSTEM,
                 onFatalError,
                 this::applyAccessRules);

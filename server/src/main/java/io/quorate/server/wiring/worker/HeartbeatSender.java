@@ -257,6 +257,7 @@ final class HeartbeatSender {
         if (stopped) {
             return;
         }
+        options.process().node().replied(reply);
         if (!(reply instanceof HeartbeatClient.Reply.Responded(String _, HeartbeatResponse.Accepted _))) {
             loop.core().reports().lost();
             compact.lost();
@@ -367,7 +368,11 @@ final class HeartbeatSender {
         }
         ack.map().ifPresent(this::checkWriteQuorum);
         if (ownController().isPresent()) {
-            settingsCopy.update(ack, ack.map().orElse(loop.core().map()), authenticator.rules());
+            ClusterMap map = ack.map().orElse(loop.core().map());
+            settingsCopy.update(ack, map, authenticator.rules());
+            if (map.processes() > 1) {
+                options.process().node().hasOthers().complete(true);
+            }
         }
         loop.input(core -> {
             core.level(ack.level());

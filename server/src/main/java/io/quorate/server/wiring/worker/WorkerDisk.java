@@ -10,6 +10,7 @@ import io.quorate.core.wire.LogRecordCodecV1;
 import io.quorate.search.LuceneSearch;
 import io.quorate.server.config.Setting;
 import io.quorate.server.files.Directories;
+import io.quorate.server.files.DurableFiles;
 import io.quorate.server.heap.HeapLimits;
 import io.quorate.server.log.LogListener;
 import io.quorate.server.log.LogOpener;
@@ -25,6 +26,7 @@ import io.quorate.server.store.rocksdb.shared.RocksMemory;
 import io.quorate.server.store.rocksdb.shared.RocksSettings;
 import io.quorate.server.threads.BackgroundThreads;
 import io.quorate.server.wiring.DataDirectory;
+import io.quorate.server.wiring.SettingsCopy;
 import io.quorate.server.wiring.StartupException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -42,7 +44,8 @@ import org.slf4j.LoggerFactory;
  * A worker's open data directory: identity, store, log and recovered state.
  *
  * <p>If the log or the store's metadata is corrupt, the files are quarantined and the worker starts empty with a new
- * disk UUID. It is then a new member, so its lost data never counts towards a quorum.
+ * disk UUID. It is then a new member, so its lost data never counts towards a quorum. A node that is alone stops
+ * instead.
  */
 public final class WorkerDisk {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerDisk.class);
@@ -128,6 +131,16 @@ public final class WorkerDisk {
                 .isPresent();
     }
 
+    /** Whether the directory may have data: a cluster has accepted the worker, with this disk or a quarantined one. */
+    public static boolean hasBeenUsed(Path dataDir) throws StartupException, IOException {
+        Path internal = DataDirectory.internal(dataDir, "");
+        return hasJoined(dataDir)
+                || (Files.isDirectory(internal)
+                        && DurableFiles.list(internal).stream()
+                                .anyMatch(file ->
+                                        String.valueOf(file.getFileName()).startsWith("aside-")));
+    }
+
     /** Recovers the directory of a loop that is not running, and returns whether it stores any replica. */
     public static boolean holdsReplicas(WorkerOptions options) throws StartupException {
         WorkerDisk disk = open(options, new LogRelay());
@@ -157,7 +170,7 @@ public final class WorkerDisk {
         try {
             store = openStore(directory, options);
         } catch (CorruptStoreException corrupted) {
-            startEmpty(directory, identity, String.valueOf(corrupted.getMessage()));
+            startEmpty(options, directory, identity, String.valueOf(corrupted.getMessage()));
             return Optional.empty();
         }
         Recovery recovery = new Recovery();
@@ -176,13 +189,21 @@ public final class WorkerDisk {
             }
             case RecoveredLog.Corrupt corrupt -> {
                 store.close();
-                startEmpty(directory, identity, corrupt.reason());
+                startEmpty(options, directory, identity, corrupt.reason());
                 yield Optional.empty();
             }
         };
     }
 
-    private static void startEmpty(DataDirectory directory, Identity identity, String reason) throws IOException {
+    private static void startEmpty(WorkerOptions options, DataDirectory directory, Identity identity, String reason)
+            throws IOException, StartupException {
+        boolean isOnlyCopy = identity.cluster().isPresent()
+                && options.process().node().controller().isPresent()
+                && !new SettingsCopy(options.process().dataDir()).exists();
+        if (isOnlyCopy) {
+            throw new StartupException(
+                    reason + " The data is corrupt, and stays in place, because no other node has a copy.");
+        }
         LOG.error(
                 "{} Quarantining the files in .quorate/aside-* and starting empty; the replicas will be rebuilt"
                         + " from other workers.",

@@ -1,4 +1,4 @@
-package io.quorate.cli.command;
+package io.quorate.cli;
 
 import java.util.Collection;
 import java.util.List;

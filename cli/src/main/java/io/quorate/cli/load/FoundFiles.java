@@ -1,0 +1,177 @@
+package io.quorate.cli.load;
+
+import io.quorate.server.files.Directories;
+import io.quorate.server.files.DurableFiles;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The files of Redis that a start has found.
+ *
+ * @param paths the snapshot, the directory of append-only files and the single append-only file, as far as they exist
+ */
+public record FoundFiles(RedisFiles config, List<Path> paths) {
+    private static final Logger LOG = LoggerFactory.getLogger(FoundFiles.class);
+    private static final String GUARD = "Quorate has the data";
+
+    /** A copy of a directory gives its files new times, in any order. */
+    private static final Duration COPY_TIME = Duration.ofSeconds(5);
+
+    public FoundFiles {
+        paths = List.copyOf(paths);
+    }
+
+    /** @param withSnapshot false to leave out the snapshot, because the node has written it */
+    public static FoundFiles find(RedisFiles config, boolean withSnapshot) throws IOException {
+        List<Path> paths = new ArrayList<>();
+        Path dump = config.directory().resolve(config.dbFilename());
+        if (withSnapshot && Dataset.exists(dump)) {
+            paths.add(dump);
+        }
+        if (config.appendOnly().orElse(true) || !isShared(config)) {
+            Path directory = config.directory().resolve(config.appendDirname());
+            Path manifest = directory.resolve(config.appendFilename() + ".manifest");
+            if (Dataset.exists(manifest)
+                    || (Files.isDirectory(directory) && !hasOtherManifest(config) && Dataset.hasData(directory))) {
+                paths.add(directory);
+            }
+            Path single = config.directory().resolve(config.appendFilename());
+            if (Dataset.exists(single)) {
+                paths.add(single);
+            }
+        }
+        return new FoundFiles(config, paths);
+    }
+
+    /** Whether the file only keeps a Redis from starting without the node's data. */
+    static boolean isGuard(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return new String(in.readNBytes(GUARD.length()), StandardCharsets.ISO_8859_1).equals(GUARD);
+        }
+    }
+
+    /** Whether another server may use the directory. Append-only files that this one does not use are then that server's. */
+    private static boolean isShared(RedisFiles config) throws IOException {
+        return !config.dbFilename().equals("dump.rdb")
+                || names(config.directory()).stream().anyMatch(name -> name.matches("quorate-.*"));
+    }
+
+    private static boolean hasOtherManifest(RedisFiles config) throws IOException {
+        return names(config.directory().resolve(config.appendDirname())).stream()
+                .anyMatch(name -> name.endsWith(".manifest") && !name.endsWith(config.appendFilename() + ".manifest"));
+    }
+
+    private static List<String> names(Path directory) throws IOException {
+        return DurableFiles.list(directory).stream()
+                .map(file -> String.valueOf(file.getFileName()))
+                .toList();
+    }
+
+    public boolean isEmpty() {
+        return paths.isEmpty();
+    }
+
+    public boolean isOnlySnapshot() {
+        return paths.equals(List.of(config.directory().resolve(config.dbFilename())));
+    }
+
+    /** Returns what Redis would load, or the other kind of file if only that is there. */
+    Dataset dataset(Consumer<String> warnings) throws IOException {
+        Path dump = config.directory().resolve(config.dbFilename());
+        return isOnlySnapshot() || (paths.contains(dump) && !config.appendOnly().orElse(true))
+                ? Dataset.ofSnapshot(config, warnings)
+                : Dataset.ofAppendOnlyFiles(config, warnings);
+    }
+
+    /**
+     * Whether the node has loaded these very files. They are then still there because it has crashed before it moved them,
+     * because they cannot be moved, or because it ran release 0.6.0.
+     */
+    public boolean wereLoaded(Path dataDirectory) throws IOException {
+        Optional<LoadStateV1> state = LoadStateV1.read(dataDirectory);
+        if (state.isEmpty() || !state.get().isComplete()) {
+            return false;
+        }
+        try {
+            Dataset dataset = dataset(_ -> {});
+            Instant loaded = Files.getLastModifiedTime(dataDirectory.resolve(LoadStateV1.NAME))
+                    .toInstant();
+            for (Path path : paths) {
+                if (!dataset.isIn(path)
+                        && Files.getLastModifiedTime(path).toInstant().isAfter(loaded.plus(COPY_TIME))) {
+                    return false;
+                }
+            }
+            return dataset.digest() == state.get().digest();
+        } catch (IOException unusable) {
+            LOG.debug("The files are unusable, so they have changed", unusable);
+            return false;
+        }
+    }
+
+    /** Whether any has been put there or changed after this time. */
+    public boolean changedAfter(Instant time) throws IOException {
+        for (Path path : paths) {
+            if (Files.getLastModifiedTime(path).toInstant().isAfter(time.plus(COPY_TIME))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns a name for what is kept aside now. */
+    public static String timestamped(String prefix) {
+        return prefix
+                + DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'")
+                        .withZone(ZoneOffset.UTC)
+                        .format(Instant.now());
+    }
+
+    /**
+     * Moves files that the node no longer needs to a new directory beside them, durably. Those that it has loaded move last,
+     * so that {@link #wereLoaded} holds for the rest after a crash. It also holds for files that cannot be moved.
+     */
+    public void moveAside(Path dataDirectory) throws IOException {
+        Path aside = config.directory().resolve(timestamped("redis-files-"));
+        Optional<Dataset> loaded = wereLoaded(dataDirectory) ? Optional.of(dataset(_ -> {})) : Optional.empty();
+        try {
+            for (Path path : paths.stream()
+                    .sorted(Comparator.comparing(
+                            each -> loaded.filter(dataset -> dataset.isIn(each)).isPresent()))
+                    .toList()) {
+                if (Files.isDirectory(path) && hasOtherManifest(config)) {
+                    throw new FileSystemException(path.toString(), null, "another server has files in it");
+                }
+                DurableFiles.move(path, Directories.createPrivate(aside).resolve(path.getFileName()));
+                Directories.sync(aside);
+                Directories.sync(config.directory());
+            }
+        } catch (FileSystemException immovable) {
+            LOG.warn("Redis's files are outdated from now on, but cannot be moved: {}", immovable.getMessage());
+            var _ = aside.toFile().delete();
+            return;
+        }
+        LoadStateV1.delete(dataDirectory);
+        LOG.info("Redis's files are now in {}. Delete that directory when you no longer need it.", aside);
+    }
+
+    @Override
+    public String toString() {
+        return String.join(" and ", paths.stream().map(Path::toString).toList());
+    }
+}

@@ -1,0 +1,40 @@
+package io.quorate.cli.serve;
+
+import io.quorate.api.Bytes;
+import io.quorate.server.files.Directories;
+import io.quorate.server.files.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A file beside the data directory, which says that the node there is one of several. Without JOIN, nothing else tells a
+ * node whose directory was emptied from a new one while the others are stopped. Its content is only for people.
+ */
+final class MemberMarker {
+    private static final String TEXT = "The Quorate node in this directory is one of several, so it must not create a"
+            + " cluster if it is emptied: ";
+
+    private MemberMarker() {}
+
+    static Path of(ServePlan plan) {
+        return plan.directory().resolveSibling("." + plan.directory().getFileName() + ".member");
+    }
+
+    static void write(ServePlan plan) {
+        Path file = of(plan);
+        try {
+            if (plan.seeds().stream().allMatch(plan::isOwn) && Files.notExists(file)) {
+                DurableFiles.write(file, Bytes.utf8(TEXT + plan.directory() + "\n"));
+                Directories.sync(file.resolveSibling("."));
+            }
+        } catch (IOException e) {
+            LoggerFactory.getLogger(MemberMarker.class)
+                    .warn(
+                            "Cannot write {}. Restart this node with the URLs of all nodes in --join, its own first, or it"
+                                    + " may create a second cluster if it loses its data while the others are stopped.",
+                            file);
+        }
+    }
+}

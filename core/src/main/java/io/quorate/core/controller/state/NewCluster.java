@@ -1,0 +1,45 @@
+package io.quorate.core.controller.state;
+
+import io.quorate.api.Partitioner;
+import io.quorate.core.access.AccessRules;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * The cluster that a controller creates if its metadata log has none.
+ *
+ * @param predecessor a cluster whose data this one replaces, and whose partitioning, access rules and Redis settings it keeps
+ */
+public record NewCluster(UUID id, Optional<ClusterState> predecessor) {
+    /** Adds the records that create it, at a feature level of at least {@code level}. */
+    public void propose(ControllerSettings settings, int level, MetadataBatch batch) {
+        batch.add(new MetadataRecord.ClusterCreated(id, initialSettings(settings)));
+        // A new cluster has nothing to roll back to, so it does not wait for the nodes' reports.
+        if (level > new ClusterState().level()) {
+            batch.add(new MetadataRecord.LevelRaised(level));
+        }
+        if (settings.isNode()) {
+            batch.add(new MetadataRecord.GrowthChanged(Growth.initial(
+                    settings.replicas().isEmpty(), settings.writeQuorum().isEmpty())));
+        }
+        predecessor.ifPresent(earlier -> {
+            batch.add(new MetadataRecord.RedisConfigured(earlier.redisConfig()));
+            batch.add(new MetadataRecord.AccessChanged(earlier.access().succeeding(AccessRules.NONE)));
+        });
+    }
+
+    /** A node starts with the least that its settings allow, and the cluster raises that as it grows. */
+    private ClusterSettings initialSettings(ControllerSettings settings) {
+        Optional<ClusterSettings> earlier = predecessor.flatMap(ClusterState::settings);
+        int leastQuorum = settings.writeQuorum().orElse(1);
+        return new ClusterSettings(
+                settings.partitions()
+                        .or(() -> earlier.map(ClusterSettings::partitions))
+                        .orElse(ControllerSettings.DEFAULT_PARTITIONS),
+                settings.replicas().orElse(settings.isNode() ? leastQuorum : ControllerSettings.DEFAULT_REPLICAS),
+                settings.isNode() ? Optional.of(leastQuorum) : settings.writeQuorum(),
+                settings.partitioner()
+                        .or(() -> earlier.map(ClusterSettings::partitioner))
+                        .orElse(Partitioner.SHA256));
+    }
+}
