@@ -54,7 +54,12 @@ class RedisConfIT {
             "app ~app:* %R~shared:* &events &chat.* +@all -@admin -flushall -flushdb -keys",
             "reader ~* +@read +ping",
             "counter ~* -@all +incr +eval +config|get +select|0",
-            "quiet ~* +@all -@write -@scripting +hset");
+            "quiet ~* +@all -@write -@scripting +hset",
+            "quick ~* &* +@fast -@write",
+            "glob ~*:a ~c?unt %W~app:[hl]* &*t.1 &ev[e]nts +@all -@dangerous",
+            "blind %W~* +@all -@dangerous -@scripting",
+            "several ~app:* +get +publish &events (+set +@list +eval ~shared:* ~jobs) (+subscribe +psubscribe &chat.* &other)",
+            "first ~* &* +@all -@dangerous -@scripting -@pubsub db=0");
 
     private static final List<String> COMMANDS = List.of(
             "PING",
@@ -66,6 +71,11 @@ class RedisConfIT {
             "GET other",
             "SET app:a 1",
             "SET shared:a 1",
+            "SET app:a 1 GET",
+            "LPUSH jobs a",
+            "BRPOP jobs 0.01",
+            "MGET app:a shared:a",
+            "WATCH app:a",
             "INCR count",
             "HSET app:h a 1",
             "DEL app:a other",
@@ -88,6 +98,7 @@ class RedisConfIT {
             "SUBSCRIBE other",
             "PSUBSCRIBE chat.*",
             "PSUBSCRIBE events*",
+            "PSUBSCRIBE *t.1",
             "EVAL return(redis.call('INCR','count')) 0",
             "EVAL return(redis.call('GET','app:a')) 0",
             "EVAL return(redis.call('KEYS','*')) 0",
@@ -225,7 +236,11 @@ class RedisConfIT {
                 List.of("redis-server", file.toString(), "--http-port", "" + httpPort, "--sentinel-port", "off");
         try (ServedNode _ = new ServedNode(httpPort, directory, arguments).awaitReady();
                 Jedis anonymous = connect()) {
-            assertThat(denied()).containsExactlyInAnyOrderElementsOf(deniedByValkey);
+            List<String> denied = denied();
+            assertThat(Stream.concat(denied.stream(), deniedByValkey.stream())
+                            .filter(each -> denied.contains(each) != deniedByValkey.contains(each))
+                            .map(each -> (denied.contains(each) ? "denied " : "allowed ") + each))
+                    .isEmpty();
             assertThatThrownBy(anonymous::ping).hasMessageStartingWith("NOAUTH");
             assertThat(httpStatus("admin")).isEqualTo(404);
             assertThat(httpStatus("safe")).isEqualTo(403);

@@ -28,6 +28,7 @@ enum Directive {
     TLS_GROUPS,
     REQUIREPASS,
     USER,
+    ROLE,
     ACLFILE,
     ACL_PUBSUB_DEFAULT,
     DIR,

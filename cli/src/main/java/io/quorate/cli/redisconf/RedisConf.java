@@ -1,6 +1,7 @@
 package io.quorate.cli.redisconf;
 
 import io.quorate.api.Bytes;
+import io.quorate.cli.Printable;
 import io.quorate.cli.load.RedisFiles;
 import io.quorate.server.config.InvalidSettingsException;
 import io.quorate.server.files.Resources;
@@ -14,14 +15,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A configuration of Redis in which every directive is known, and none is {@link Refusal refused}. The last line wins. */
 public final class RedisConf {
-    /** The directives of Redis 6.2 to 8.8 and Valkey 7.2 to 9.1 that have no meaning here. */
+    /** The directives of Redis 6.2 to 8.12 and Valkey 7.2 to 9.2 that have no meaning here, except those of {@link #TUNING}. */
     static final Set<String> IGNORED =
             Resources.text(RedisConf.class, "ignored.txt").lines().collect(Collectors.toUnmodifiableSet());
+
+    /**
+     * The families of directives that tune a module, or a part of Redis that does not exist here. Every release adds to them,
+     * and none restricts access.
+     */
+    static final Pattern TUNING =
+            Pattern.compile("(active-defrag|array|cluster|commandlog|forkless|hash|hotkeys|io-threads"
+                    + "|latency|lazyfree|list|priority|rdma|repl|set|slowlog|stream|zset|bf|cf|search|ts|vset)-[-\\w]+"
+                    + "|(bf|json|ldap|lua|redisgears_2|search)\\.[-.\\w]+");
 
     private static final Set<String> APPLIED =
             Stream.of(Directive.values()).map(Directive::text).collect(Collectors.toUnmodifiableSet());
@@ -32,6 +43,8 @@ public final class RedisConf {
             "save",
             "client-output-buffer-limit",
             "cluster-slot-stats-enabled",
+            "io-threads-client-types",
+            "priority-subnets",
             "latency-tracking-info-percentiles",
             "oom-score-adj-values",
             "rdma-bind",
@@ -86,15 +99,18 @@ public final class RedisConf {
         if (refusal.equals(Optional.of(Refusal.LOADMODULE))) {
             // Every line counts, not only the last.
             Refusal.LOADMODULE.check(given);
+            if (!given.values().getFirst().matches("(?i).*(json|search|lua)[^/]*")) {
+                ignored.add(name + " " + Printable.of(given.values().getFirst()));
+            }
         } else if (refusal.isPresent()) {
             refusable.put(refusal.get(), given);
-        } else if (name.equals(Directive.USER.text())) {
+        } else if (name.equals(Directive.USER.text()) || name.equals(Directive.ROLE.text())) {
             users.add(given);
-        } else if (IGNORED.contains(name)) {
-            checked(given);
-            ignored.add(name);
         } else if (APPLIED.contains(name) || OwnSettings.byName().containsKey(name)) {
             last.put(name, checked(given));
+        } else if (IGNORED.contains(name) || TUNING.matcher(name).matches()) {
+            checked(given);
+            ignored.add(name);
         } else {
             throw given.error("is not a directive of Redis, Valkey or Quorate. Correct or remove it. See 'quorate"
                     + " redis-server --help'.");

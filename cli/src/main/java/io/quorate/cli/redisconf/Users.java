@@ -29,10 +29,18 @@ final class Users {
     static List<DeclaredUser> of(RedisConf config, Settings settings) throws InvalidSettingsException {
         boolean hasAllChannels = config.choice(Directive.ACL_PUBSUB_DEFAULT, "resetchannels", "allchannels")
                 .equals("allchannels");
-        List<String> databases = databases(config, settings);
+        List<Line> lines = lines(config);
+        Map<String, Line> roles = new LinkedHashMap<>();
+        for (Line line : lines) {
+            if (isRole(line)
+                    && (line.values().isEmpty() || roles.put(line.values().getFirst(), line) != null)) {
+                throw line.error("needs a name that no other role has.");
+            }
+        }
+        var context = new UserRules.Context(hasAllChannels, databases(config, settings), roles);
         Map<String, DeclaredUser> users = new LinkedHashMap<>();
-        for (Line line : lines(config)) {
-            DeclaredUser user = UserRules.translate(line, hasAllChannels, databases);
+        for (Line line : lines.stream().filter(each -> !isRole(each)).toList()) {
+            DeclaredUser user = UserRules.translate(line, context);
             if (users.put(user.name(), user) != null) {
                 throw line.error("defines " + user.name() + " a second time. Keep one of the lines.");
             }
@@ -60,15 +68,18 @@ final class Users {
         return settings.isGiven(Setting.PASSWORD) || settings.isGiven(Setting.PASSWORD_FILE);
     }
 
-    /** The sharded database has no prefix, and so no place in a rule that applies to the same keys in each database. */
-    private static List<String> databases(RedisConf config, Settings settings) throws InvalidSettingsException {
+    private static boolean isRole(Line line) {
+        return line.name().equals(Directive.ROLE.text());
+    }
+
+    /** Returns the stored number of each database. */
+    private static List<Integer> databases(RedisConf config, Settings settings) throws InvalidSettingsException {
         int first = settings.givenNumber(Setting.REDIS_DATABASE)
                 .orElse(RedisConfig.NONE.withProfile(true, 0).database());
         return IntStream.range(0, config.number(Directive.DATABASES, REDIS_DATABASES, 1, Integer.MAX_VALUE))
                 .limit(Databases.COUNT)
                 .map(number -> RedisConfig.swapped(number, first))
-                .filter(stored -> stored != 0)
-                .mapToObj(stored -> Databases.prefix(stored).asUtf8().orElseThrow())
+                .boxed()
                 .toList();
     }
 
@@ -88,7 +99,8 @@ final class Users {
             // Unlike redis.conf, this file has no quoting.
             List<String> words =
                     List.of(ConfigReader.decode(origin, texts.get(i)).split(" +", -1));
-            Line line = new Line(origin, Directive.USER.text(), words.subList(1, words.size()));
+            Directive kind = words.getFirst().equals(Directive.ROLE.text()) ? Directive.ROLE : Directive.USER;
+            Line line = new Line(origin, kind.text(), words.subList(1, words.size()));
             if (words.getFirst().equals(line.name())) {
                 lines.add(line);
             } else if (!texts.get(i).isEmpty()) {

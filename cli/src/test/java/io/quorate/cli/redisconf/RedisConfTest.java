@@ -156,6 +156,10 @@ class RedisConfTest {
                 "loadmodule /lib/rediscompat.so;loadmodule /lib/redisgears.so v8-plugin-path /lib/v8.so",
                 "loadmodule /lib/libvalkey_bloom.so;loadmodule /lib/libsearch.so;loadmodule /lib/libvalkey_ldap.so",
                 "backupdirname b;backup-sealed-ttl 0;off-cpu-tracking yes;hash-min-template-entries 0",
+                "search-workers 4;search-_numeric-compress no;search.reader-threads 2;json.max-path-limit 64",
+                "bf-error-rate 0.01;cf-bucket-size 2;ts-compaction-policy \"\"",
+                "io-threads-client-types normal pubsub;preload-file \"\";tls-groups-mode strict",
+                "forkless-policy prefer-forkless;repl-compression lz4;maxmemory-scripts 0;hotkeys-top-k 8",
                 "databases 1024;user app on ~* +@all"
             })
     void theDirectivesOfCurrentReleasesAndTheirModulesAreAccepted(String lines) {

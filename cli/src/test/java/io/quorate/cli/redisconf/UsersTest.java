@@ -32,17 +32,29 @@ class UsersTest {
         ~* +@all -@search                   ; redis:+@all -@search, write:, monitor, admin
         %R~* &news &chat.* +@pubsub         ; redis:&news &chat.* -@all +@pubsub, read:
         ~app:* +get                         ; redis:-@all +get, write:{redis:16}app:, write:{redis:1}app:
-        %R~a* %W~a* +get                    ; redis:-@all +get, read:{redis:16}a, read:{redis:1}a, write:{redis:16}a, write:{redis:1}a
+        %R~a* %W~a* +get                    ; redis:-@all +get, write:{redis:16}a, write:{redis:1}a
         +client|list -debug +function|load  ; redis:-@all +client|list -debug +function|load, write:.quorate-functions, monitor
         ~* &* +@all resetkeys resetchannels -@all ; redis:-@all
         ~a? +@fast reset on +ping           ; redis:-@all +ping
+        ~* -@all +@fast +bf.add +@ratelimit ; redis:-@all +@fast +bf.add, write:
+        ~exact %W~log* ~a* +get             ; redis:~exact %W~log* ~a* alldbs -@all +get, write:{redis:16}a, write:{redis:1}a
+        ~* db=1 +@read +select              ; redis:-@all +@read +select -flushall -flushdb -select +select|1, write:{redis:1}
+        ~* +@read (+set ~a*) ( +del ~b* )   ; redis:~* alldbs -@all +@read, redis:~a* alldbs -@all +set, redis:~b* alldbs -@all +del, read:
+        role=reader                         ; redis:-@all +@read, write:{redis:16}r, write:{redis:1}r
         ~* &* +@all off                     ; ''
         """)
     void rulesBecomeGrants(String rules, String expected) throws Exception {
-        assertThat(users("databases 2; user app on >pw " + rules).getLast().grants().stream()
+        assertThat(users("databases 2; role reader ~r* +@read; user app on >pw " + rules).getLast().grants().stream()
                         .map(Grant::text)
                         .collect(Collectors.joining(", ")))
                 .isEqualTo(expected);
+    }
+
+    @Test
+    void prefixesThatNeedTooManyGrantsBecomePatterns() throws Exception {
+        assertThat(users("databases 256; user app on ~a* ~b* +get").getLast().grants())
+                .hasSizeLessThanOrEqualTo(AccessRules.MAX_LIST_LENGTH)
+                .startsWith(new Grant(Grant.Kind.REDIS, "~a* ~b* alldbs -@all +get"));
     }
 
     @Test
@@ -55,21 +67,15 @@ class UsersTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
-        app on ~exact               ; ~exact, which cannot be enforced
-        app on ~a*b*                ; ~a*b*, which cannot be enforced
-        app on %W~a*                ; %W~a*, which cannot be enforced
-        app on %W~a* %R~A*          ; %W~a*, which cannot be enforced
-        app on &a?                  ; &a?, which cannot be enforced
-        app on +@all -@slow         ; -@slow, which cannot be enforced
-        app on db=1                 ; db=1, which cannot be enforced
-        app on (~a* +get)           ; has a selector
         app on +@all -flushal       ; -flushal, which names no command
         app on +@all -@danger       ; -@danger, which names no command
+        app on db=0 +get (db=1 +set) ; different databases
+        app on role=missing         ; which no line defines
+        app on (~a* +get            ; unknown word
         app on hunter2              ; unknown word as its rule 2
         app on #hunter2             ; not 64 lowercase
         app on >a <hunter2          ; removes a password
         app on >a >b >c >d >e >f >g >h >i ; more than 8 passwords
-        app on ~a* ~b* ~c* ~d* ~e* ~f* ~g* ; more than 100 grants
         a/b on                      ; needs a name
         first on                    ; a second time
         """)

@@ -305,6 +305,13 @@ public record AccessRules(
         return roles.values().stream().flatMap(List::stream).anyMatch(grant -> grant.kind() == Kind.REDIS);
     }
 
+    /** Whether a Redis grant has {@link PatternRules}, or the category {@code fast} or {@code slow}. */
+    public boolean hasRedisRulesOfLevel8() {
+        return roles.values().stream()
+                .flatMap(grants -> new Permissions(grants).redisRules().stream())
+                .anyMatch(RedisRules::needsLevel8);
+    }
+
     /** Whether some user has both a password and the admin grant. */
     public boolean hasAdministrator() {
         return users.values().stream().anyMatch(this::isAdministrator);

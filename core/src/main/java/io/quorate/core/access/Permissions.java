@@ -5,7 +5,6 @@ import io.quorate.api.Command;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Grant.Kind;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The effective permissions of a caller. */
@@ -51,10 +50,8 @@ public final class Permissions {
         return !redisRules.isEmpty();
     }
 
-    /** Whether a Redis command may be run at all; its keys need permissions too. See {@link RedisRules#allows}. */
-    public boolean canRun(String command, String firstArgument, Predicate<String> isInCategory) {
-        return !isRedisOnly()
-                || redisRules.stream().anyMatch(rules -> rules.allows(command, firstArgument, isInCategory));
+    public List<RedisRules> redisRules() {
+        return redisRules;
     }
 
     /** Whether a Redis rule allows the command by its name, and not only by a category. */

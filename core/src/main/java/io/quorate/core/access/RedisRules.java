@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * the command is denied.
  */
 public final class RedisRules {
-    /** The categories of Redis, except {@code fast} and {@code slow}, which describe its implementation. */
+    /** The categories of Redis. The last two need feature level 8. */
     public static final List<String> CATEGORIES = List.of(
             "keyspace",
             "string",
@@ -36,7 +36,9 @@ public final class RedisRules {
             "connection",
             "blocking",
             "admin",
-            "dangerous");
+            "dangerous",
+            "fast",
+            "slow");
 
     private static final Pattern CHANNEL = Pattern.compile("&[^*?\\[\\\\\\s]*\\*?");
     private static final Pattern COMMAND = Pattern.compile("[+-][A-Za-z][\\w.-]*(\\|[\\w.-]+)?");
@@ -54,12 +56,16 @@ public final class RedisRules {
     private final List<Bytes> channels = new ArrayList<>();
     private final List<Bytes> channelPrefixes = new ArrayList<>();
 
+    private final PatternRules patterns = new PatternRules();
+
     private RedisRules() {}
 
     /** Returns empty if one of the words, which single spaces separate, is not a rule. */
     public static Optional<RedisRules> parse(String text) {
         RedisRules parsed = new RedisRules();
-        return List.of(text.split(" ", -1)).stream().allMatch(parsed::add) ? Optional.of(parsed) : Optional.empty();
+        return List.of(text.split(" ", -1)).stream().allMatch(parsed::add) && parsed.patterns.isValid()
+                ? Optional.of(parsed)
+                : Optional.empty();
     }
 
     private boolean add(String word) {
@@ -74,7 +80,7 @@ public final class RedisRules {
             return category.equals("all") || CATEGORIES.contains(category);
         }
         if (!COMMAND.matcher(word).matches()) {
-            return false;
+            return patterns.add(word);
         }
         String[] names = word.substring(1).toUpperCase(Locale.ROOT).split("\\|", 2);
         rules.add(new Rule(word.startsWith("+"), false, names[0], names.length > 1 ? names[1] : ""));
@@ -98,11 +104,21 @@ public final class RedisRules {
         return rules.contains(new Rule(true, false, command, ""));
     }
 
-    boolean hasChannel(Bytes name) {
+    public PatternRules patterns() {
+        return patterns;
+    }
+
+    boolean needsLevel8() {
+        return !patterns.isEmpty()
+                || rules.stream()
+                        .anyMatch(rule -> rule.isCategory() && rule.name().matches("fast|slow"));
+    }
+
+    public boolean hasChannel(Bytes name) {
         return channels.contains(name) || hasChannelsWith(name);
     }
 
-    boolean hasChannelsWith(Bytes prefix) {
+    public boolean hasChannelsWith(Bytes prefix) {
         return channelPrefixes.stream().anyMatch(prefix::startsWith);
     }
 }

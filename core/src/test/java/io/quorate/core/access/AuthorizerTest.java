@@ -166,9 +166,9 @@ class AuthorizerTest {
                 "delete:x",
                 ":",
                 "redis:",
-                "redis:+@fast",
+                "redis:+@quick",
                 "redis:~a*",
-                "redis:&a?"
+                "redis:db=a"
             })
     void anInvalidGrantIsNotParsed(String text) {
         assertThat(Grant.parse(text)).isEmpty();

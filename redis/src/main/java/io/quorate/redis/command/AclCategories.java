@@ -30,6 +30,17 @@ public final class AclCategories {
     private static final Set<String> WRITES = names("FUNCTION|DELETE FUNCTION|FLUSH FUNCTION|LOAD FUNCTION|RESTORE");
     private static final Set<String> READS = names("CLUSTERSCAN DBSIZE KEYS LOLWUT MEMORY|USAGE RANDOMKEY SCAN");
 
+    /** The commands that take constant or logarithmic time in Redis. All others are slow. */
+    private static final Set<String> FAST = names("""
+        APPEND ASKING AUTH BITFIELD_RO BZPOPMAX BZPOPMIN DBSIZE DECR DECRBY DELEX DELIFEQ DIGEST DISCARD ECHO EXISTS EXPIRE
+        EXPIREAT EXPIRETIME GET GETBIT GETDEL GETEX GETSET HDEL HELLO HEXISTS HEXPIRE HEXPIREAT HEXPIRETIME HGET HGETDEL
+        HGETEX HINCRBY HINCRBYFLOAT HLEN HMGET HMSET HPERSIST HPEXPIRE HPEXPIREAT HPEXPIRETIME HPTTL HSET HSETEX HSETNX
+        HSTRLEN HTTL INCR INCRBY INCRBYFLOAT INCREX LASTSAVE LLEN LOLWUT LPOP LPUSH LPUSHX MGET MOVE MULTI PERSIST PEXPIRE
+        PEXPIREAT PEXPIRETIME PFADD PING PTTL PUBLISH QUIT READONLY READWRITE RENAMENX RESET ROLE RPOP RPUSH RPUSHX SADD
+        SCARD SELECT SETNX SISMEMBER SMISMEMBER SMOVE SPOP SPUBLISH SREM STRLEN SWAPDB TIME TOUCH TTL TYPE UNLINK UNWATCH
+        WATCH XACK XACKDEL XADD XAUTOCLAIM XCLAIM XDEL XDELEX XLEN XNACK XSETID ZADD ZCARD ZCOUNT ZINCRBY ZLEXCOUNT ZMSCORE
+        ZPOPMAX ZPOPMIN ZRANK ZREM ZREVRANK ZSCORE""");
+
     private AclCategories() {}
 
     private static Set<String> names(String text) {
@@ -65,6 +76,8 @@ public final class AclCategories {
             case "transaction" -> TRANSACTION.contains(name);
             case "connection" -> CONNECTION.contains(name);
             case "blocking" -> spec.flags().contains(CommandSpec.BLOCKING) || name.startsWith("WAIT");
+            case "fast" -> FAST.contains(name);
+            case "slow" -> !FAST.contains(name);
             case "admin" -> isAdministrative(name, subcommand);
             case "dangerous" -> DANGEROUS.contains(name) || isAdministrative(name, subcommand);
             default -> family.label().equals(category);

@@ -217,8 +217,12 @@ public record CommandSpec<H>(
         }
         String first =
                 arguments.count() > 1 && arguments.at(1).length() <= MAX_SUBCOMMAND_BYTES ? arguments.keyword(1) : "";
+        // The keys of a single selector are left to isAllowed, so that the error names them.
         return !name.startsWith("QUORATE.")
-                && permissions.canRun(name, first, category -> AclCategories.contains(category, this, first));
+                && permissions.redisRules().stream()
+                        .anyMatch(rules -> rules.allows(
+                                        name, first, category -> AclCategories.contains(category, this, first))
+                                && (permissions.redisRules().size() == 1 || Selectors.covers(rules, this, arguments)));
     }
 
     /**
@@ -227,20 +231,22 @@ public record CommandSpec<H>(
      */
     public boolean isAllowed(Arguments arguments, int database, Permissions permissions) {
         if (family == CommandFamily.PUBSUB && flags.contains(MAY_REPLICATE)) {
-            return permissions.canPublish(arguments.at(1));
+            return permissions.canPublish(arguments.at(1)) || Selectors.allowChannel(permissions, arguments.at(1));
         }
         if (permissions.canWrite(Databases.prefix(database))) {
             return true;
         }
-        boolean writes = flags.contains(WRITE);
         for (Bytes key : keys(arguments)) {
             Bytes stored = Databases.stored(database, key);
-            boolean changes = writes && (destination == 0 || key.equals(arguments.at(destination)));
-            if (!(changes ? permissions.canWrite(stored) : permissions.canRead(stored))) {
-                return false;
+            if (!(changes(arguments, key) ? permissions.canWrite(stored) : permissions.canRead(stored))) {
+                return Selectors.allowKeys(this, arguments, database, permissions);
             }
         }
         return true;
+    }
+
+    boolean changes(Arguments arguments, Bytes key) {
+        return flags.contains(WRITE) && (destination == 0 || key.equals(arguments.at(destination)));
     }
 
     /** Rejects keys that cannot be stored. The prefix of the database counts toward the length. */

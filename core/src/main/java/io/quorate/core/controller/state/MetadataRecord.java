@@ -37,6 +37,7 @@ public sealed interface MetadataRecord {
             case LevelRaised(int level) -> level;
             case WorkersForgotten _ -> FeatureLevel.FORGET;
             case WorkersDrained _ -> FeatureLevel.ACCESS_AND_DRAINS;
+            case AccessChanged(AccessRules rules) when rules.hasRedisRulesOfLevel8() -> FeatureLevel.V0_7;
             case AccessChanged(AccessRules rules) ->
                 rules.hasOldPasswords() || rules.hasRedisRules() || Declarations.areIn(rules)
                         ? FeatureLevel.V0_6

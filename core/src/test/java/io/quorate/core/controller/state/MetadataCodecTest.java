@@ -44,6 +44,7 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -155,6 +156,20 @@ class MetadataCodecTest {
                 "08010008010a0000020561646d696e030677726974653a076d6f6e69746f720561646d696e0172010a72656469733a2b6765740000c50d4a83";
 
         assertThat(change.level()).isEqualTo(7);
+        assertThat(hex(MetadataCodec.encode(command))).isEqualTo(golden);
+        assertThat(MetadataCodec.decodeCommand(bytes(golden))).isEqualTo(command);
+    }
+
+    @Test
+    void patternsInRedisRulesNeedLevel8() {
+        Function<String, AccessChanged> change =
+                rules -> new AccessChanged(AccessRules.NONE.withRole("r", List.of(new Grant(Grant.Kind.REDIS, rules))));
+        MetadataCommand command = new MetadataCommand(9, List.of(change.apply("%W~a? db=1 +@fast")));
+        String golden =
+                "09010009010a0000020561646d696e030677726974653a076d6f6e69746f720561646d696e0172011772656469733a25577e613f2064623d31202b40666173740000ef3e80ce";
+
+        assertThat(List.of("+@fast", "-@slow", "&a?", "~a alldbs", "db="))
+                .allMatch(rules -> change.apply(rules).level() == 8);
         assertThat(hex(MetadataCodec.encode(command))).isEqualTo(golden);
         assertThat(MetadataCodec.decodeCommand(bytes(golden))).isEqualTo(command);
     }

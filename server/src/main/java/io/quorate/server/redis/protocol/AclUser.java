@@ -55,7 +55,20 @@ public record AclUser(
 
     /** Returns the line of ACL LIST. */
     public String line() {
-        return Stream.of("user", name, String.join(" ", flags), keys(), "resetchannels", channels(), commands())
+        return Stream.of(
+                        "user",
+                        name,
+                        String.join(" ", flags),
+                        keys(),
+                        "resetchannels",
+                        channels(),
+                        commands(),
+                        String.join(
+                                " ",
+                                selectors().stream()
+                                        .skip(1)
+                                        .map(rules -> "(" + words(rules, "[~%&+-]") + ")")
+                                        .toList()))
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(" "));
     }
@@ -69,12 +82,33 @@ public record AclUser(
                 Reply.bulk(commands()),
                 Reply.bulk(keys()),
                 Reply.bulk(channels()),
-                Reply.array(),
+                Reply.array(
+                        selectors().stream().skip(1).toList(),
+                        rules -> Reply.map(
+                                "commands keys channels",
+                                Reply.bulk(words(rules, "[+-]")),
+                                Reply.bulk(words(rules, "[~%]")),
+                                Reply.bulk(words(rules, "&")))),
                 Reply.array(roles, Reply::bulk));
     }
 
     private String keys() {
-        return patterns("%R~", "~");
+        return selectors().isEmpty() ? patterns("%R~", "~") : words(selectors().getFirst(), "[~%]");
+    }
+
+    /** Returns the Redis grants that name their own keys. The first stands for the user's main rules. */
+    private List<String> selectors() {
+        return grants.stream()
+                .filter(grant -> grant.kind() == Grant.Kind.REDIS)
+                .map(Grant::prefix)
+                .filter(rules -> !words(rules, "alldbs|db=").isEmpty())
+                .toList();
+    }
+
+    private static String words(String rules, String start) {
+        return Stream.of(rules.split(" ", -1))
+                .filter(word -> word.matches("(" + start + ").*"))
+                .collect(Collectors.joining(" "));
     }
 
     /** The notation cannot say that a channel may only be read. */
@@ -83,6 +117,9 @@ public record AclUser(
     }
 
     private String redisRules(boolean forChannels) {
+        if (!selectors().isEmpty()) {
+            return words(selectors().getFirst(), forChannels ? "&" : "[+-]");
+        }
         return grants.stream()
                 .filter(grant -> grant.kind() == Grant.Kind.REDIS)
                 .flatMap(grant -> Stream.of(grant.prefix().split(" ", -1)))

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.redis.Glob;
 import io.quorate.core.redis.Reply;
+import io.quorate.redis.command.Selectors;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +47,9 @@ public record Topic(Kind kind, Bytes name) implements Comparable<Topic> {
     }
 
     public boolean isAllowedBy(Permissions permissions) {
-        return kind == Kind.PATTERN ? permissions.canSubscribeToAll(prefix()) : permissions.canSubscribe(name);
+        return kind == Kind.PATTERN
+                ? permissions.canSubscribeToAll(prefix()) || Selectors.allowChannelPattern(permissions, name)
+                : permissions.canSubscribe(name) || Selectors.allowChannel(permissions, name);
     }
 
     /** Returns what its subscribers receive for a message. */

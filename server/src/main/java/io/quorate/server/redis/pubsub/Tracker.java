@@ -9,6 +9,7 @@ import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ReservedKeys;
 import io.quorate.redis.command.CommandFamily;
 import io.quorate.redis.command.CommandSpec;
+import io.quorate.redis.command.Selectors;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -194,7 +195,7 @@ public final class Tracker {
         return !clientKey(storedKey).isEmpty()
                 && !ReservedKeys.matches(storedKey)
                 && target != null
-                && target.permissions().canRead(storedKey);
+                && (target.permissions().canRead(storedKey) || Selectors.allowReading(target.permissions(), storedKey));
     }
 
     private static Bytes clientKey(Bytes storedKey) {
