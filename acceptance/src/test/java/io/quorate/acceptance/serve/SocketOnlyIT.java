@@ -47,7 +47,9 @@ class SocketOnlyIT {
             assertThat(cli("--no-auth-warning -a pw incr old")).isEqualTo("3");
             assertThat(cli("--no-auth-warning -a pw config get maxmemory")).endsWith("52428800");
             assertThat(tcpSockets(node)).isEmpty();
-            assertThat(node.output()).contains("web console    off").doesNotContain("ERROR");
+            assertThat(node.output())
+                    .contains("web console    off", "Ready to accept connections unix")
+                    .doesNotContain("ERROR");
         }
         String port = Integer.toString(httpPort - 1_000);
         try (ServedNode node = start("--port", port, "--http-port", "" + httpPort);

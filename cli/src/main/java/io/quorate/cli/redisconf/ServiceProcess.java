@@ -20,7 +20,7 @@ public final class ServiceProcess implements Lifecycle {
     private static final long INIT_PID = 1;
 
     /** Test harnesses and scripts wait for this line of Redis. */
-    private static final String READY = "Ready to accept connections tcp";
+    private static final String READY = "Ready to accept connections ";
 
     private final List<String> ignored;
     private final Optional<Path> pidFile;
@@ -29,6 +29,7 @@ public final class ServiceProcess implements Lifecycle {
     private final Optional<Path> socket;
     private final String socketGroup;
     private final boolean wantsBackground;
+    private final String readyLine;
     private final boolean hasUpstart;
     private final boolean hasLogFile;
     private final Consumer<String> output;
@@ -39,6 +40,10 @@ public final class ServiceProcess implements Lifecycle {
             throws InvalidSettingsException {
         String supervised = config.choice(Directive.SUPERVISED, "no", "auto", "systemd", "upstart");
         this.hasUpstart = supervised.matches("auto|upstart") && environment.containsKey("UPSTART_JOB");
+        this.readyLine = READY
+                + (config.port(Directive.PORT, 1) > 0
+                        ? "tcp"
+                        : config.port(Directive.TLS_PORT, 0) > 0 ? "tls" : "unix");
         this.output = output;
         this.hasLogFile = config.nonEmpty(Directive.LOGFILE).isPresent();
         this.ignored = config.ignored();
@@ -99,9 +104,9 @@ public final class ServiceProcess implements Lifecycle {
     @Override
     public void ready() {
         if (hasLogFile) {
-            log().info(READY);
+            log().info(readyLine);
         }
-        output.accept("* " + READY);
+        output.accept("* " + readyLine);
         if (notifySocket.isPresent()
                 && !UnixDatagram.send(notifySocket.get(), "STATUS=Ready to accept connections\nREADY=1\n")) {
             log().warn("Cannot report readiness to systemd at {}.", notifySocket.get());

@@ -46,6 +46,11 @@ public interface RedisEnvironment {
 
     default void scriptEnded() {}
 
+    /** Returns the command that a script's call stands for; empty if the worker has disabled or renamed it. */
+    default Optional<Arguments> rewritten(Arguments call) {
+        return Optional.of(call);
+    }
+
     /** Whether a script may call FLUSHDB. */
     default boolean allowsFlush() {
         return false;

@@ -28,7 +28,8 @@ public record SharedState(
         Tracking tracking,
         Monitors monitors,
         KeyspaceStats keyspace,
-        Migrations migrations) {
+        Migrations migrations,
+        CommandRewrites rewrites) {
     /** See {@link Subscriptions#Subscriptions} for the last two parameters. Subscriptions may take twice {@code maxUnsentBytes}. */
     public static SharedState of(
             PeerQueries peers,
@@ -48,6 +49,12 @@ public record SharedState(
                 new Tracking(leaders, scheduler, maxUnsentBytes),
                 new Monitors(peers, scheduler),
                 new KeyspaceStats(),
-                new Migrations());
+                new Migrations(),
+                CommandRewrites.NONE);
+    }
+
+    public SharedState with(CommandRewrites others) {
+        return new SharedState(
+                peers, scripts, cursors, subscriptions, tracking, monitors, keyspace, migrations, others);
     }
 }

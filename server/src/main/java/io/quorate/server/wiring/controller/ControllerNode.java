@@ -30,6 +30,7 @@ import io.quorate.server.metadata.MetadataLogLimits;
 import io.quorate.server.metadata.MetadataLogSettings;
 import io.quorate.server.metadata.disk.MetadataDirectory;
 import io.quorate.server.metadata.ratis.RatisMetadataLog;
+import io.quorate.server.net.LocalSockets;
 import io.quorate.server.peer.LinkState;
 import io.quorate.server.peer.PeerEvents;
 import io.quorate.server.peer.PeerIdentity;
@@ -348,7 +349,10 @@ public final class ControllerNode {
                     }
                 });
             });
-            LOG.info("Controller {} is listening on {}", options.id(), httpAddress);
+            LOG.info(
+                    "Controller {} is listening on {}",
+                    options.id(),
+                    LocalSockets.PROCESS.isEnabled() ? "no port" : httpAddress);
             if (!isNode()) {
                 logGroup(log.members().stream().map(ControllerPeer::id).toList());
             }

@@ -18,6 +18,7 @@ import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.server.heap.HeapLimits;
 import io.quorate.server.redis.ServerCalls;
+import io.quorate.server.redis.execution.CommandRewrites;
 import io.quorate.server.redis.execution.SharedState;
 import io.quorate.server.redis.peers.ScanPositions.Position;
 import io.quorate.server.redis.peers.SharedCursors;
@@ -59,6 +60,7 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
     private final Counters counters;
     private final WorkerRedisConfig config;
     private final ServerCalls serverCalls;
+    private final CommandRewrites rewrites;
     private final long maxMessageBytes;
 
     public WorkerRedisEnvironment(
@@ -78,9 +80,15 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
         this.cursors = shared.cursors();
         this.stats = shared.keyspace();
         this.migrations = shared.migrations();
+        this.rewrites = shared.rewrites();
         this.store = store;
         this.access = access;
         this.counters = counters;
+    }
+
+    @Override
+    public Optional<Arguments> rewritten(Arguments call) {
+        return rewrites.apply(call, isLoading());
     }
 
     @Override
