@@ -126,6 +126,7 @@ class ManualMetricsTest {
             WorkerMeters.bind(telemetry, () -> WorkerStats.NONE);
             telemetry.certificate(Instant::now);
             telemetry.open(() -> true);
+            telemetry.snapshots(Instant::now, () -> 0);
             telemetry.recordRequest("/kv", "GET", 200, 1);
             telemetry.recordCommand("GET", "OK", 1);
 

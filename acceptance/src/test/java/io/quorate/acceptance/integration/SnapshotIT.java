@@ -65,11 +65,27 @@ class SnapshotIT {
 
             call(port, "SET last 1");
             expected = RedisContents.of(port, Release.ORACLE);
-            node.process().close();
+            node.kill();
+            assertValkeyRefuses("yes");
+            assertValkeyRefuses("no");
+
+            node.restart().awaitReady().process().close();
             loaded(dump).assertEqualTo(expected, 0);
+            Path copy = Quorate.freshDirectory("copy");
+            programs.run(List.of("cp", "-r", directory + "/.", copy.toString()));
+            contents(startValkey(copy, "yes")).assertEqualTo(expected, 0);
+
+            node.restart().awaitReady();
+            assertValkeyRefuses("yes");
+            assertThat(call(port, "CONFIG GET save")).contains("3600 1 300 100 60 10000");
+            call(port, "FLUSHALL");
+            eventually(() -> assertThat(call(port, "INFO persistence")).contains("rdb_saves:1"));
+            assertThat(loaded(dump).values()).containsOnlyKeys("library");
         }
-        Process refused = startValkey(directory, "yes");
-        assertThat(refused.onExit()).succeedsWithin(Programs.TIMEOUT);
+    }
+
+    private void assertValkeyRefuses(String appendOnly) throws IOException {
+        assertThat(startValkey(directory, appendOnly).onExit()).succeedsWithin(Programs.TIMEOUT);
         assertThat(programs.printed("valkey-" + servers)).contains("Quorate has the data");
     }
 
@@ -119,7 +135,10 @@ class SnapshotIT {
     private RedisContents loaded(Path file) throws IOException {
         Path fresh = Quorate.freshDirectory("restored");
         Files.copy(file, fresh.resolve("dump.rdb"));
-        Process valkey = startValkey(fresh, "no");
+        return contents(startValkey(fresh, "no"));
+    }
+
+    private RedisContents contents(Process valkey) {
         eventually(() -> assertThat(call(valkeyPort, "PING")).startsWith("+PONG"));
         RedisContents contents = RedisContents.of(valkeyPort, Release.ORACLE);
         stop(valkey);

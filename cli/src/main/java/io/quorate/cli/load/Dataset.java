@@ -91,8 +91,9 @@ record Dataset(List<Path> files, boolean isAppendOnly) {
 
     static boolean hasData(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
-            return files.anyMatch(file -> String.valueOf(file.getFileName()).matches("(?!temp-).*\\.(aof|rdb)")
-                    && file.toFile().length() > 0);
+            return files.anyMatch(file ->
+                    String.valueOf(file.getFileName()).matches("(?!temp-|" + FoundFiles.GUARD_BASE + ").*\\.(aof|rdb)")
+                            && file.toFile().length() > 0);
         }
     }
 

@@ -27,7 +27,12 @@ import org.slf4j.LoggerFactory;
  */
 public record FoundFiles(RedisFiles config, List<Path> paths) {
     private static final Logger LOG = LoggerFactory.getLogger(FoundFiles.class);
-    private static final String GUARD = "Quorate has the data";
+
+    /** Begins the append-only files that a node writes, possibly as a comment. */
+    public static final String GUARD = "Quorate has the data";
+
+    /** The copy of the snapshot that such a manifest lists after a shutdown. */
+    public static final String GUARD_BASE = "quorate-snapshot.rdb";
 
     /** A copy of a directory gives its files new times, in any order. */
     private static final Duration COPY_TIME = Duration.ofSeconds(5);
@@ -59,14 +64,14 @@ public record FoundFiles(RedisFiles config, List<Path> paths) {
     }
 
     /** Whether the file only keeps a Redis from starting without the node's data. */
-    static boolean isGuard(Path file) throws IOException {
+    public static boolean isGuard(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(GUARD.length()), StandardCharsets.ISO_8859_1).equals(GUARD);
+            return new String(in.readNBytes(GUARD.length() + 2), StandardCharsets.ISO_8859_1).contains(GUARD);
         }
     }
 
     /** Whether another server may use the directory. Append-only files that this one does not use are then that server's. */
-    private static boolean isShared(RedisFiles config) throws IOException {
+    public static boolean isShared(RedisFiles config) throws IOException {
         return !config.dbFilename().equals("dump.rdb")
                 || names(config.directory()).stream().anyMatch(name -> name.matches("quorate-.*"));
     }

@@ -56,6 +56,11 @@ public final class EmbeddedWorker implements Node {
         if (options.id().map(LoopId::isFirst).orElse(true)) {
             options.tls().ifPresent(encryption -> telemetry.certificate(encryption::expiresAt));
             telemetry.open(this::isOpen);
+            options.process()
+                    .snapshots()
+                    .snapshots()
+                    .ifPresent(node -> telemetry.snapshots(
+                            () -> node.status().lastSave(), () -> node.status().failures()));
         }
     }
 

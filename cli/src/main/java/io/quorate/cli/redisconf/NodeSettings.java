@@ -54,6 +54,7 @@ public final class NodeSettings {
                                         && !settings.text(Setting.JOIN).contains("://")),
                         config.files().dataDirectory())
                 .with(config.files())
+                .withSavePoints(config.savePoints())
                 .with(values.containsKey(Setting.REDIS_TLS_PORT) ? TlsDirectives.of(config) : TlsOptions.DEFAULT)
                 .withUsers(users)
                 .withOtherPorts(OtherPorts.httpPorts(settings));

@@ -59,6 +59,7 @@ public final class RedisConf {
     private final Set<String> ignored = new LinkedHashSet<>();
     private final Path workingDirectory;
     private final List<Bytes> standardInput;
+    private Optional<String> savePoints = Optional.empty();
 
     private RedisConf(Path workingDirectory, List<Bytes> standardInput) {
         this.standardInput = standardInput;
@@ -106,6 +107,9 @@ public final class RedisConf {
             refusable.put(refusal.get(), given);
         } else if (name.equals(Directive.USER.text()) || name.equals(Directive.ROLE.text())) {
             users.add(given);
+        } else if (name.equals(Directive.SAVE.text())) {
+            String points = String.join(" ", checked(given).values());
+            savePoints = Optional.of(points.isEmpty() ? "" : (savePoints.orElse("") + " " + points).strip());
         } else if (APPLIED.contains(name) || OwnSettings.byName().containsKey(name)) {
             last.put(name, checked(given));
         } else if (IGNORED.contains(name) || TUNING.matcher(name).matches()) {
@@ -126,7 +130,7 @@ public final class RedisConf {
         List<String> values =
                 line.values().size() == 1 ? ConfigReader.split(line.origin(), Bytes.utf8(line.value())) : line.values();
         if (line.name().equals("save")) {
-            if (!String.join(" ", values).matches("|\\d+ \\d+( \\d+ \\d+){0,99}")) {
+            if (!String.join(" ", values).matches("|\\d{1,18} \\d{1,18}( \\d{1,18} \\d{1,18}){0,99}")) {
                 throw line.error("needs pairs of seconds and changes, or \"\".");
             }
         } else if (line.values().isEmpty() || values.stream().anyMatch(value -> value.startsWith("--"))) {
@@ -156,6 +160,11 @@ public final class RedisConf {
     /** Returns the directive unless its value is empty, which turns it off. */
     Optional<Line> nonEmpty(Directive directive) {
         return line(directive).filter(line -> !line.values().equals(List.of("")));
+    }
+
+    /** The lines of {@code save} add up, and an empty one removes those before it. */
+    String savePoints() {
+        return savePoints.orElse("3600 1 300 100 60 10000");
     }
 
     List<Line> users() {

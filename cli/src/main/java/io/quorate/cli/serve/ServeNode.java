@@ -78,11 +78,12 @@ public final class ServeNode implements Node {
         });
         this.gate = prepared.loops().getFirst().process().gate();
         this.controller = new EmbeddedController(vertx, prepared.controller(), gate, onExit);
-        this.worker = new WorkerProcess(vertx, prepared.loops(), onExit);
         this.snapshots = NodeSnapshots.attach(
                 prepared.loops().getFirst(),
                 prepared.snapshot(),
                 prepared.plan().redisFiles());
+        snapshots.changeSavePoints(prepared.plan().savePoints());
+        this.worker = new WorkerProcess(vertx, prepared.loops(), onExit);
         this.knownControllers = new AtomicReference<>(prepared.file().controllers());
         prepared.loops().getFirst().process().controllersListener().set(this::remember);
         ControllerOptions.Peer own = prepared.controller().group().getFirst();

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  * @param redisFiles what a node that creates its cluster loads at its first start
  * @param users those of a Redis configuration. PASSWORD applies only if {@code default} is not among them.
  * @param otherPorts what a node that is alone takes in place of a {@code port} that another program has
+ * @param savePoints the value of the directive {@code save}
  */
 public record ServePlan(
         Settings settings,
@@ -39,7 +40,8 @@ public record ServePlan(
         RedisFiles redisFiles,
         List<DeclaredUser> users,
         List<Integer> otherPorts,
-        TlsOptions tls) {
+        TlsOptions tls,
+        String savePoints) {
     private static final long MIN_LOG_BYTES = 64L << 20;
 
     /** @param defaultDirectory the data directory unless DATA_DIR is set */
@@ -63,25 +65,51 @@ public record ServePlan(
                 RedisFiles.in(directory.toAbsolutePath().normalize()),
                 List.of(),
                 List.of(),
-                TlsOptions.DEFAULT);
+                TlsOptions.DEFAULT,
+                "");
     }
 
     public ServePlan with(RedisFiles files) {
-        return new ServePlan(settings, directory, host, port, advertisedPort, files, users, otherPorts, tls);
+        return new ServePlan(
+                settings, directory, host, port, advertisedPort, files, users, otherPorts, tls, savePoints);
     }
 
     public ServePlan with(TlsOptions options) {
-        return new ServePlan(settings, directory, host, port, advertisedPort, redisFiles, users, otherPorts, options);
+        return new ServePlan(
+                settings, directory, host, port, advertisedPort, redisFiles, users, otherPorts, options, savePoints);
+    }
+
+    public ServePlan withSavePoints(String points) {
+        return new ServePlan(
+                settings, directory, host, port, advertisedPort, redisFiles, users, otherPorts, tls, points);
     }
 
     public ServePlan withUsers(List<DeclaredUser> declared) {
         return new ServePlan(
-                settings, directory, host, port, advertisedPort, redisFiles, List.copyOf(declared), otherPorts, tls);
+                settings,
+                directory,
+                host,
+                port,
+                advertisedPort,
+                redisFiles,
+                List.copyOf(declared),
+                otherPorts,
+                tls,
+                savePoints);
     }
 
     public ServePlan withOtherPorts(List<Integer> ports) {
         return new ServePlan(
-                settings, directory, host, port, advertisedPort, redisFiles, users, List.copyOf(ports), tls);
+                settings,
+                directory,
+                host,
+                port,
+                advertisedPort,
+                redisFiles,
+                users,
+                List.copyOf(ports),
+                tls,
+                savePoints);
     }
 
     /** Whether Redis clients have only a Unix socket, and nothing asks for another port. Then the node uses no TCP. */
@@ -102,7 +130,8 @@ public record ServePlan(
         return otherPorts.stream()
                 .filter(this::areFree)
                 .findFirst()
-                .map(free -> new ServePlan(settings, directory, host, free, free, redisFiles, users, List.of(), tls))
+                .map(free -> new ServePlan(
+                        settings, directory, host, free, free, redisFiles, users, List.of(), tls, savePoints))
                 .orElse(this);
     }
 

@@ -107,7 +107,7 @@ public final class NodeSnapshots implements Snapshots {
             if (file.origin() == SnapshotFile.Origin.NODE) {
                 history.found(Files.getLastModifiedTime(file.path()).toInstant());
             }
-            directory.guardAppendOnlyFiles();
+            directory.refuseRedis();
         } catch (IOException failure) {
             LOG.warn("Cannot prepare {} for snapshots: {}", directory.files().directory(), FileFailure.reason(failure));
         }
@@ -355,9 +355,20 @@ public final class NodeSnapshots implements Snapshots {
     /** Call it once the worker has stopped. Returns whether the file is now known to be current or absent. */
     public boolean afterStop() {
         if (isOpen) {
-            CompletableFuture.runAsync(this::retireIfOutdated, thread).join();
+            CompletableFuture.runAsync(this::leaveDirectory, thread).join();
         }
         return isOpen && (history.isCurrent() || !history.hasFile());
+    }
+
+    private void leaveDirectory() {
+        retireIfOutdated();
+        try {
+            if (history.isCurrent() && file.origin() == SnapshotFile.Origin.NODE) {
+                directory.admitRedis(file.path());
+            }
+        } catch (IOException failure) {
+            LOG.warn("A Redis will refuse to start in this directory: {}", FileFailure.reason(failure));
+        }
     }
 
     private void retireIfOutdated() {

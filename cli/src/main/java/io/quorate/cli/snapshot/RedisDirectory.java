@@ -1,23 +1,30 @@
 package io.quorate.cli.snapshot;
 
 import io.quorate.api.Bytes;
+import io.quorate.cli.load.FoundFiles;
 import io.quorate.cli.load.RedisFiles;
 import io.quorate.redis.rdb.RdbFormat;
 import io.quorate.server.files.Directories;
 import io.quorate.server.files.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** What a Redis that is started in the node's directory again needs, apart from the snapshot. */
 record RedisDirectory(RedisFiles files) {
-    /** Redis prints the line of a manifest that it cannot parse. A start of the node recognizes the first four words. */
-    private static final String GUARD = "Quorate has the data of this directory, and writes no append-only file."
-            + " Start Redis with --appendonly no on a snapshot (docs/redis-files.md).\n";
+    /** Redis prints the line of a manifest that it cannot parse. */
+    private static final String REFUSAL =
+            FoundFiles.GUARD + " of this directory, and Redis would start on old data or none."
+                    + " Start Quorate, and stop it with SHUTDOWN SAVE (docs/redis-snapshots.md).\n";
+
+    /** A shutdown copies no larger snapshot. */
+    private static final long MAX_COPY_BYTES = 256 << 20;
 
     private static final int HEADER_BYTES = 256;
     private static final int MAX_FORMER_FILES = 100;
@@ -53,23 +60,69 @@ record RedisDirectory(RedisFiles files) {
     }
 
     /**
-     * With {@code appendonly yes}, Redis ignores a snapshot, and starts empty unless it finds append-only files. So it gets
-     * some that it refuses: a manifest for Redis 7 and later, and the file of earlier releases.
+     * Makes a Redis refuse to start here, as its files would be outdated or missing. From release 7 on, it reads the manifest
+     * whatever {@code appendonly} says. Earlier releases read their single file only with {@code yes}.
      */
-    void guardAppendOnlyFiles() throws IOException {
-        boolean hadAppendOnly = formerFiles().stream()
-                .anyMatch(file -> String.valueOf(file.getFileName()).startsWith(files.appendFilename()));
-        if (!files.appendOnly().orElse(hadAppendOnly)) {
+    void refuseRedis() throws IOException {
+        if (hasGuard() || usedAppendOnlyFiles() || (wasTakenOver() && !isShared())) {
+            guard(files.directory().resolve(files.appendFilename()), REFUSAL);
+            guard(manifest(), REFUSAL);
+        }
+        if (hasGuard()) {
+            Files.deleteIfExists(manifest().resolveSibling(FoundFiles.GUARD_BASE));
+        }
+    }
+
+    /** Lets Redis start on a snapshot that has all data. With {@code appendonly yes}, it loads only what a manifest lists. */
+    void admitRedis(Path snapshot) throws IOException {
+        if (!hasGuard()) {
             return;
         }
-        Path directory = Files.createDirectories(files.directory().resolve(files.appendDirname()));
-        for (Path file : List.of(
-                directory.resolve(files.appendFilename() + ".manifest"),
-                files.directory().resolve(files.appendFilename()))) {
-            if (Files.notExists(file)) {
-                DurableFiles.replace(file, Bytes.utf8(GUARD));
-                Directories.sync(file.resolveSibling(""));
+        if (Files.size(snapshot) <= MAX_COPY_BYTES) {
+            Path base = Files.copy(
+                    snapshot, manifest().resolveSibling(FoundFiles.GUARD_BASE), StandardCopyOption.REPLACE_EXISTING);
+            try (FileChannel copy = FileChannel.open(base)) {
+                copy.force(true);
             }
+            guard(manifest(), "# " + FoundFiles.GUARD + "\nfile " + FoundFiles.GUARD_BASE + " seq 1 type b\n");
+        } else if (usedAppendOnlyFiles()) {
+            guard(
+                    manifest(),
+                    FoundFiles.GUARD + " in " + files.dbFilename()
+                            + ". Delete this file, and start Redis with --appendonly no (docs/redis-snapshots.md).\n");
+        } else {
+            Files.delete(manifest());
+        }
+    }
+
+    private boolean usedAppendOnlyFiles() throws IOException {
+        return files.appendOnly()
+                .orElse(formerFiles().stream()
+                        .anyMatch(file -> String.valueOf(file.getFileName()).startsWith(files.appendFilename())));
+    }
+
+    /** Whether another server may have the same manifest, and must still start. */
+    private boolean isShared() throws IOException {
+        return FoundFiles.isShared(files)
+                || DurableFiles.list(files.directory()).stream()
+                        .map(file -> String.valueOf(file.getFileName()))
+                        .anyMatch(name -> name.endsWith(".rdb") && !name.equals(files.dbFilename()));
+    }
+
+    private boolean hasGuard() throws IOException {
+        return Files.exists(manifest()) && FoundFiles.isGuard(manifest());
+    }
+
+    private Path manifest() {
+        return files.directory().resolve(files.appendDirname()).resolve(files.appendFilename() + ".manifest");
+    }
+
+    /** Never replaces a file of Redis. */
+    private static void guard(Path file, String text) throws IOException {
+        if (Files.notExists(file) || FoundFiles.isGuard(file)) {
+            Path parent = Files.createDirectories(file.resolveSibling(""));
+            DurableFiles.replace(file, Bytes.utf8(text));
+            Directories.sync(parent);
         }
     }
 }

@@ -193,7 +193,14 @@ class RedisConfTest {
         RedisConf config = Configs.ofLines("slaveof a 1; replicaof NO ONE; cluster-enabled no; hz 1; save 1 1; hz 2;"
                 + "min-replicas-to-write 0; tls-ciphers HIGH; port 1");
 
-        assertThat(config.ignored()).containsExactly("hz", "save");
+        assertThat(config.ignored()).containsExactly("hz");
+    }
+
+    @Test
+    void savePointsAddUpUntilAnEmptyLine() throws Exception {
+        assertThat(Configs.ofLines("").savePoints()).isEqualTo("3600 1 300 100 60 10000");
+        assertThat(Configs.ofLines("save 9 9; save ''; save 60 1; save 5 2").savePoints())
+                .isEqualTo("60 1 5 2");
     }
 
     @Test

@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
@@ -100,6 +101,16 @@ public final class Telemetry implements AutoCloseable {
     public void open(BooleanSupplier isOpen) {
         Gauge.builder("quorate.open", () -> isOpen.getAsBoolean() ? 1 : 0)
                 .description("1 if this node is reachable from other machines without authentication.")
+                .register(registry);
+    }
+
+    /** Registers the metrics of a node's RDB snapshots. */
+    public void snapshots(Supplier<Instant> lastSave, LongSupplier failures) {
+        Gauge.builder("quorate.rdb.last.save.time.seconds", () -> lastSave.get().getEpochSecond())
+                .description("Unix time at which this node wrote its RDB file, or else started.")
+                .register(registry);
+        FunctionCounter.builder("quorate.rdb.save.failures", registry, _ -> failures.getAsLong())
+                .description("Saves of this node's RDB file that have failed.")
                 .register(registry);
     }
 
