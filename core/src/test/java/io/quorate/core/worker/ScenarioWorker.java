@@ -238,7 +238,8 @@ final class ScenarioWorker {
 
     private boolean isHeldBack(Effect effect) {
         return switch (effect) {
-            case Effect.Load _, Effect.Scan _, Effect.Count _ -> holding.contains("loads");
+            case Effect.Scan _ -> holding.contains("loads") || holding.contains("scans");
+            case Effect.Load _, Effect.Count _ -> holding.contains("loads");
             case Effect.StoreWork work ->
                 holding.contains("store")
                         || (work instanceof Effect.InstallSnapshot && holding.contains("installs"))

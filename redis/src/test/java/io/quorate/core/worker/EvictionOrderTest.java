@@ -145,6 +145,25 @@ class EvictionOrderTest extends RedisScenario {
         assertThat(existing(read)).isLessThan(read.size() / 2);
     }
 
+    @Test
+    void writesWaitForASlowSampleButNotForLong() {
+        String write = "SET %s " + "v".repeat(1_000);
+        limit(100_000, Policy.ALLKEYS_LRU);
+        run("hold w1 scans");
+        int written = 0;
+        do {
+            send(1, write.formatted("key" + written++));
+            run("settle", "wait 10ms", "settle", "wait 10ms", "settle", "wait 10ms", "settle");
+        } while (!isPending());
+        assertThat(written).isBetween(100, 107);
+
+        for (int step = 0; step < 22; step++) {
+            run("wait 100ms", "settle");
+        }
+        assertThat(isPending()).isFalse();
+        assertThat(evictedKeys).isZero();
+    }
+
     /** A leader that has seen none of the writes, as after a failover. */
     @ParameterizedTest
     @EnumSource(names = {"ALLKEYS_LRU", "VOLATILE_LRU", "VOLATILE_LFU", "VOLATILE_TTL"})

@@ -40,6 +40,9 @@ public final class LimitedDatabase {
     /** After this long without a count, writes no longer wait for one. */
     private static final long COUNT_TIMEOUT_NANOS = 2_000 * Now.NANOS_PER_MILLI;
 
+    /** Sampling a large database takes longer than a write can wait. After this long, writes continue meanwhile. */
+    private static final long SAMPLING_TIMEOUT_NANOS = 2_000 * Now.NANOS_PER_MILLI;
+
     final SizeLimit limit;
     final Evictor evictor;
     private final Replica replica;
@@ -76,6 +79,7 @@ public final class LimitedDatabase {
 
     private @Nullable FrozenTable flush;
     private long flushNanos;
+    private long countedNanos;
     private long notBeforeNanos;
     private boolean isCounted;
     private boolean isUncountable;
@@ -125,12 +129,15 @@ public final class LimitedDatabase {
 
     /** Whether data arrives faster than it is counted and evicted. Far above a limit that was lowered, it only has to shrink. */
     public boolean isBehind(SpaceUse use) {
-        // Sampling a large database takes longer than a write can wait.
-        boolean isSampling = isCounted && flush == null && isBusy && evictor.needsSample();
+        boolean isOverdue = isSampling() && context.nanos() - countedNanos >= SAMPLING_TIMEOUT_NANOS;
         return !isUncountable
                 && !refuses(use)
-                && addedBytes >= (isSampling ? percent(MAX_ADDED_WHILE_SAMPLING) : freedBytes)
+                && addedBytes >= (isOverdue ? percent(MAX_ADDED_WHILE_SAMPLING) : freedBytes)
                 && estimatedBytes() > Math.max(percent(WAIT_FROM), evictor.isExhausted() ? ceiling(use) : 0);
+    }
+
+    private boolean isSampling() {
+        return isCounted && flush == null && isBusy && evictor.needsSample();
     }
 
     /** Whether another count may find room, so that a write should {@link #await} it before it is refused. */
@@ -149,6 +156,9 @@ public final class LimitedDatabase {
         }
         waiting.add(write);
         wake();
+        if (isSampling()) {
+            context.wakeBy(context.nanos() + POLL_NANOS);
+        }
     }
 
     int waiting() {
@@ -205,6 +215,13 @@ public final class LimitedDatabase {
     }
 
     void tick() {
+        if (!waiting.isEmpty() && isSampling()) {
+            if (isBehind(SpaceUse.ADDS) || refuses(SpaceUse.ADDS)) {
+                context.wakeBy(context.nanos() + POLL_NANOS);
+            } else {
+                release();
+            }
+        }
         if (needsCount() && context.nanos() >= countDueNanos()) {
             if (awaitsCleanup()) {
                 context.wakeBy(context.nanos() + POLL_NANOS);
@@ -234,6 +251,7 @@ public final class LimitedDatabase {
         Optional<KeyCounts> own = counts.orElse(List.of()).stream()
                 .filter(each -> each.database() == limit.database())
                 .findFirst();
+        countedNanos = context.nanos();
         isCounted = counts.isPresent();
         isUncountable = counts.isEmpty();
         prefixBytes = own.map(KeyCounts::bytes).orElse(0L);
