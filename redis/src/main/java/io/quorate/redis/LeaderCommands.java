@@ -71,10 +71,16 @@ public final class LeaderCommands implements CommandEngine {
             .map(spec -> spec.withHandler(releasingMemory(spec.handler())))
             .toList();
 
-    private static final CommandIndex<LeaderCommand> INDEX = new CommandIndex<>(ALL);
+    /** With the command that only the loader sends, and that no listing shows. */
+    private static final List<CommandSpec<LeaderCommand>> RUNNABLE = Stream.concat(
+                    ALL.stream(),
+                    Stream.of(JsonCommands.REPLAY.withHandler(releasingMemory(JsonCommands.REPLAY.handler()))))
+            .toList();
+
+    private static final CommandIndex<LeaderCommand> INDEX = new CommandIndex<>(RUNNABLE);
 
     private static final CommandIndex<Signature> SIGNATURES =
-            new CommandIndex<>(Stream.concat(ALL.stream(), TransferCommands.all().stream())
+            new CommandIndex<>(Stream.concat(RUNNABLE.stream(), TransferCommands.all().stream())
                     .map(spec -> spec.<Signature>withHandler(new CommandSignature(spec)))
                     .toList());
 

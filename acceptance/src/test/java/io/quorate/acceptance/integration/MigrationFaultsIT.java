@@ -99,7 +99,7 @@ class MigrationFaultsIT {
     void searchIndexesFollowTheStreamAndOneThatIsRefusedIsNamed() throws Exception {
         server(source, "--enable-debug-command yes");
         from += " --db 0:1";
-        follow();
+        CommandRun stopped = follow();
         call(
                 source,
                 "HSET book:1 tag x n 7; "
@@ -114,6 +114,8 @@ class MigrationFaultsIT {
                                         "FT._ALIASADDIFNX current books")
                                 .map(command -> "DEBUG REPLICATE " + command)
                                 .collect(Collectors.joining("; ")));
+        assertThat(stopped.awaitExit(1)).contains("'shapes' is not copied: GEOSHAPE", "--accept-loss");
+        follow(" --accept-loss");
         eventually(() ->
                 assertThat(call(TARGET, "SELECT 1; FT.SEARCH current @n:[7,7]")).contains("book:1"));
         assertThat(call(TARGET, "SELECT 1; FT._LIST")).isEqualTo("*1\r\n$5\r\nbooks\r\n");
@@ -436,7 +438,11 @@ class MigrationFaultsIT {
     }
 
     private CommandRun follow() {
-        CommandRun run = new CommandRun("migrate follow" + arguments());
+        return follow("");
+    }
+
+    private CommandRun follow(String options) {
+        CommandRun run = new CommandRun("migrate follow" + arguments() + options);
         awaitSync(run::printed, run::hasEnded);
         return run;
     }

@@ -9,6 +9,7 @@ import io.quorate.acceptance.cluster.ClusterUnderTest;
 import io.quorate.acceptance.cluster.PortBlock;
 import io.quorate.acceptance.harness.RedisConnection;
 import io.quorate.acceptance.integration.SourceServers.Release;
+import io.quorate.api.Problem;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -87,8 +88,10 @@ class TransferLimitsIT {
         script(redis, "for i = 1, 600 do redis.call('RPUSH', 'list', string.rep('x', 8000)) end");
         // A list that lacks its beginning would fit.
         script(redis, "for i = 1, 5000 do redis.call('RPUSH', 'list', i) end");
-        assertThat(run(0, "migrate check" + sides)).contains("will evict");
-        follow("in sync");
+        assertThat(run(0, "migrate check" + sides)).contains("will stop");
+        assertThat(run(1, "migrate follow" + sides + state)).contains("'quorate database limit 1 5MiB'");
+        assertThat(call(QUORATE, "SELECT 1; EXISTS list")).isEqualTo(":0\r\n");
+        follow(" --accept-loss", "in sync");
         call(redis, "SELECT 3; SET later 1");
         assertThat(cutOver(0, "1m")).contains("evicted");
         assertThat(call(QUORATE, "SELECT 1; LLEN list")).isEqualTo(":0\r\n");
@@ -106,11 +109,13 @@ class TransferLimitsIT {
     }
 
     @Test
-    void anImportIntoADatabaseThatEvictsWarnsAndLeavesWholeKeys() throws Exception {
+    void anImportIntoADatabaseThatEvictsStopsOrLeavesWholeKeys() throws Exception {
         limit("1MiB --policy allkeys-random");
         script(redis, "for i = 1, 1200 do redis.call('HSET', 'h' .. (i % 4 + 1), i, string.rep('x', 8000)) end");
-        assertThat(run(2, "import --strict redis://127.0.0.1:" + redis + CONTROLLER))
-                .contains("0 rejected", "database 1", "evict");
+        String command = "import redis://127.0.0.1:" + redis + CONTROLLER;
+        assertThat(run(Problem.DISK_FULL.exitCode(), command)).contains("'quorate database limit 1 10MiB'");
+        assertThat(lengths(QUORATE)).containsOnly(":0\r\n");
+        assertThat(run(0, command + " --accept-loss")).contains("0 rejected");
         assertThat(lengths(QUORATE)).isSubsetOf(":0\r\n", ":300\r\n");
     }
 
@@ -195,7 +200,11 @@ class TransferLimitsIT {
     }
 
     private CommandRun follow(String awaited) {
-        CommandRun run = new CommandRun("migrate follow" + sides + state);
+        return follow("", awaited);
+    }
+
+    private CommandRun follow(String options, String awaited) {
+        CommandRun run = new CommandRun("migrate follow" + sides + state + options);
         await().atMost(Programs.TIMEOUT)
                 .untilAsserted(() -> assertThat(run.printed()).contains(awaited));
         return run;

@@ -5,6 +5,7 @@ import io.quorate.api.CollectionSummary;
 import io.quorate.api.Element;
 import io.quorate.api.Element.Kind;
 import io.quorate.cli.FileFailure;
+import io.quorate.core.collection.CompactSize;
 import io.quorate.core.redis.Arguments;
 import io.quorate.redis.transfer.Elements;
 import java.io.EOFException;
@@ -46,6 +47,7 @@ public final class ElementSpool implements Iterable<Element>, AutoCloseable {
     private @Nullable FileChannel file;
     private long lastBytes;
     private long bytes;
+    private long compactBytes;
     private long length;
     private boolean hasExpiringField;
 
@@ -77,6 +79,7 @@ public final class ElementSpool implements Iterable<Element>, AutoCloseable {
         } else if (element.kind().compareTo(Kind.ENTRY) <= 0 || element.kind() == Kind.EXPIRING_FIELD) {
             length++;
         }
+        compactBytes += CompactSize.ofElement(element, length);
     }
 
     private void spill() {
@@ -110,6 +113,10 @@ public final class ElementSpool implements Iterable<Element>, AutoCloseable {
     /** The sum of {@link Element#bytes}. */
     public long bytes() {
         return bytes;
+    }
+
+    long compactBytes() {
+        return compactBytes;
     }
 
     /** The spool must not be empty. */

@@ -7,6 +7,8 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.cli.redis.RespClient;
+import io.quorate.core.collection.CompactSize;
+import io.quorate.core.redis.Databases;
 import io.quorate.redis.rdb.Payload;
 import io.quorate.redis.rdb.RdbFormat;
 import io.quorate.redis.rdb.ValueWriter;
@@ -76,6 +78,14 @@ public record WholeKey(Bytes key, Record record, Optional<ElementSpool> elements
     public long bytes() {
         return record.value().bytes().length()
                 + elements.map(ElementSpool::bytes).orElse(0L);
+    }
+
+    /** Estimates what the key adds to the size of its database. */
+    public long compactBytes() {
+        return CompactSize.KEY_BYTES
+                + key.length()
+                - Databases.prefix(Databases.of(key)).length()
+                + elements.map(ElementSpool::compactBytes).orElseGet(() -> CompactSize.ofValue(record.value()));
     }
 
     /** See {@link ValueWriter#of(Iterable, RdbFormat)}. */

@@ -1,6 +1,7 @@
 package io.quorate.cli.load;
 
 import io.quorate.cli.FileFailure;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
 import io.quorate.server.wiring.StartupException;
@@ -114,15 +115,19 @@ public final class Load {
      * Loads the files completely, or throws.
      *
      * @param node runs commands as the loader of the node's closed gate
+     * @param acceptsLoss whether to do without the indexes that the node refuses
      */
-    public void run(Function<List<Arguments>, CompletableFuture<List<Reply>>> node) throws StartupException {
+    public void run(
+            Function<List<Arguments>, CompletableFuture<List<Reply>>> node, SizeCheck sizes, boolean acceptsLoss)
+            throws StartupException {
         ProgressLog progress = new ProgressLog();
         LOG.info("Loading {}", dataset);
         try {
             ReplayPlan plan = ReplayPlan.of(dataset, config.loadsTruncated(), LOG::warn);
             progress.totalBytes = plan.bytes();
             CommandPipeline pipeline = new CommandPipeline(node);
-            new Replay(plan, pipeline, directory, System::currentTimeMillis, progress).run();
+            new Replay(plan, pipeline, directory, System::currentTimeMillis, progress).run(acceptsLoss);
+            sizes.run();
             if (!FoundFiles.find(config, true).paths().containsAll(found.paths())
                     || !found.dataset(_ -> {}).equals(dataset)
                     || dataset.digest() != digest) {
@@ -138,6 +143,11 @@ public final class Load {
         } catch (UncheckedIOException failure) {
             throw stopped(new IOException(failure.getMessage(), failure), config);
         }
+    }
+
+    /** Loads the files without a limit. */
+    public void run(Function<List<Arguments>, CompletableFuture<List<Reply>>> node) throws StartupException {
+        run(node, new SizeCheck(() -> Optional.of(RedisConfig.NONE), Optional::empty), false);
     }
 
     /** Explains a failure to read the files. */

@@ -8,6 +8,11 @@ final class LoadException extends IOException {
     /** A rewrite leaves a snapshot without commands. */
     static final String REWRITE = "start Redis on these files, run BGREWRITEAOF, and stop it once that has finished";
 
+    /** RedisJSON cannot rewrite its keys as commands. */
+    static final String REWRITE_AS_SNAPSHOT =
+            "start Redis on these files with 'aof-use-rdb-preamble yes', run BGREWRITEAOF, and"
+                    + " stop it once that has finished";
+
     static final String REMOVE = "start Redis on these files, rename or delete that key, run SAVE and, with append-only"
             + " files, BGREWRITEAOF, and stop it once that has finished";
 

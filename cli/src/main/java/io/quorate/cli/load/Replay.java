@@ -21,6 +21,8 @@ import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
 import io.quorate.redis.LeaderCommands;
+import io.quorate.redis.json.Dialect;
+import io.quorate.redis.json.JsonCommands;
 import io.quorate.redis.rdb.Payload;
 import io.quorate.redis.rdb.RdbException;
 import io.quorate.redis.search.IndexCatalog;
@@ -61,6 +63,11 @@ final class Replay {
     private final List<Integer> databases;
 
     private final BitSet written = new BitSet();
+    private final LostIndexes lost = new LostIndexes();
+
+    /** That of the server which wrote the snapshot, and so the commands after it. */
+    private Dialect jsonDialect = Dialect.UNKNOWN;
+
     private Path file;
     private int selected;
     private long earlierBytes;
@@ -84,7 +91,7 @@ final class Replay {
         this.file = plan.parts().getFirst().file();
     }
 
-    void run() throws IOException {
+    void run(boolean acceptsLoss) throws IOException {
         try {
             for (ReplayPlan.Part part : plan.parts()) {
                 file = part.file();
@@ -95,6 +102,7 @@ final class Replay {
                 pipeline.flush();
                 earlierBytes += part.end();
             }
+            lost.check(plan.parts().getFirst().file(), acceptsLoss, progress::warn);
             if (expiry.isUsed()) {
                 progress.restoresTimes();
             }
@@ -103,7 +111,7 @@ final class Replay {
             }
             pipeline.flush();
         } catch (CommandPipeline.RejectedException rejected) {
-            throw explain(rejected.command, String.valueOf(rejected.getMessage()));
+            throw explain(JsonCommands.logged(rejected.command), String.valueOf(rejected.getMessage()));
         }
     }
 
@@ -115,9 +123,10 @@ final class Replay {
                     case RdbRecord.Selected _ -> {}
                     case RdbRecord.Library(Bytes source) -> pipeline.add(0, command("FUNCTION", "LOAD", source));
                     case RdbRecord.Indexes(int database, IndexCatalog catalog, List<String> warnings) -> {
-                        warnings.forEach(progress::warn);
+                        int target = databases.get(ReplayPlan.database(file, database));
+                        warnings.forEach(warning -> lost.add(target, warning));
                         for (Arguments command : catalog.commands()) {
-                            define(databases.get(ReplayPlan.database(file, database)), command);
+                            define(target, command);
                         }
                     }
                     case RdbRecord.Unsupported(int database, Bytes key, String reason) ->
@@ -129,6 +138,7 @@ final class Replay {
                 }
                 progress.loaded(earlierBytes + reader.position(), keys, commands);
             }
+            jsonDialect = reader.jsonDialect();
         } catch (IOException failure) {
             throw failure.getCause() instanceof RdbException || failure.getCause() == null
                     ? ReplayPlan.corruptSnapshot(file, failure)
@@ -207,7 +217,10 @@ final class Replay {
                 }
             }
             case "RESTORE", "RESTORE-ASKING" -> restore(database, command);
-            case "FUNCTION", "FLUSHDB", "FLUSHALL" -> send(database, command);
+            case "FUNCTION", "FLUSHDB", "FLUSHALL" -> {
+                lost.follow(database, command);
+                send(database, command);
+            }
             case "SCRIPT" -> {
                 if (command.keyword(1).equals("LOAD")) {
                     scripts.add(command.at(2));
@@ -231,9 +244,10 @@ final class Replay {
         }
     }
 
-    /** An index that Quorate refuses holds no data, so it does not end the replay. An error with another code than ERR is temporary. */
+    /** A later command may drop an index that Quorate refuses, so it does not end the replay yet. An error with another code than ERR is temporary. */
     private void define(int database, Arguments command) throws IOException {
         pipeline.flush();
+        lost.follow(database, command);
         try {
             pipeline.call(database, List.of(command));
         } catch (CommandPipeline.RejectedException rejected) {
@@ -241,7 +255,7 @@ final class Replay {
             if (error.matches("(?s)(?!ERR )[A-Z]{3,} .*")) {
                 throw rejected;
             }
-            new IndexCopier(progress::warn).refused(command, error);
+            lost.refused(database, command, error);
         }
     }
 
@@ -258,7 +272,9 @@ final class Replay {
         }
         Optional<Arguments> plain = CommandEffect.of(command);
         if (plain.isPresent()) {
-            send(database, expiry.ofCommand(plain.get().keyword(0), plain.get()));
+            for (Arguments each : JsonCommands.replayed(plain.get(), jsonDialect)) {
+                send(database, expiry.ofCommand(each.keyword(0), each));
+            }
         }
     }
 
@@ -311,12 +327,15 @@ final class Replay {
             case "CROSSSLOT" -> "set REDIS_DATABASE to a database that Redis did not use";
             // Redis gets the same error when it loads the files, and ignores it.
             case "WRONGTYPE", "BUSYGROUP", "NOGROUP" -> LoadException.REWRITE;
+            case "AMBIGUOUS" -> LoadException.REWRITE_AS_SNAPSHOT;
             default ->
-                isOnKey
-                        ? "raise a limit that this names, or " + LoadException.REMOVE
-                        : name.equalsIgnoreCase("FUNCTION")
-                                ? "start Redis on these files, delete that library, and run SAVE and BGREWRITEAOF"
-                                : LoadException.REWRITE;
+                isOnKey && name.matches("(?i)JSON\\..*")
+                        ? LoadException.REWRITE_AS_SNAPSHOT
+                        : isOnKey
+                                ? "raise a limit that this names, or " + LoadException.REMOVE
+                                : name.equalsIgnoreCase("FUNCTION")
+                                        ? "start Redis on these files, delete that library, and run SAVE and BGREWRITEAOF"
+                                        : LoadException.REWRITE;
         };
         return new LoadException(file, subject + " failed with '" + Printable.of(error) + "'", remedy);
     }

@@ -19,6 +19,7 @@ import io.quorate.cli.redis.RedisAddress;
 import io.quorate.cli.redis.RespClient;
 import io.quorate.cli.redis.Servers;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -102,6 +103,10 @@ final class Applier implements AutoCloseable {
                             .sum());
             Pause.millis(ROUND_MILLIS);
         }
+        SnapshotSizes.check(
+                route,
+                links.stream().map(ReplicaLink::snapshot).filter(Files::exists).toList(),
+                progress);
         if (!state.has(state.current("cleared"))) {
             if (!state.value("generation").equals("1")) {
                 progress.update(Progress.Phase.CLEARING, 0);

@@ -129,7 +129,6 @@ public final class DryRun {
         }
     }
 
-    /** An index that is refused does not stop a migration. */
     private void checkIndexes(RespClient source) throws IOException, CommandFailedException {
         Integer stored = route.databases().get(0);
         if (stored == null) {
@@ -146,7 +145,7 @@ public final class DryRun {
                                         "the sharded keyspace has no indexes. Start the workers with REDIS_PROFILE=yes, or use --db 0:1")
                                 .filter(_ -> stored == 0))
                         .ifPresent(reason -> findings.add(new Finding(
-                                false,
+                                true,
                                 Printable.of("The search index '" + name + "' cannot be migrated: "
                                         + reason.replaceFirst("^ERR ", "") + ".")))));
     }
@@ -194,13 +193,13 @@ public final class DryRun {
                                         size.getValue(),
                                         policy.equals("noeviction")
                                                 ? "the migration will wait"
-                                                : "it will evict some")));
+                                                : "the migration will stop")));
             }
         }
     }
 
     /** Selects a database, and returns its size limit, or 0. */
-    private static long limit(RespClient target, int stored) throws IOException, CommandFailedException {
+    static long limit(RespClient target, int stored) throws IOException, CommandFailedException {
         target.select(stored);
         return target.config("maxmemory").map(Long::valueOf).orElse(0L);
     }

@@ -1,5 +1,6 @@
 package io.quorate.cli.migrate;
 
+import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.migrate.translate.DatabaseKey;
 import io.quorate.cli.redis.Servers;
 import java.util.HashSet;
@@ -83,6 +84,7 @@ public final class Progress {
     final AtomicLong keys = new AtomicLong();
     final AtomicLong changes = new AtomicLong();
 
+    private final boolean acceptsLoss;
     private final String evictionWarning;
     private final Set<String> announced = new HashSet<>();
     private Phase phase;
@@ -99,11 +101,23 @@ public final class Progress {
 
     private Optional<Drain> drain = Optional.empty();
 
-    public Progress(boolean isReverse, Consumer<String> notes) {
+    /** @param acceptsLoss whether the migration continues without what the target cannot keep */
+    public Progress(boolean isReverse, boolean acceptsLoss, Consumer<String> notes) {
+        this.acceptsLoss = acceptsLoss;
         this.notes = notes;
         phase = isReverse ? Phase.COPYING : Phase.RECEIVING;
         evictionWarning = (isReverse ? "Redis evicts keys at its maxmemory" : "Quorate evicts keys at a size limit")
                 + ", so the copy will lack some. To keep all, raise that limit, and run the command again with --resync.";
+    }
+
+    /** Ends the migration at something that the target cannot keep, unless that is accepted. */
+    void lost(String warning) throws CommandFailedException {
+        if (!acceptsLoss) {
+            throw new CommandFailedException("The migration stopped: " + warning.replaceFirst("^Warning: ", "")
+                    + " The source is unaffected. Correct that and run the command again, with --resync if you have changed"
+                    + " the source. To continue with this loss, add --accept-loss.");
+        }
+        notes.accept(warning);
     }
 
     void rechecked(DatabaseKey key, String difference) {

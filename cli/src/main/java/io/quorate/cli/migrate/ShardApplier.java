@@ -115,7 +115,9 @@ final class ShardApplier implements AutoCloseable {
             case RdbRecord.Library _ -> state.put("functions", "changed");
             case RdbRecord.Indexes(int database, IndexCatalog catalog, List<String> warnings) -> {
                 if (define(database, catalog.commands())) {
-                    warnings.forEach(progress.notes);
+                    for (String warning : warnings) {
+                        progress.lost(warning);
+                    }
                 }
             }
             case RdbRecord.Unsupported(int database, Bytes key, String reason) -> {
@@ -141,7 +143,15 @@ final class ShardApplier implements AutoCloseable {
         Optional<Integer> stored = route.storedOf(database)
                 .filter(_ -> link.equals(replication.links().getFirst()));
         if (stored.isPresent()) {
-            target.define(stored.get(), commands, progress.notes);
+            List<String> notes = new ArrayList<>();
+            target.define(stored.get(), commands, notes::add);
+            for (String note : notes) {
+                if (note.startsWith("Warning: ")) {
+                    progress.lost(note);
+                } else {
+                    progress.notes.accept(note);
+                }
+            }
         }
         return stored.isPresent();
     }

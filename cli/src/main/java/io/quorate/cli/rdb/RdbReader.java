@@ -10,6 +10,7 @@ import io.quorate.api.Value;
 import io.quorate.cli.collection.ElementSpool;
 import io.quorate.cli.collection.WholeKey;
 import io.quorate.cli.rdb.AppendOnlyFiles.LaterWrites;
+import io.quorate.redis.json.Dialect;
 import io.quorate.redis.json.Meter;
 import io.quorate.redis.rdb.Crc64;
 import io.quorate.redis.rdb.RdbException;
@@ -21,6 +22,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,6 +34,9 @@ import java.util.regex.Pattern;
 public final class RdbReader {
     public static final Pattern SIGNATURE = Pattern.compile("REDIS\\d{4}|VALKEY\\d{3}");
     static final int SIGNATURE_BYTES = 9;
+
+    /** The module type in which RediSearch saves what FT.DICTADD has added. */
+    private static final String DICTIONARIES = "scdtype00";
 
     private static final int CHUNK_BYTES = 32 << 10;
     private static final int FIRST_VERSION_WITH_CHECKSUM = 5;
@@ -45,6 +51,11 @@ public final class RdbReader {
     private final int version;
     private final LaterWrites laterWrites;
     private final Path spoolDirectory;
+
+    /** The records of a module's auxiliary data that have not been returned. */
+    private final Deque<RdbRecord> auxiliary = new ArrayDeque<>();
+
+    private Dialect jsonDialect = Dialect.UNKNOWN;
     private boolean keepsElements = true;
 
     /** The checksum of the bytes before the current chunk, in which the snapshot may end. */
@@ -103,11 +114,11 @@ public final class RdbReader {
     /** Returns the next record. The result is empty only if the checksum was right, and no further data followed it. */
     public Optional<RdbRecord> next() throws IOException {
         try {
-            Optional<RdbRecord> next = Optional.empty();
+            Optional<RdbRecord> next = Optional.ofNullable(auxiliary.poll());
             while (next.isEmpty() && !hasEnded) {
                 pendingBytes = 0;
                 isOversized = false;
-                next = read(in.unsignedByte());
+                next = read(in.unsignedByte()).or(() -> Optional.ofNullable(auxiliary.poll()));
             }
             return next;
         } catch (RdbException rejected) {
@@ -136,7 +147,7 @@ public final class RdbReader {
             case Opcode.RESIZE_DB -> skipNumbers(2);
             case Opcode.SLOT_INFO -> skipNumbers(3);
             case Opcode.MODULE_AUX -> {
-                return SearchModule.read(in.number(), in);
+                auxiliary.addAll(ofModule(in.number()));
             }
             case Opcode.KEY_META -> {
                 require(!RdbFormat.isValkey(version), "it was saved during a slot migration; save it again afterwards");
@@ -151,6 +162,7 @@ public final class RdbReader {
                 if (laterWrites == LaterWrites.UNKNOWN && name.equals("aof-base") && value.equals(Bytes.utf8("1"))) {
                     throw new IOException(AppendOnlyFiles.LONE_BASE);
                 }
+                noteServer(name, value.toString());
                 return name.equals(RdbWriter.INDEXES) ? Optional.of(indexes(value)) : Optional.empty();
             }
             case Opcode.FUNCTION -> {
@@ -163,6 +175,37 @@ public final class RdbReader {
             }
         }
         return Optional.empty();
+    }
+
+    /** Valkey also names a release of Redis. Redis includes its JSON module from release 8. */
+    private void noteServer(String field, String release) {
+        if (field.equals("valkey-ver")) {
+            jsonDialect = Dialect.VALKEY;
+        } else if (field.equals("redis-ver") && jsonDialect == Dialect.UNKNOWN) {
+            jsonDialect = release.matches("[1-7]\\..*")
+                    ? Dialect.REDISJSON_2
+                    : release.matches("\\d\\d?\\..*") ? Dialect.REDIS_8 : Dialect.UNKNOWN;
+        }
+    }
+
+    /** The JSON module of the server that has written the records so far. */
+    public Dialect jsonDialect() {
+        return jsonDialect;
+    }
+
+    /** A module that has nothing to save writes at most some counts. */
+    private List<RdbRecord> ofModule(long id) {
+        String name = ValueReader.moduleType(id);
+        if (SearchModule.hasId(id)) {
+            return SearchModule.read(id, in).stream().toList();
+        } else if (name.equals(ValkeySearch.MODULE)) {
+            return ValkeySearch.read(in);
+        } else if (!ValueReader.skipModuleData(in)) {
+            return List.of();
+        }
+        String data = name.equals(DICTIONARIES) ? "the spelling dictionaries" : "the settings and data";
+        return List.of(new RdbRecord.Indexes(
+                0, IndexCatalog.empty(), List.of("Warning: " + data + " of the module " + name + " are not copied.")));
     }
 
     private RdbRecord indexes(Bytes encoded) {

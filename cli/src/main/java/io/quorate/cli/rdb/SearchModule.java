@@ -78,21 +78,23 @@ public final class SearchModule {
         this.version = version;
     }
 
-    /** Reads the auxiliary data that follows the ID of any module. Returns empty if it has no indexes. */
+    static boolean hasId(long id) {
+        return (id & ~VERSION_BITS) == ID;
+    }
+
+    /** Reads the auxiliary data that follows the module's ID. Returns empty if it has no indexes. */
     static Optional<RdbRecord> read(long id, RdbInput in) {
         SearchModule module = new SearchModule((int) (id & VERSION_BITS));
-        for (int tag = (id & ~VERSION_BITS) == ID ? in.unsignedByte() : -1; tag != 0; tag = in.unsignedByte()) {
-            if (tag > 0) {
-                module.items.add(
-                        switch (tag) {
-                            case 1, 2 -> in.number();
-                            case 3 -> in.bytes(Float.BYTES);
-                            case 4 -> Double.longBitsToDouble(in.littleEndian(Long.BYTES));
-                            case 5 -> in.string();
-                            default -> throw RdbException.corrupt("the data of a module is invalid");
-                        });
-            }
-            if (tag < 0 || module.items.size() == MAX_ITEMS) {
+        for (int tag = in.unsignedByte(); tag != 0; tag = in.unsignedByte()) {
+            module.items.add(
+                    switch (tag) {
+                        case 1, 2 -> in.number();
+                        case 3 -> in.bytes(Float.BYTES);
+                        case 4 -> Double.longBitsToDouble(in.littleEndian(Long.BYTES));
+                        case 5 -> in.string();
+                        default -> throw RdbException.corrupt("the data of a module is invalid");
+                    });
+            if (module.items.size() == MAX_ITEMS) {
                 ValueReader.skipModuleData(in);
                 break;
             }

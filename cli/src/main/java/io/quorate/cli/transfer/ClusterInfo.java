@@ -13,4 +13,9 @@ import java.util.function.Supplier;
  */
 public record ClusterInfo(String id, int partitions, Supplier<Map<Integer, EvictingDatabase>> evicting) {
     public static final ClusterInfo UNKNOWN = new ClusterInfo("", 0, Map::of);
+
+    /** Returns the cluster for a transfer that may make it evict. */
+    public ClusterInfo withoutLimits() {
+        return new ClusterInfo(id, partitions, Map::of);
+    }
 }

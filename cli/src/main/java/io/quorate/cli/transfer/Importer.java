@@ -5,6 +5,7 @@ import io.quorate.api.Command;
 import io.quorate.api.Condition;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Lifetime;
+import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.cli.CommandFailedException;
@@ -20,6 +21,7 @@ import io.quorate.cli.transfer.BatchSource.Batch;
 import io.quorate.cli.transfer.BatchSource.Item;
 import io.quorate.client.BulkResult;
 import io.quorate.client.QuorateClient;
+import io.quorate.client.ReadResult;
 import io.quorate.client.Refusal;
 import io.quorate.client.protocol.ProblemBody;
 import io.quorate.redis.search.IndexCatalog;
@@ -69,7 +71,7 @@ public final class Importer {
     private final LongConsumer progress;
     private final List<WholeKey> sample = new ArrayList<>();
     private final DatabaseMarkers markers;
-    private final EvictionForecast evictions;
+    private final RoomCheck room;
     private final SortedMap<Integer, IndexCatalog> indexes = new TreeMap<>();
     private int warnings;
     private boolean hasWarned;
@@ -106,7 +108,7 @@ public final class Importer {
         this.notes = notes;
         this.progress = progress;
         this.markers = new DatabaseMarkers(client, options.dryRun());
-        this.evictions = new EvictionForecast(cluster.evicting());
+        this.room = new RoomCheck(cluster.evicting(), key -> client.get(key) instanceof ReadResult.Found);
     }
 
     public Result run(ImportInput input) throws IOException, CommandFailedException {
@@ -128,11 +130,11 @@ public final class Importer {
             Result result = write(batches, source, start, journal);
 
             List<String> losses = Stream.of(
-                            source.warnings(), markers.warnings(start.place().number() > 0), evictions.warnings())
+                            source.warnings(), markers.warnings(start.place().number() > 0))
                     .flatMap(List::stream)
                     .toList();
             hasWarned |= !losses.isEmpty();
-            isIncomplete |= source.isIncomplete() || !evictions.warnings().isEmpty();
+            isIncomplete |= source.isIncomplete();
             losses.forEach(notes);
             source.advice().forEach(notes);
             return result;
@@ -166,6 +168,11 @@ public final class Importer {
                 return new Result(
                         done.counts(), ExitCode.USAGE, batch.malformed().map(Printable::of));
             }
+            if (!room.admits(keysOf(batch))) {
+                journal.save(done);
+                return new Result(
+                        done.counts(), Problem.DISK_FULL.exitCode(), Optional.of(measureRest(batch, batches)));
+            }
             List<BulkResult> outcomes;
             try {
                 outcomes = outcomes(batch, source);
@@ -195,6 +202,21 @@ public final class Importer {
         return new Result(counts, malformed || counts.refused() > 0 ? ExitCode.USAGE : ExitCode.OK, Optional.empty());
     }
 
+    /** Reads the rest of the input, to name the size that all of it needs. */
+    private String measureRest(Batch refused, BatchSource batches) throws IOException {
+        keysOf(refused).forEach(WholeKey::close);
+        for (Batch batch = refused; !batch.isLast() && batch.malformed().isEmpty(); ) {
+            batch = batches.next(BATCH_RECORDS);
+            room.add(keysOf(batch));
+            keysOf(batch).forEach(WholeKey::close);
+        }
+        return room.refusal();
+    }
+
+    private static List<WholeKey> keysOf(Batch batch) {
+        return batch.items().stream().map(Item::whole).toList();
+    }
+
     /** Whether the import has warned of data that it could not keep as it was. */
     public boolean hasWarned() {
         return hasWarned;
@@ -222,14 +244,13 @@ public final class Importer {
 
     /** The keys of a batch are distinct. Each is written in the first of four ways that gives it a result. */
     private List<BulkResult> outcomes(Batch batch, RecordSource source) throws RequestFailedException {
-        List<WholeKey> keys = batch.items().stream().map(Item::whole).toList();
+        List<WholeKey> keys = keysOf(batch);
         keys.stream().limit((long) SAMPLE_RECORDS - sample.size()).forEach(sample::add);
         IntPredicate isMarked = database -> !options.keyPrefix().isEmpty() || source.isMarked(database);
         Map<Bytes, BulkResult> results = new HashMap<>();
         List<Command> strings = new ArrayList<>();
         List<WholeKey> collections = new ArrayList<>();
         for (WholeKey each : keys) {
-            evictions.add(each);
             Optional<BulkResult> decided = markers.prepare(each, isMarked, !options.onlyAbsent());
             if (decided.isPresent() || options.dryRun()) {
                 results.put(each.key(), decided.orElse(new BulkResult.Applied(Revision.NONE)));

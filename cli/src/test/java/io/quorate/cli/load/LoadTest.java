@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
 import io.quorate.server.wiring.StartupException;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LoadTest {
+    private static final SizeCheck NO_LIMIT = new SizeCheck(() -> Optional.of(RedisConfig.NONE), Optional::empty);
     private static final String MANIFEST = "appendonlydir/appendonly.aof.manifest";
     private static final String NO_CHECKSUM = "\u00ff" + "\0".repeat(8);
 
@@ -33,6 +35,7 @@ class LoadTest {
     private final List<String> sent = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private Optional<Boolean> appendOnly = Optional.empty();
+    private boolean acceptsLoss;
     private boolean loadsTruncated = true;
     private Function<String, Reply> replies = _ -> Reply.OK;
 
@@ -82,7 +85,7 @@ class LoadTest {
 
     private String load() throws StartupException, IOException {
         try {
-            prepare().run(this::run);
+            prepare().run(this::run, NO_LIMIT, acceptsLoss);
         } catch (CancellationException complete) {
             return String.join("; ", sent);
         }
@@ -115,6 +118,32 @@ class LoadTest {
                         "FT.CREATE a SCHEMA t TAG; FT.ALTER a SCHEMA ADD s GEOSHAPE; FT.ALIASUPDATE b a; FT.ALIASDEL b; FT.DROPINDEX a; FT.DROPINDEX a; INCR n");
         replies = line -> line.startsWith("FT.") ? new Reply.ErrorReply("MISCONF full") : Reply.OK;
         assertStops("FT.CREATE", "free disk space");
+    }
+
+    @Test
+    void anIndexThatIsRefusedAndNotDroppedStopsTheLoadUnlessItsLossIsAccepted() throws Exception {
+        String log = "FT.CREATE a SCHEMA s GEOSHAPE; FT.ALIASADD x a; FT.CREATE b SCHEMA t TEXT; FT.SYNUPDATE b 1 c d";
+        write("appendonly.aof", commands(log));
+        replies = line -> line.matches(".*(GEOSHAPE|ALIAS|SYN).*") ? new Reply.ErrorReply("ERR unsupported") : Reply.OK;
+        assertStops("index 'a' is not loadable: unsupported; FT.SYNUPDATE of 'b'", "--accept-loss yes");
+
+        for (String end : List.of("FT.DROPINDEX a; FT.DROPINDEX b", "FLUSHALL")) {
+            write("appendonly.aof", commands(log + "; " + end));
+            assertThat(load()).contains("FT.CREATE b");
+        }
+        write("appendonly.aof", commands(log));
+        acceptsLoss = true;
+        assertThat(load()).contains("FT.CREATE b");
+    }
+
+    @Test
+    void jsonCommandsAreReplayedForTheServerOfTheSnapshot() throws Exception {
+        String log = commands("JSON.CLEAR k $.a");
+        write("appendonly.aof", "REDIS0011\u00fa\12valkey-ver\0058.1.0" + NO_CHECKSUM + log);
+        assertThat(load()).isEqualTo("QUORATE.JSON k VALKEY JSON.CLEAR $.a");
+        write("appendonly.aof", log);
+        replies = line -> line.contains("UNKNOWN") ? new Reply.ErrorReply("AMBIGUOUS it differs") : Reply.OK;
+        assertStops("JSON.CLEAR of the key 'k'", "BGREWRITEAOF");
     }
 
     @Test
@@ -231,7 +260,8 @@ class LoadTest {
         write("appendonly.aof", commands("INCR a"));
         Load load = prepare();
         write("appendonly.aof", commands("INCR a; INCR a"));
-        assertThatThrownBy(() -> load.run(this::run)).hasMessageContaining("Redis is still running");
+        assertThatThrownBy(() -> load.run(this::run, NO_LIMIT, acceptsLoss))
+                .hasMessageContaining("Redis is still running");
         assertThat(Load.isUnfinished(directory)).isTrue();
     }
 

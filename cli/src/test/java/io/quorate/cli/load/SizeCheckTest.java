@@ -3,6 +3,7 @@ package io.quorate.cli.load;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.message.KeyCounts;
 import java.util.Arrays;
@@ -15,7 +16,7 @@ class SizeCheckTest {
     private static SizeCheck check(long... mebibytes) {
         PrimitiveIterator.OfLong sizes = Arrays.stream(mebibytes).iterator();
         return new SizeCheck(
-                new SizeLimit(0, 2 << 20, SizeLimit.Policy.NOEVICTION),
+                () -> Optional.of(RedisConfig.NONE.with(new SizeLimit(0, 2 << 20, SizeLimit.Policy.NOEVICTION))),
                 () -> Optional.of(List.of(
                         new KeyCounts(0, 1, 0, 99 << 20, false),
                         new KeyCounts(16, 1, 0, sizes.nextLong() << 20, true))));

@@ -1,8 +1,11 @@
 package io.quorate.core.collection;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Element;
 import io.quorate.api.Value;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * What a record counts toward a size limit, from feature level 8 (ADR 128). It is at most what the most compact encoding of Redis
@@ -48,7 +51,7 @@ public final class CompactSize {
         }
         return stored.isDocument()
                 ? bounded(ofDocument(content), content)
-                : Math.min(content.length(), ofString(content, 0, content.length()));
+                : Math.min(content.length(), ofString(content));
     }
 
     private static long ofRoots(StoredCollection collection) {
@@ -66,6 +69,34 @@ public final class CompactSize {
         boolean isChunk = content.length() == Overflow.CHUNK_BYTES
                 || (content.length() > MAX_INTERIOR_BYTES && content.at(0) != 0);
         return isChunk ? content.length() : bounded(ofItems(content, false), content);
+    }
+
+    /**
+     * Estimates what an element adds, for a transfer that has not stored it yet.
+     *
+     * @param length that of its collection with it
+     */
+    public static long ofElement(Element element, long length) {
+        List<Bytes> parts = element.parts();
+        long size = switch (element.kind()) {
+            case FIELD, VALUE, MEMBER ->
+                parts.stream().mapToLong(CompactSize::ofString).sum();
+            case EXPIRING_FIELD -> ofString(parts.get(0)) + ofString(parts.get(1));
+            case SCORED_MEMBER ->
+                ofString(parts.getFirst()) + Short.BYTES + (length > MAX_PACKED_MEMBERS ? SKIP_LIST_BYTES : 0);
+            case ENTRY ->
+                STREAM_ENTRY_BYTES
+                        + IntStream.iterate(2, at -> at < parts.size(), at -> at + 2)
+                                .mapToLong(at -> ofString(parts.get(at)))
+                                .sum();
+            case STREAM_STATE, GROUP, CONSUMER, PENDING, STRING_HEADER, CHUNK ->
+                parts.stream().mapToLong(Bytes::length).sum();
+        };
+        return Math.max(size, element.bytes() / MAX_COMPRESSION);
+    }
+
+    private static long ofString(Bytes string) {
+        return ofString(string, 0, string.length());
     }
 
     private static long bounded(long size, Bytes content) {

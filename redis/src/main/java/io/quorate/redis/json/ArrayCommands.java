@@ -66,6 +66,15 @@ final class ArrayCommands {
             int size = array.size();
             long from = start >= size ? size : nearest(start, size);
             long to = Math.min(size, nearest(stop, size) + 1);
+            // Valkey does not count negative indexes from the end.
+            long valkeyFrom = Math.clamp(start, 0, size);
+            long valkeyTo = Math.clamp(stop, -1, size - 1) + 1L;
+            if ((from < to || valkeyFrom < valkeyTo)
+                    && (from != valkeyFrom || to != valkeyTo)
+                    && call.dialect().isValkey()) {
+                from = valkeyFrom;
+                to = valkeyTo;
+            }
             Text text = new Text(call.meter()).add('[');
             if (from < to) {
                 text.add(array.source(), offsetOf(array, from), offsetOf(array, to) - 1);

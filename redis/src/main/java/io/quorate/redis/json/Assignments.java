@@ -43,7 +43,7 @@ final class Assignments {
         }
         Document document = call.document();
         Bytes value = Parser.canonical(arguments.at(3), call.meter(), precision);
-        assign(document, call.path(), value, condition, _ -> new Change(value, Reply.OK));
+        assign(call, document, call.path(), value, condition, _ -> new Change(value, Reply.OK));
         document.save("json.set");
         return document.isChanged() ? Reply.OK : Reply.NULL;
     }
@@ -62,14 +62,34 @@ final class Assignments {
      *
      * @param condition NX, XX or empty
      */
-    private static void assign(Document document, Path path, Bytes value, String condition, Document.Edit edit)
+    private static void assign(
+            Call call, Document document, Path path, Bytes value, String condition, Document.Edit edit)
             throws CommandException {
         List<Node> matches = document.exists() ? document.select(path) : List.of();
+        if (call.dialect().mayBeValkey() && document.exists() && lacksMember(document, path, matches)) {
+            call.dialect().refuseValkey("a new member of several objects");
+        }
         if (!matches.isEmpty()) {
             document.edit(matches, _ -> !condition.equals("NX"), edit);
         } else if (!condition.equals("XX")) {
             add(document, path, value);
         }
+        if (matches.isEmpty() && !document.isChanged()) {
+            call.checkTarget();
+        }
+    }
+
+    /** Whether a path ends with a name that only some of its several parents have. Redis adds it to none. */
+    private static boolean lacksMember(Document document, Path path, List<Node> matches) throws CommandException {
+        if (path.isDefinite()
+                || path.segments().getLast().isRecursive()
+                || !(path.segments().getLast().selector() instanceof Path.Names(List<Bytes> quoted))) {
+            return false;
+        }
+        long objects = document.select(path.parent()).stream()
+                .filter(parent -> parent.type() == Node.Type.OBJECT)
+                .count();
+        return matches.size() < objects * quoted.size();
     }
 
     private static void add(Document document, Path path, Bytes value) throws CommandException {
@@ -105,7 +125,7 @@ final class Assignments {
             boolean hasExisted = document.isChanged()
                     && original.exists()
                     && !original.select(path).isEmpty();
-            assign(document, path, value, hasExisted ? "XX" : "", _ -> new Change(value, Reply.OK));
+            assign(call, document, path, value, hasExisted ? "XX" : "", _ -> new Change(value, Reply.OK));
         }
         documents.values().forEach(document -> document.save("json.mset"));
         return Reply.OK;
@@ -117,9 +137,19 @@ final class Assignments {
         }
         Document document = call.document();
         Node patch = call.json(3);
-        assign(document, call.path(), patch.text(), "", target -> new Change(merged(target, patch), Reply.OK));
+        if (call.dialect().mayBeValkey() && storesNull(document, call.path(), patch)) {
+            call.dialect().refuseValkey("the nulls of such a patch");
+        }
+        assign(call, document, call.path(), patch.text(), "", target -> new Change(merged(target, patch), Reply.OK));
         document.save("json.merge");
         return document.isChanged() ? Reply.OK : Reply.NULL;
+    }
+
+    /** Redis stores a patch that is null, and one for a missing value with all its nulls. */
+    private static boolean storesNull(Document document, Path path, Node patch) throws CommandException {
+        return patch.type() == Node.Type.NULL
+                || ((!document.exists() || document.select(path).isEmpty())
+                        && patch.text().asUtf8().orElse("").contains(":null"));
     }
 
     /** Applies a merge patch (RFC 7396). */
@@ -166,22 +196,40 @@ final class Assignments {
     }
 
     static Reply clear(Call call) throws CommandException {
-        if (call.arguments().count() > 3) {
+        // Before Redis 8.6, further paths were ignored.
+        if (call.arguments().count() > 3 && call.dialect() == Dialect.OWN) {
             throw Errors.arity(call.arguments().name());
         }
         Document document = call.document();
         List<Node> filled = new ArrayList<>();
         for (Node match : document.select(call.path())) {
-            if (match.type() == Node.Type.NUMBER ? match.decimal() != 0 : match.first() != null) {
+            if (isFilled(match, call.dialect())) {
                 filled.add(match);
             }
         }
         List<Node> cleared = document.outermost(filled);
         document.edit(cleared, _ -> true, value -> {
-            String empty = !value.isContainer() ? "0" : value.type() == Node.Type.ARRAY ? "[]" : "{}";
+            String empty = switch (value.type()) {
+                case ARRAY -> "[]";
+                case OBJECT -> "{}";
+                case STRING -> "\"\"";
+                case BOOLEAN -> "false";
+                case NUMBER, NULL -> call.dialect() == Dialect.VALKEY && !value.isInteger() ? "0.0" : "0";
+            };
             return new Change(Bytes.utf8(empty), Reply.OK);
         });
         document.save("json.clear");
         return new Reply.Int(cleared.size());
+    }
+
+    /** Only Valkey clears strings and Booleans. */
+    private static boolean isFilled(Node value, Dialect dialect) throws CommandException {
+        return switch (value.type()) {
+            case ARRAY, OBJECT -> value.first() != null;
+            case NUMBER -> value.decimal() != 0;
+            case STRING -> value.length() > "\"\"".length() && dialect.isValkey();
+            case BOOLEAN -> value.isTrue() && dialect.isValkey();
+            case NULL -> false;
+        };
     }
 }

@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** One call of a JSON command, whose key is its first argument, and whose path is its second. */
-record Call(Arguments arguments, Keyspace keyspace, Meter meter) {
+record Call(Arguments arguments, Keyspace keyspace, Meter meter, Dialect dialect) {
 
     static final String NO_PATH = "ERR Path does not exist";
 
@@ -30,7 +30,7 @@ record Call(Arguments arguments, Keyspace keyspace, Meter meter) {
     }
 
     Document document(int index) throws CommandException {
-        return new Document(keyspace, arguments.at(index), meter);
+        return new Document(keyspace, arguments.at(index), meter, dialect);
     }
 
     Path path() throws CommandException {
@@ -38,7 +38,14 @@ record Call(Arguments arguments, Keyspace keyspace, Meter meter) {
     }
 
     Path path(int index) throws CommandException {
+        if (dialect.mayBeValkey() && index < arguments.count() && hasInequality(arguments.at(index))) {
+            dialect.refuseValkey("a filter with !=");
+        }
         return index < arguments.count() ? PathParser.parse(arguments.at(index), meter) : Path.DEFAULT;
+    }
+
+    private static boolean hasInequality(Bytes path) {
+        return path.asUtf8().filter(text -> text.contains("!=")).isPresent();
     }
 
     Node json(int index) throws CommandException {
@@ -110,10 +117,20 @@ record Call(Arguments arguments, Keyspace keyspace, Meter meter) {
         return NO_PATH + " or " + otherwise;
     }
 
+    /** Redis 8 logs only the commands that have found a value, or have created its path with {@code json-auto-create}. */
+    void checkTarget() throws CommandException {
+        if (dialect == Dialect.REDIS_8) {
+            throw new CommandException("AMBIGUOUS its path does not exist, but Redis has changed the document");
+        }
+    }
+
     /** Edits and saves the matches of one type; see {@link Document#edit}. */
     List<@Nullable Reply> edit(Path path, Node.Type type, Document.Edit edit) throws CommandException {
         Document document = document();
         List<@Nullable Reply> replies = document.edit(document.select(path), value -> value.type() == type, edit);
+        if (replies.isEmpty()) {
+            checkTarget();
+        }
         document.save(event());
         return replies;
     }

@@ -40,11 +40,13 @@ final class Document {
     private final Keyspace keyspace;
     private final Bytes key;
     private final Meter meter;
+    private final Dialect dialect;
     private final @Nullable Value loaded;
     private @Nullable Node root;
     private boolean isChanged;
 
-    Document(Keyspace keyspace, Bytes key, Meter meter) throws CommandException {
+    Document(Keyspace keyspace, Bytes key, Meter meter, Dialect dialect) throws CommandException {
+        this.dialect = dialect;
         this.keyspace = keyspace;
         this.key = key;
         this.meter = meter;
@@ -71,7 +73,12 @@ final class Document {
     }
 
     List<Node> select(Path path) throws CommandException {
-        return path.select(root());
+        List<Node> matches = path.select(root());
+        if (dialect.mayBeValkey()
+                && matches.stream().map(Node::start).distinct().count() < matches.size()) {
+            dialect.refuseValkey("a path that selects a value twice");
+        }
+        return matches;
     }
 
     /** @param text canonical */
@@ -170,7 +177,9 @@ final class Document {
             copied = isLast ? value.end() : value.end() + 1;
         }
         replace(text.add(source, copied, source.length()).toBytes());
-        root = text.length() <= "{}".length() ? null : root;
+        if (text.length() == 0 || (text.length() == "{}".length() && !dialect.keepsEmptyRoot())) {
+            root = null;
+        }
     }
 
     boolean isChanged() {

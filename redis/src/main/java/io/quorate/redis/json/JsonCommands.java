@@ -1,16 +1,23 @@
 package io.quorate.redis.json;
 
+import static java.util.Map.entry;
+
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
+import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.SpaceUse;
 import io.quorate.redis.command.CommandFamily;
 import io.quorate.redis.command.CommandSpec;
 import io.quorate.redis.command.CommandSpec.Span;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 
 /** The table of the JSON commands, and what HTTP does with a document. */
 public final class JsonCommands {
@@ -23,7 +30,71 @@ public final class JsonCommands {
 
     public static final int MODULE_VERSION = 80_800;
 
+    /** {@code QUORATE.JSON key dialect command argument...} replays a logged command. It exists only while a node loads. */
+    public static final CommandSpec<LeaderCommand> REPLAY =
+            CommandFamily.JSON.writes("QUORATE.JSON", -4, "", JsonCommands::replay);
+
+    /** The commands of {@link #REPLAY}. */
+    private static final Map<String, Call.Command> REPLAYED = Map.ofEntries(
+            entry("JSON.SET", Assignments::set),
+            entry("JSON.MERGE", Assignments::merge),
+            entry("JSON.DEL", Assignments::delete),
+            entry("JSON.FORGET", Assignments::delete),
+            entry("JSON.CLEAR", Assignments::clear),
+            entry("JSON.NUMINCRBY", ScalarCommands::add),
+            entry("JSON.NUMMULTBY", ScalarCommands::multiply),
+            entry("JSON.TOGGLE", ScalarCommands::toggle),
+            entry("JSON.STRAPPEND", ScalarCommands::append),
+            entry("JSON.ARRAPPEND", ArrayCommands::append),
+            entry("JSON.ARRINSERT", ArrayCommands::insert),
+            entry("JSON.ARRPOP", ArrayCommands::pop),
+            entry("JSON.ARRTRIM", ArrayCommands::trim));
+
+    private static final List<CommandSpec<LeaderCommand>> ALL = all();
+
     private JsonCommands() {}
+
+    /** Returns the commands that have the effect which a logged command of any type had in the module of its server. */
+    public static List<Arguments> replayed(Arguments logged, Dialect dialect) {
+        if (logged.keyword(0).equals("JSON.MSET") && dialect.mayBeValkey()) {
+            return IntStream.iterate(1, at -> at < logged.count(), at -> at + 3)
+                    .mapToObj(at -> replay(
+                            dialect, Bytes.utf8("JSON.SET"), logged.argv().subList(at, at + 3)))
+                    .toList();
+        }
+        return List.of(
+                REPLAYED.containsKey(logged.keyword(0)) ? replay(dialect, logged.at(0), logged.from(1)) : logged);
+    }
+
+    private static Arguments replay(Dialect dialect, Bytes name, List<Bytes> arguments) {
+        List<Bytes> words =
+                new ArrayList<>(List.of(Bytes.utf8(REPLAY.name()), arguments.get(0), Bytes.utf8(dialect.name()), name));
+        words.addAll(arguments.subList(1, arguments.size()));
+        return new Arguments(words);
+    }
+
+    /** Returns the logged command of a {@link #REPLAY}, and any other command as it is. */
+    public static Arguments logged(Arguments command) {
+        if (!command.keyword(0).equals(REPLAY.name())) {
+            return command;
+        }
+        List<Bytes> words = new ArrayList<>(List.of(command.at(3), command.at(1)));
+        words.addAll(command.from(4));
+        return new Arguments(words);
+    }
+
+    private static Reply replay(Arguments arguments, Keyspace keyspace) throws CommandException {
+        Arguments logged = logged(arguments);
+        Call.Command command = REPLAYED.get(logged.keyword(0));
+        if (command == null || !keyspace.context().environment().isLoading()) {
+            throw Errors.unknownCommand(arguments);
+        }
+        if (ALL.stream()
+                .noneMatch(spec -> spec.name().equals(logged.keyword(0)) && spec.acceptsArity(logged.count()))) {
+            throw Errors.arity(logged.name());
+        }
+        return command.run(new Call(logged, keyspace, meter(keyspace), Dialect.valueOf(arguments.keyword(2))));
+    }
 
     public static List<CommandSpec<LeaderCommand>> all() {
         return List.of(
@@ -75,7 +146,7 @@ public final class JsonCommands {
     }
 
     private static LeaderCommand handler(Call.Command command) {
-        return (arguments, keyspace) -> command.run(new Call(arguments, keyspace, meter(keyspace)));
+        return (arguments, keyspace) -> command.run(new Call(arguments, keyspace, meter(keyspace), Dialect.OWN));
     }
 
     /** Even a read needs the feature level, because an earlier release cannot decode some replies. */
@@ -90,13 +161,13 @@ public final class JsonCommands {
     public static Bytes select(Keyspace keyspace, Bytes key, Bytes path) throws CommandException {
         Meter meter = meter(keyspace);
         Path parsed = PathParser.parse(path, meter);
-        return Queries.text(new Document(keyspace, key, meter), parsed, parsed.isLegacy());
+        return Queries.text(new Document(keyspace, key, meter, Dialect.OWN), parsed, parsed.isLegacy());
     }
 
     /** Applies a merge patch to a document, or to nothing if the key does not exist. */
     public static void patch(Keyspace keyspace, Bytes key, Bytes patch) throws CommandException {
         Meter meter = meter(keyspace);
-        Document document = new Document(keyspace, key, meter);
+        Document document = new Document(keyspace, key, meter, Dialect.OWN);
         Node target = document.exists() ? document.root() : Node.of(Bytes.EMPTY, meter);
         document.replace(Assignments.merged(target, Node.of(Parser.canonical(patch, meter), meter)));
         document.save();

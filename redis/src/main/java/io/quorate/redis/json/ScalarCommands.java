@@ -5,6 +5,7 @@ import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
 import io.quorate.redis.json.Document.Change;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,12 @@ final class ScalarCommands {
             throws CommandException {
         Path path = call.path();
         List<@Nullable Reply> results = call.edit(path, Node.Type.NUMBER, number -> {
-            Bytes result = calculate(number, call.json(3), exact, approximate);
+            Bytes result = call.dialect() == Dialect.VALKEY
+                    ? calculateAsValkey(call, number, approximate)
+                    : calculate(number, call.json(3), exact, approximate);
+            if (call.dialect() == Dialect.UNKNOWN && !isSame(result, calculateAsValkey(call, number, approximate))) {
+                call.dialect().refuseValkey("large numbers");
+            }
             return new Change(result, new Reply.Bulk(result));
         });
         List<Node> values = new ArrayList<>(results.size());
@@ -56,6 +62,28 @@ final class ScalarCommands {
                         ? Call.last(results).orElse(Errors.failure(Call.missingOr("does not contains a number")))
                         : new Reply.Bulk(Replies.list(values, call.meter())),
                 Call.each(values, value -> value.type() == Node.Type.NULL ? Reply.NULL : Replies.number(value)));
+    }
+
+    /** Valkey calculates with doubles unless it adds integers, and writes an integral result without a fraction. */
+    private static Bytes calculateAsValkey(Call call, Node number, DoubleBinaryOperator operator)
+            throws CommandException {
+        Node operand = call.json(3);
+        if (call.event().equals("json.numincrby") && number.isInteger() && operand.isInteger()) {
+            BigInteger sum = number.bigInteger().add(operand.bigInteger());
+            if (sum.bitLength() < Long.SIZE) {
+                return Bytes.utf8(sum.toString());
+            }
+        }
+        double result = operator.applyAsDouble(number.decimal(), operand.decimal());
+        if (!Double.isFinite(result)) {
+            throw new CommandException("ERR result is not a number");
+        }
+        boolean isIntegral = result == Math.rint(result) && Math.abs(result) < 0x1p63;
+        return Bytes.utf8(isIntegral ? Long.toString((long) result) : Decimals.format(result));
+    }
+
+    private static boolean isSame(Bytes number, Bytes other) {
+        return new BigDecimal(number.toString()).compareTo(new BigDecimal(other.toString())) == 0;
     }
 
     private static Bytes calculate(

@@ -184,16 +184,17 @@ public final class RdbInput {
         return new RdbInput(() -> take(length - (position() - start)), length, admits);
     }
 
-    /** Skips a string without decompressing it. */
-    void skipString() {
+    /** Skips a string without decompressing it, and returns its length. */
+    public long skipString() {
         if (peek() == COMPRESSED) {
             at++;
             long compressed = length();
-            number();
+            long length = number();
             skip(compressed);
-        } else {
-            RdbInput content = openString();
-            content.skip(content.size);
+            return length;
         }
+        RdbInput content = openString();
+        content.skip(content.size);
+        return content.size;
     }
 }

@@ -186,7 +186,7 @@ public record ValueReader(RdbInput in, int version, Meter meter, Consumer<Elemen
     }
 
     /** An ID has nine characters of 6 bits, and a version. */
-    private static String moduleType(long id) {
+    public static String moduleType(long id) {
         StringBuilder name = new StringBuilder();
         for (int shift = Long.SIZE - 6; shift >= MODULE_VERSION_BITS; shift -= 6) {
             name.append(MODULE_ALPHABET.charAt((int) (id >>> shift) & 63));
@@ -194,17 +194,19 @@ public record ValueReader(RdbInput in, int version, Meter meter, Consumer<Elemen
         return name.toString();
     }
 
-    /** Skips the tagged items that a module has written. */
-    public static void skipModuleData(RdbInput in) {
+    /** Skips the tagged items that a module has written, and returns whether any is a string that is not empty. */
+    public static boolean skipModuleData(RdbInput in) {
+        boolean hasStrings = false;
         for (int tag = in.unsignedByte(); tag != 0; tag = in.unsignedByte()) {
             switch (tag) {
                 case 1, 2 -> in.number();
                 case 3 -> in.skip(Float.BYTES);
                 case 4 -> in.skip(Double.BYTES);
-                case 5 -> in.skipString();
+                case 5 -> hasStrings |= in.skipString() > 0;
                 default -> throw RdbException.corrupt("the data of a module is invalid");
             }
         }
+        return hasStrings;
     }
 
     /** An array has an optional insertion index. Each item has an index, a tag, and a number or a string. */

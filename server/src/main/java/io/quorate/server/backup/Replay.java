@@ -7,6 +7,7 @@ import io.quorate.api.Record;
 import io.quorate.core.backup.Coverage;
 import io.quorate.core.backup.EntryRange;
 import io.quorate.core.backup.RestorePoint;
+import io.quorate.core.collection.CompactSize;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
@@ -392,11 +393,11 @@ public final class Replay implements AutoCloseable {
         return StoredCollection.open(collection.record().value(), pageFile);
     }
 
-    /** Returns the stored size of a value that {@link #records} has just returned, with its pages. */
+    /** Returns the {@link CompactSize} of a value that {@link #records} has just returned, with its pages. */
     public long valueBytes(KeyedRecord each) {
         loadPages(each);
         Bytes id = StoredCollection.idOf(each.record().value());
-        return each.record().value().bytes().length() + (id.isEmpty() ? 0 : pageFile.bytesOf(id));
+        return CompactSize.ofValue(each.record().value()) + (id.isEmpty() ? 0 : pageFile.bytesOf(id));
     }
 
     private void loadPages(KeyedRecord collection) {

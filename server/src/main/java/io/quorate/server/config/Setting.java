@@ -219,6 +219,11 @@ public enum Setting {
             "",
             "What a database evicts at MAXMEMORY, such as 'allkeys-lru'. Default: 'noeviction'.",
             Role.NODE),
+    ACCEPT_LOSS(
+            bool(),
+            "no",
+            "Whether to load Redis's files without the indexes and other data of modules that Quorate cannot keep.",
+            Role.NODE),
     NOTIFY_KEYSPACE_EVENTS(
             SettingType.keyspaceEvents(),
             "",

@@ -9,6 +9,7 @@ import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.collection.BytePacker;
+import io.quorate.core.collection.CompactSize;
 import io.quorate.core.redis.Databases;
 import io.quorate.server.backup.Catalog;
 import io.quorate.server.backup.Replay;
@@ -22,12 +23,6 @@ import java.util.function.Consumer;
 
 /** Compares a backup with the size limits of the cluster that it is restored into. */
 final class LimitCheck {
-    /** About what a record takes besides its key and value. */
-    private static final int RECORD_BYTES = 32;
-
-    /** A database that evicts may hold this much of its limit, so its own backup is never refused. */
-    private static final double TOLERANCE = 1.1;
-
     private final Map<Integer, AdminApi.Database> byStoredNumber = new TreeMap<>();
     private final Consumer<String> notes;
 
@@ -69,7 +64,7 @@ final class LimitCheck {
     }
 
     /**
-     * Refuses keys that a database would evict while they are being restored, and warns if it may evict any.
+     * Refuses keys that do not fit even into an empty database. The import stops before other evictions.
      *
      * @param keyPrefix is prepended to each key
      */
@@ -84,16 +79,17 @@ final class LimitCheck {
         });
         for (Map.Entry<Integer, Long> each : restored.entrySet()) {
             AdminApi.Database database = Objects.requireNonNull(byStoredNumber.get(each.getKey()));
-            String sizes = "about %s, and database %d evicts keys above %s"
-                    .formatted(size(each.getValue()), database.database(), size(database.maxBytes()));
-            if (each.getValue() > TOLERANCE * database.maxBytes()) {
-                throw new CommandFailedException("Nothing was restored: the keys take " + sizes + "."
-                        + earlierLimit(point, each.getKey()) + " Raise the limit with 'quorate database limit "
-                        + database.database() + " SIZE', or choose a longer prefix.");
-            }
-            if (each.getValue() + database.bytes().orElse(0L) > database.maxBytes()) {
-                notes.accept("Restored or existing keys may be evicted: the restore adds up to " + sizes + "."
-                        + earlierLimit(point, each.getKey()));
+            if (each.getValue() > database.maxBytes()) {
+                throw new CommandFailedException(
+                        ("Nothing was restored: the keys take about %s, and database %d evicts keys above %s.%s"
+                                        + " Raise the limit with 'quorate database limit %2$d %5$dMiB', choose a longer prefix, or add"
+                                        + " --accept-loss.")
+                                .formatted(
+                                        size(each.getValue()),
+                                        database.database(),
+                                        size(database.maxBytes()),
+                                        earlierLimit(point, each.getKey()),
+                                        SizeLimit.mebibytesFor(each.getValue())));
             }
         }
     }
@@ -109,7 +105,13 @@ final class LimitCheck {
             int number = Databases.of(key);
             AdminApi.Database database = byStoredNumber.get(number);
             if (database != null && evicts(database)) {
-                bytes.merge(number, RECORD_BYTES + key.length() + replay.valueBytes(each), Long::sum);
+                bytes.merge(
+                        number,
+                        CompactSize.KEY_BYTES
+                                + key.length()
+                                - Databases.prefix(number).length()
+                                + replay.valueBytes(each),
+                        Long::sum);
             }
         });
         return bytes;

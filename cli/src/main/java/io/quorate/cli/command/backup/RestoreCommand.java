@@ -15,6 +15,7 @@ import io.quorate.cli.command.RemoteCommand;
 import io.quorate.cli.command.key.BulkClient;
 import io.quorate.cli.index.IndexCopier;
 import io.quorate.cli.index.StoredIndexes;
+import io.quorate.cli.transfer.ClusterInfo;
 import io.quorate.cli.transfer.ImportCounts;
 import io.quorate.cli.transfer.ImportInput;
 import io.quorate.cli.transfer.ImportOptions;
@@ -80,6 +81,11 @@ public final class RestoreCommand extends RemoteCommand {
             description = "With --prefix: prepends this text to every key.")
     private String keyPrefix = "";
 
+    @Option(
+            names = "--accept-loss",
+            description = "With --prefix: lets a database evict keys, and succeeds without an index that is refused.")
+    private boolean acceptsLoss;
+
     @Option(names = "--users", description = "Also restores missing users and roles. Tokens are never restored.")
     private boolean users;
 
@@ -121,8 +127,10 @@ public final class RestoreCommand extends RemoteCommand {
                     ? Optional.of(foundNothing("the backup had no keys", point))
                     : Optional.empty();
         } else {
-            new LimitCheck(admin, out::note)
-                    .checkRoom(catalog, point.point(), Bytes.utf8(prefix), Bytes.utf8(keyPrefix));
+            if (!acceptsLoss) {
+                new LimitCheck(admin, out::note)
+                        .checkRoom(catalog, point.point(), Bytes.utf8(prefix), Bytes.utf8(keyPrefix));
+            }
             shortfall = write(catalog, point, Bytes.utf8(prefix), cluster, out);
         }
         if (users) {
@@ -151,11 +159,17 @@ public final class RestoreCommand extends RemoteCommand {
         ProgressMeter meter = new ProgressMeter(out, " It is safe to run the restore again.");
         ImportOptions options = new ImportOptions(keyPrefix, !overwrite, false, false, false);
         IndexCopier indexes = new IndexCopier(out::note);
+        ClusterInfo info = BulkClient.clusterInfo(cluster);
         Importer run;
         Importer.Result result;
         try (QuorateClient client = BulkClient.open(cluster, out::note)) {
             run = new Importer(
-                    options, client, BulkClient.clusterInfo(cluster), System::currentTimeMillis, out::note, meter);
+                    options,
+                    client,
+                    acceptsLoss ? info.withoutLimits() : info,
+                    System::currentTimeMillis,
+                    out::note,
+                    meter);
             result = catalog.retryingWithoutLostFiles(() -> {
                 try (Replay replay = Replay.ofAll(catalog, point.point(), keys)) {
                     Importer.Result written = run.run(() -> new ImportInput.Backup(replay, replay.records()));
@@ -186,9 +200,10 @@ public final class RestoreCommand extends RemoteCommand {
                             .orElse("The cluster rejected the keys listed above."));
         }
         result.counts().revisionNote().ifPresent(out::note);
-        return indexes.hasFailed() || run.isIncomplete()
-                ? Optional.of(CommandFailedException.usage(
-                        "The restore is incomplete; the warnings above name what is missing."))
+        return !acceptsLoss && (indexes.hasFailed() || run.isIncomplete())
+                ? Optional.of(
+                        CommandFailedException.usage(
+                                "The restore is incomplete; the warnings above name what is missing. To do without it, add --accept-loss."))
                 : ifNothingWritten(result.counts(), point);
     }
 

@@ -133,13 +133,19 @@ public final class MigrateCommands extends CommandGroup {
                 description = "With --reverse, replaces or deletes the keys that the databases of Redis already have.")
         private boolean overwrites;
 
+        @Option(
+                names = "--accept-loss",
+                description =
+                        "Continues without an index that Quorate refuses, and if a size limit would evict keys of the snapshot.")
+        private boolean acceptsLoss;
+
         @Override
         int run() throws IOException, CommandFailedException {
             if (overwrites && !isReverse) {
                 throw CommandFailedException.usage("--overwrite requires --reverse.");
             }
             Route route = sides.route(isReverse);
-            Progress progress = new Progress(isReverse, out::note);
+            Progress progress = new Progress(isReverse, acceptsLoss, out::note);
             Thread reporter = Thread.ofPlatform().daemon().name("progress").start(() -> report(progress));
             ShutdownHook signal = ShutdownHook.beforeExit(
                     () -> out.note("Interrupted. Run the command again, without --resync, to resume."));

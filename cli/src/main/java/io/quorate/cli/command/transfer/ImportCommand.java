@@ -82,6 +82,13 @@ public final class ImportCommand extends RemoteCommand {
                     + " still written, unless --dry-run is given.")
     private boolean strict;
 
+    @Option(
+            names = "--accept-loss",
+            description =
+                    "Succeeds without what Quorate cannot keep, such as an index that it refuses, and lets a database"
+                            + " evict keys. Default: fails, and stops before any eviction.")
+    private boolean acceptsLoss;
+
     @Option(names = "--if-absent", description = "Writes only keys that do not exist yet.")
     private boolean onlyAbsent;
 
@@ -146,7 +153,13 @@ public final class ImportCommand extends RemoteCommand {
         Importer.Result result;
         boolean hasLostLibraries;
         try (QuorateClient client = BulkClient.open(cluster, out::note)) {
-            run = new Importer(options, client, target, System::currentTimeMillis, out::note, meter);
+            run = new Importer(
+                    options,
+                    client,
+                    acceptsLoss ? target.withoutLimits() : target,
+                    System::currentTimeMillis,
+                    out::note,
+                    meter);
             result = run.run(input);
             hasLostLibraries = result.stopped().isEmpty()
                     && !run.libraries().isEmpty()
@@ -188,9 +201,9 @@ public final class ImportCommand extends RemoteCommand {
     }
 
     private void checkComplete(boolean isIncomplete, boolean hasWarned) throws CommandFailedException {
-        if (isIncomplete || (strict && hasWarned)) {
-            throw CommandFailedException.usage((isIncomplete
-                            ? "The import is incomplete; the warnings above name what is missing or changed."
+        if ((isIncomplete && !acceptsLoss) || (strict && (hasWarned || isIncomplete))) {
+            throw CommandFailedException.usage((isIncomplete && !acceptsLoss
+                            ? "The import is incomplete; the warnings above name what is missing or changed. Correct the source, or add --accept-loss."
                             : "--strict does not allow the warnings above.")
                     + (dryRun ? "" : " The keys that were written remain in the cluster."));
         }

@@ -13,6 +13,7 @@ import io.quorate.core.wire.CopyCommandsV1;
 import io.quorate.redis.command.CommandFamily;
 import io.quorate.redis.command.CommandSpec;
 import io.quorate.redis.delivery.DeliveryCommands;
+import io.quorate.redis.json.JsonCommands;
 import io.quorate.server.redis.client.ClientState;
 import io.quorate.server.redis.client.Preparation;
 import io.quorate.server.redis.client.Prepared;
@@ -34,6 +35,12 @@ final class MigrationCommands {
         return List.of(
                 ofPartition(CommandFamily.KEY.reads(CopyCommandsV1.CHANGES, 3, "", atLeader)),
                 ofPartition(CommandFamily.KEY.writes(CopyCommandsV1.READ_ONLY, -3, "", atLeader)),
+                JsonCommands.REPLAY.withHandler((arguments, client) -> {
+                    if (!client.isLoader()) {
+                        throw Errors.unknownCommand(arguments);
+                    }
+                    return new Prepared.Keyed(JsonCommands.REPLAY, arguments, Optional.empty());
+                }),
                 settle.withHandler((arguments, client) -> {
                     require(arguments, client, client.database(), true);
                     return new Prepared.Keyed(settle, DeliveryCommands.sweepAll(), Optional.empty());

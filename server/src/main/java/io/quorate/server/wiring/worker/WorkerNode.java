@@ -7,6 +7,7 @@ import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.core.message.KeyCounts;
@@ -455,6 +456,11 @@ public final class WorkerNode {
         CompletableFuture<Optional<List<KeyCounts>>> counts = new CompletableFuture<>();
         loop.post(_ -> Objects.requireNonNull(clientService).countDatabases(counts::complete));
         return counts;
+    }
+
+    /** Thread-safe. */
+    public RedisConfig redisConfig() {
+        return health.redis().current();
     }
 
     public RedisParameters redisParameters() {
