@@ -46,12 +46,7 @@ public final class NodeSettings {
     public ServePlan plan() throws InvalidSettingsException {
         List<DeclaredUser> users = Users.of(config, settings);
         return ServePlan.of(
-                        OtherPorts.add(
-                                settings,
-                                config,
-                                users,
-                                !settings.isGiven(Setting.ADDRESS)
-                                        && !settings.text(Setting.JOIN).contains("://")),
+                        OtherPorts.add(settings, config, users, inImage),
                         config.files().dataDirectory())
                 .with(config.files())
                 .withSavePoints(config.savePoints())

@@ -52,11 +52,12 @@ final class OtherPorts {
             derived.put(Setting.HOST, settings.given(Setting.HOST).orElse(hostOrDerived(settings, likeRedis)));
             return settings.with(derived);
         }
-        if (redisPorts.isEmpty() && !hasPort && !inImage) {
+        if (redisPorts.isEmpty() && !hasPort && !isAlone(settings)) {
             throw config.line(Directive.UNIXSOCKET)
                     .orElseThrow()
-                    .error("is the only way to Redis, but every local user could reach the data through Quorate's HTTP"
-                            + " ports. Set requirepass, or accept that by adding 'http-port 8000'.");
+                    .error(
+                            "is the only way to Redis, but every local user could reach the data through the HTTP"
+                                    + " ports that --join and --address open. Set requirepass, or accept that by adding 'http-port 8000'.");
         }
         // The image's default opens only Redis's port.
         String allowed = config.isYes(Directive.PROTECTED_MODE, true) ? LOOPBACK : likeRedis;
@@ -136,6 +137,12 @@ final class OtherPorts {
                 .findFirst()
                 .map(user -> !user.acceptsAnyPassword())
                 .orElse(settings.isTrue(Setting.REQUIRE_AUTH) || Users.hasOwnPassword(settings));
+    }
+
+    /** Whether no setting names other nodes, or offers them an address. */
+    static boolean isAlone(Settings settings) {
+        return !settings.isGiven(Setting.ADDRESS)
+                && !settings.text(Setting.JOIN).contains("://");
     }
 
     private static boolean hasRemoteNodes(Settings settings) {

@@ -26,8 +26,8 @@ final class Selector {
                     + "|ar(count|del|delrange|get|getrange|grep|info|insert|lastitems|len|mget|mset|next|op|ring|scan|seek|set)"
                     + "|v(add|card|dim|emb|getattr|info|ismember|links|randmember|range|rem|setattr|sim)|ph(path\\w+|prefixes|[gs]et)"
                     + "|backup|bless|b?lmovem|b?zmove|zmovemember|debug|delex|digest|failover|himport|hotkeys|increx|migrate|pfdebug"
-                    + "|pfselftest|psync|replconf|replicaof|restore-asking|saddex|sdiffcard|sflush|slaveof|spersist|sunioncard|swapdb"
-                    + "|sync|trimslots|xackdel|xcfgset|xdelex|xidmprecord|xnack";
+                    + "|pfselftest|replicaof|restore-asking|saddex|sdiffcard|sflush|slaveof|spersist|sunioncard|swapdb"
+                    + "|trimslots|xackdel|xcfgset|xdelex|xidmprecord|xnack";
 
     /** The categories of the data types that Quorate lacks. */
     private static final Set<String> EMPTY_CATEGORIES =

@@ -20,7 +20,8 @@ import java.util.Set;
  */
 final class UserRules {
     /** What all users of a configuration share. The roles are Valkey's, by name. */
-    record Context(boolean hasAllChannels, List<Integer> storedDatabases, Map<String, Line> roles) {}
+    record Context(
+            boolean hasAllChannels, boolean hasCertificates, List<Integer> storedDatabases, Map<String, Line> roles) {}
 
     private static final List<String> ADMIN_COMMANDS = List.of(
             "ACL DRYRUN",
@@ -47,6 +48,9 @@ final class UserRules {
 
     private static final List<String> FUNCTION_COMMANDS =
             List.of("FUNCTION DELETE", "FUNCTION DUMP", "FUNCTION FLUSH", "FUNCTION LOAD", "FUNCTION RESTORE");
+
+    /** Keeps a user enabled who has only a certificate. Nobody can find a password with this SHA-256 digest. */
+    private static final String DIGEST_OF_NO_PASSWORD = "0".repeat(64);
 
     private static final int MAX_SELECTORS = 32;
 
@@ -88,6 +92,9 @@ final class UserRules {
         }
         if (user.digests.size() > DeclaredUser.MAX_PASSWORDS) {
             throw line.error("has more than " + DeclaredUser.MAX_PASSWORDS + " passwords. Remove the unused ones.");
+        }
+        if (context.hasCertificates() && user.digests.isEmpty() && !user.acceptsAnyPassword) {
+            user.digests.add(DIGEST_OF_NO_PASSWORD);
         }
         for (String role : user.roles) {
             Line definition = context.roles().get(role);

@@ -37,7 +37,11 @@ final class Users {
                 throw line.error("needs a name that no other role has.");
             }
         }
-        var context = new UserRules.Context(hasAllChannels, databases(config, settings), roles);
+        var context = new UserRules.Context(
+                hasAllChannels,
+                config.text(Directive.TLS_AUTH_CLIENTS_USER, "off").equalsIgnoreCase("cn"),
+                databases(config, settings),
+                roles);
         Map<String, DeclaredUser> users = new LinkedHashMap<>();
         for (Line line : lines.stream().filter(each -> !isRole(each)).toList()) {
             DeclaredUser user = UserRules.translate(line, context);

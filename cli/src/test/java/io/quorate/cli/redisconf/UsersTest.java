@@ -58,6 +58,16 @@ class UsersTest {
     }
 
     @Test
+    void aUserWithoutAPasswordIsEnabledOnlyForCertificates() throws Exception {
+        String user = "user app on ~* +get; user old off; tls-port 1;";
+
+        assertThat(users(user).getFirst().digests()).isEmpty();
+        assertThat(users(user + "tls-auth-clients-user CN"))
+                .map(each -> each.digests().size())
+                .containsExactly(1, 0);
+    }
+
+    @Test
     void channelsAreOpenOnlyIfTheConfigurationSaysSo() throws Exception {
         assertThat(users("user app on ~* +@all; acl-pubsub-default allchannels")
                         .getLast()
