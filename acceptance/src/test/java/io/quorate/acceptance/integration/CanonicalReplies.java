@@ -1,5 +1,7 @@
 package io.quorate.acceptance.integration;
 
+import java.util.regex.Matcher;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,6 +29,15 @@ final class CanonicalReplies {
 
     /** Generated idle times are multiples of this. */
     private static final long IDLE_UNIT_MILLIS = 100_000_000;
+
+    private static final Pattern READS_TIME = Pattern.compile("(?i)\\bH?P?(TTL|EXPIRETIME)\\b");
+    private static final Pattern READS_MILLIS = Pattern.compile("(?i)\\bH?P(TTL|EXPIRETIME)\\b");
+
+    /** A time, with its unit if that is known to be seconds. */
+    private static final Pattern TIME = Pattern.compile(":(\\d{6,18})( s)?");
+
+    /** How much later a command may reach one server than the other. Generated times are further apart than this. */
+    private static final Duration TIME_TOLERANCE = Duration.ofSeconds(30);
 
     /** @param text the content of a scalar, or -1 for a null */
     private record Node(char type, String text, List<Node> items) {
@@ -88,6 +99,36 @@ final class CanonicalReplies {
         return results;
     }
 
+    /**
+     * Replaces the times in a reply with the expected ones, where they are within the tolerance.
+     *
+     * @param commands the text of those that have produced the reply, which tells the unit of a script's results
+     */
+    static String withTimesOf(String commands, String expectedReply, String actualReply) {
+        if (!READS_TIME.matcher(commands).find()) {
+            return actualReply;
+        }
+        boolean readsMillis = READS_MILLIS.matcher(commands).find();
+        String[] expected = expectedReply.split("\r\n", -1);
+        String[] actual = actualReply.split("\r\n", -1);
+        return IntStream.range(0, actual.length)
+                .mapToObj(line -> line < expected.length && isClose(expected[line], actual[line], readsMillis)
+                        ? expected[line]
+                        : actual[line])
+                .collect(Collectors.joining("\r\n"));
+    }
+
+    private static boolean isClose(String expected, String actual, boolean readsMillis) {
+        Matcher one = TIME.matcher(expected);
+        Matcher other = TIME.matcher(actual);
+        return one.matches()
+                && other.matches()
+                && Math.abs(Long.parseLong(one.group(1)) - Long.parseLong(other.group(1)))
+                        <= (readsMillis && one.group(2) == null
+                                ? TIME_TOLERANCE.toMillis()
+                                : TIME_TOLERANCE.toSeconds());
+    }
+
     private Node parse() {
         char type = encoded.charAt(position);
         int end = encoded.indexOf("\r\n", position);
@@ -119,6 +160,8 @@ final class CanonicalReplies {
             // Redis compares strings only up to a zero byte.
             case "SORT", "SORT_RO" ->
                 reply.deeply(node -> node.withText(node.text().replace("\0", "")));
+            case "TTL", "HTTL", "EXPIRETIME", "HEXPIRETIME" ->
+                reply.deeply(node -> node.type() == ':' ? node.withText(node.text() + " s") : node);
             case "HGETALL" -> sorted(reply, 2);
             case "SSCAN" -> reply.withItem(1, items -> sorted(items, 1));
             case "HSCAN", "ZSCAN" ->

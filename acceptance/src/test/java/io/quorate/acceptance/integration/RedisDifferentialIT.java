@@ -68,12 +68,6 @@ class RedisDifferentialIT {
     private static final Set<String> UNWRAPPED = Set.of(
             "MULTI WATCH FLUSHDB FLUSHALL DBSIZE KEYS SCAN SCRIPT FUNCTION CLIENT OBJECT MEMORY SLOWLOG".split(" "));
 
-    private static final Pattern READS_TIME = Pattern.compile("(?i)\\b(H?P?TTL|H?P?EXPIRETIME)\\b");
-    private static final Pattern TIME = Pattern.compile(":\\d{6,18}");
-
-    /** How far times may differ, in seconds or milliseconds. Generated times are further apart than this. */
-    private static final long TIME_TOLERANCE = 60_000;
-
     private static final Programs PROGRAMS = new Programs();
     private static final ClusterUnderTest CLUSTER =
             ClusterUnderTest.inOneProcess("differential", "--allow-flush", "yes");
@@ -104,11 +98,8 @@ class RedisDifferentialIT {
             List<String> expected = CanonicalReplies.of(step, redis.pipeline(step));
             List<String> actual = CanonicalReplies.of(step, quorate.pipeline(step));
             for (int index = 0; index < step.size(); index++) {
-                boolean readsTime = READS_TIME
-                        .matcher((step.get(index).getFirst().matches("EXEC|EVALSHA.*|FCALL.*") ? step : step.get(index))
-                                .toString())
-                        .find();
-                String reply = readsTime ? withTimesOf(expected.get(index), actual.get(index)) : actual.get(index);
+                Object commands = step.get(index).getFirst().matches("EXEC|EVALSHA.*|FCALL.*") ? step : step.get(index);
+                String reply = CanonicalReplies.withTimesOf(commands.toString(), expected.get(index), actual.get(index));
                 if (!reply.equals(expected.get(index))) {
                     throw new AssertionError("%n%s: the last of %s%n  Redis:   %s%n  Quorate: %s"
                             .formatted(
@@ -507,21 +498,5 @@ class RedisDifferentialIT {
             messages.add(subscriber.readRaw().replaceAll("\\$\\d+\r\n(__keyevent@\\d+__:)?(expired|del)\r", "$1del\r"));
         } while (!messages.getLast().contains(END_OF_STEP));
         return messages;
-    }
-
-    /** Replaces the times in a reply with the expected ones, where they are within the tolerance. */
-    private static String withTimesOf(String expectedReply, String actualReply) {
-        String[] expected = expectedReply.split("\r\n", -1);
-        String[] actual = actualReply.split("\r\n", -1);
-        return IntStream.range(0, actual.length)
-                .mapToObj(line ->
-                        line < expected.length && isClose(expected[line], actual[line]) ? expected[line] : actual[line])
-                .collect(Collectors.joining("\r\n"));
-    }
-
-    private static boolean isClose(String one, String other) {
-        return TIME.matcher(one).matches()
-                && TIME.matcher(other).matches()
-                && Math.abs(Long.parseLong(one.substring(1)) - Long.parseLong(other.substring(1))) <= TIME_TOLERANCE;
     }
 }
