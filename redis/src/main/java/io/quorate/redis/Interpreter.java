@@ -127,7 +127,7 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
     private Reply flush() {
         if (!Databases.mayFlush(database, scope.permissions())) {
             keyspace.context().environment().denied(scope.user(), "FLUSHDB");
-            return Errors.notAllowed("FLUSHDB").reply();
+            return Errors.notAllowed(scope.user(), "FLUSHDB").reply();
         }
         // A long request cannot log a clear.
         keyspace.budget().mayBecomeLong(false);
@@ -159,7 +159,7 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
                 ? scope.permissions().canWrite(storedKey)
                 : scope.permissions().canRead(storedKey))) {
             keyspace.context().environment().denied(scope.user(), (writes ? "write " : "read ") + storedKey);
-            throw new CommandException("NOPERM this user has no permissions to access one of the keys");
+            throw Errors.keyNotAllowed();
         }
         if (!spansDatabases && !scope.isInPartition().test(storedKey)) {
             throw CommandException.limit(Errors.CROSS_SLOT);
@@ -257,7 +257,7 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
                 || (spec.family() == CommandFamily.LISTING
                         && !scope.permissions().canRead(Databases.stored(database, ListingCalls.prefix(command))))) {
             keyspace.context().environment().denied(scope.user(), spec.name());
-            throw Errors.notAllowed(spec.name());
+            throw spec.family() == CommandFamily.PUBSUB ? Errors.channelNotAllowed() : Errors.keyNotAllowed();
         }
         if (!hidesReservedKeys && spec.firstKey() > 0) {
             spec.checkKeys(command, database);
@@ -385,7 +385,7 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
             }
             if (!spec.isPermitted(command, scope.permissions())) {
                 keyspace.context().environment().denied(scope.user(), spec.name());
-                return Errors.notAllowed(spec.name()).reply();
+                return Errors.notAllowed(scope.user(), spec.name()).reply();
             }
             if (!mayWrite && spec.mayWrite()) {
                 return Errors.failure("ERR Write commands are not allowed from read-only scripts.");

@@ -14,7 +14,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -99,7 +98,8 @@ class RedisDifferentialIT {
             List<String> actual = CanonicalReplies.of(step, quorate.pipeline(step));
             for (int index = 0; index < step.size(); index++) {
                 Object commands = step.get(index).getFirst().matches("EXEC|EVALSHA.*|FCALL.*") ? step : step.get(index);
-                String reply = CanonicalReplies.withTimesOf(commands.toString(), expected.get(index), actual.get(index));
+                String reply =
+                        CanonicalReplies.withTimesOf(commands.toString(), expected.get(index), actual.get(index));
                 if (!reply.equals(expected.get(index))) {
                     throw new AssertionError("%n%s: the last of %s%n  Redis:   %s%n  Quorate: %s"
                             .formatted(

@@ -40,7 +40,9 @@ public record PeerQuery(Kind kind, List<Bytes> arguments) {
         /** Returns the worker's replica port, or 0. Only its first loop answers. */
         REPLICA_PORT,
         /** Returns 1 if a connection has the given host and library, and about the given age in milliseconds. */
-        HAS_CLIENT
+        HAS_CLIENT,
+        /** From feature level 8. Returns the partition and the last log index of each replica, in one array. */
+        LOG_ENDS
     }
 
     public PeerQuery {

@@ -18,6 +18,7 @@ import io.quorate.core.message.KeyCounts;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.UUID;
@@ -104,6 +105,11 @@ public interface WorkerService {
     }
 
     WorkerStatus status();
+
+    /** Returns the last log index of each replica, by partition. */
+    default Map<Integer, Long> logEnds() {
+        return Map.of();
+    }
 
     /** Returns the counters and sizes from which the controllers build the overview. */
     WorkerSample sample();

@@ -94,6 +94,20 @@ public final class Errors {
                 "NOPERM this user has no permissions to run the '" + name.toLowerCase(Locale.ROOT) + "' command");
     }
 
+    /** @param user empty for an anonymous one */
+    public static CommandException notAllowed(String user, String name) {
+        return new CommandException("NOPERM User " + (user.isEmpty() ? "default" : user)
+                + " has no permissions to run the '" + name.toLowerCase(Locale.ROOT) + "' command");
+    }
+
+    public static CommandException keyNotAllowed() {
+        return new CommandException("NOPERM No permissions to access a key");
+    }
+
+    public static CommandException channelNotAllowed() {
+        return new CommandException("NOPERM No permissions to access a channel");
+    }
+
     /** The code is NOPERM because phpredis turns ERR into {@code false}, which frameworks report as a success. */
     public static String flushIsOff(String name) {
         return "NOPERM " + name

@@ -184,7 +184,10 @@ public final class ClientMemory {
     }
 
     private void evictLargest() {
-        Account largest = Collections.max(accounts, Comparator.comparingLong(account -> account.bytes));
+        Account largest = Collections.max(
+                accounts,
+                Comparator.comparing((Account account) -> account.bytes > 0 && !account.isProtected)
+                        .thenComparingLong(account -> account.bytes));
         evicted++;
         largest.close();
         largest.holder.abort();
@@ -193,6 +196,10 @@ public final class ClientMemory {
     /** The share of one connection. */
     public final class Account {
         private final Holder holder;
+
+        /** Whether it is closed only if no other connection holds memory. */
+        public boolean isProtected;
+
         private long bytes;
         private long wantedBytes;
         private long announcedBytes;

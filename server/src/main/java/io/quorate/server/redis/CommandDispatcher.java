@@ -127,7 +127,9 @@ final class CommandDispatcher {
                         "ERR the last SELECT failed; nothing was done, and the connection is closed");
             }
             if (!spec.isAllowed(arguments, client.database(), permissions)) {
-                throw notAllowed(name);
+                throw notAllowed(
+                        name,
+                        spec.family() == CommandFamily.PUBSUB ? Errors.channelNotAllowed() : Errors.keyNotAllowed());
             }
             if (spec.family() == CommandFamily.SCRIPT || spec.family() == CommandFamily.PUBSUB) {
                 // These involve the other workers, which only the map names.
@@ -200,13 +202,18 @@ final class CommandDispatcher {
     }
 
     private CommandException notAllowed(String command) {
+        return notAllowed(command, Errors.notAllowed(client.user(), command));
+    }
+
+    /** @param forbidden the error for a client that is known, and lacks the permission */
+    private CommandException notAllowed(String command, CommandException forbidden) {
         Denial rejection = client.deny(command);
         return switch (rejection.problem()) {
             case UNAUTHENTICATED ->
                 client.permissions().allowsAnything()
-                        ? Errors.notAllowed(command)
+                        ? forbidden
                         : new CommandException("NOAUTH Authentication required.");
-            case FORBIDDEN -> Errors.notAllowed(command);
+            case FORBIDDEN -> forbidden;
             default -> new CommandException(Errors.of(rejection).text());
         };
     }

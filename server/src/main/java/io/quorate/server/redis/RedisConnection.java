@@ -457,6 +457,16 @@ final class RedisConnection
     }
 
     @Override
+    public long unparsedBytes() {
+        return decoder.bufferedBytes();
+    }
+
+    @Override
+    public long pendingBytes() {
+        return pipeline.bytes();
+    }
+
+    @Override
     public void hold(boolean held) {
         out.hold(held);
     }

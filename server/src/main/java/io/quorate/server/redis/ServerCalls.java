@@ -105,8 +105,7 @@ public final class ServerCalls {
             List<Reply> pairs = new ArrayList<>();
             for (Bytes channel : command.from(2)) {
                 if (!permissions.canSubscribe(channel)) {
-                    throw new CommandException(
-                            "NOPERM this user has no permissions to access one of the channels used as arguments");
+                    throw Errors.channelNotAllowed();
                 }
                 pairs.add(new Reply.Bulk(channel));
                 pairs.add(new Reply.Int(counts.countKnown(new Topic(kind, channel))));

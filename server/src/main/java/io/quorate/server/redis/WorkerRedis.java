@@ -100,6 +100,7 @@ public final class WorkerRedis {
                 new Pipeline.Shared(this::schedule, settings.commitDelayMillis(), meter),
                 ByteBuffer.allocate(RedisConnection.INPUT_BYTES));
         shared.redelivery().whenActive(this::scheduleSweep);
+        settings.discovery().offsets().serve(service::logEnds);
         ClientCommands.serve(settings.shared().peers(), shared.clients());
     }
 

@@ -173,4 +173,13 @@ class ClientMemoryTest {
         assertThat(events).containsExactly("large is closed");
         assertThat(memory.usage()).isEqualTo(new ClientMemory.Usage(13 * MIB, 16 * MIB, 0, 0, 1));
     }
+
+    @Test
+    void aProtectedConnectionIsClosedLast() {
+        Connection large = new Connection("large", 20 * MIB);
+        large.account.isProtected = true;
+        new Connection("other", 12 * MIB).hold(13 * MIB);
+        large.hold(21 * MIB);
+        assertThat(events).containsExactly("other is closed");
+    }
 }

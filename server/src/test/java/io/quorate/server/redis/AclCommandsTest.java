@@ -146,9 +146,20 @@ class AclCommandsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            GET other                                  | -NOPERM No permissions to access a key
+            PUBLISH other v                            | -NOPERM No permissions to access a channel
+            SUBSCRIBE other                            | -NOPERM No permissions to access a channel
+            SLOWLOG LEN                                | -NOPERM User ann has no permissions to run the 'slowlog
+            """)
+    void aDenialNamesItsCause(String command, String reply) {
+        assertThat(call(RULES, "ann", command)).startsWith(reply);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             DRYRUN ann SET app/1 v      | +OK
-            DRYRUN ann SET other v      | User ann has no permissions
-            DRYRUN ann PUBLISH other v  | User ann has no permissions
+            DRYRUN ann MSET app/1 v b v | User ann has no permissions to access the 'b' key
+            DRYRUN ann PUBLISH other v  | User ann has no permissions to access the 'other' channel
             DRYRUN idle EVAL script 0   | User idle has no permissions
             DRYRUN ann FLUSHALL         | -ERR ACL DRYRUN cannot
             DRYRUN ann MOVE app/1 2     | -ERR ACL DRYRUN cannot

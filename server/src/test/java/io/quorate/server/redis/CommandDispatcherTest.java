@@ -173,6 +173,7 @@ class CommandDispatcherTest {
         assertThat(connection.call("CLIENT INFO")).contains("id=1 ", " name=me ", " lib-name=lib lib-ver=1.2 resp=2");
         assertThat(connection.call("CLIENT LIST")).contains("id=1 ");
         assertThat(connection.call("CLIENT NO-EVICT on")).isEqualTo("+OK");
+        assertThat(connection.call("CLIENT INFO")).contains(" flags=e ");
         assertThat(connection.call("CLIENT PAUSE 1")).startsWith("-ERR unknown subcommand 'PAUSE'");
     }
 

@@ -21,12 +21,14 @@ class ProbesTest {
             STANDALONE; MODULE LOAD json.so; -ERR modules cannot be loaded.*
             STANDALONE; INFO memory; .* used_memory_lua:[1-9].* number_of_cached_scripts:\\d+ .* mem_allocator:jvm
             STANDALONE; INFO stats; .* sync_full:0 .* io_threaded_writes_processed:0
-            STANDALONE; INFO replication; .* master_replid:[0-9a-f]{40} master_repl_offset:0 repl_backlog_active:0 .*
+            STANDALONE; INFO replication; .* master_repl_offset:0 master_replid:[0-9a-f]{40} repl_backlog_active:0 .*
             STANDALONE; EVAL "return redis.call('INFO', 'replication')" 0; .* role:master
             STANDALONE; CONFIG GET cluster-enabled appendfsync; appendfsync always cluster-enabled no
             STANDALONE; CONFIG GET slowlog-*; slowlog-log-slower-than 100000 slowlog-max-len 128
             STANDALONE; CONFIG GET min-replicas-to-write; min-replicas-to-write 1
             STANDALONE; CONFIG SET stop-writes-on-bgsave-error no; \\+OK
+            STANDALONE; CONFIG SET stop-writes-on-bgsave-error yes; -ERR CONFIG SET failed.*
+            STANDALONE; CONFIG SET activedefrag yes; -ERR CONFIG SET failed.*
             STANDALONE; MEMORY DOCTOR; Keys are stored on disk.*
             STANDALONE; MEMORY MALLOC-STATS; Stats not supported.*
             STANDALONE; LATENCY GRAPH command; -ERR No samples available for event 'command'

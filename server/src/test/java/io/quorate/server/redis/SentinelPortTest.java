@@ -7,6 +7,7 @@ import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.server.redis.discovery.Discovery;
 import io.quorate.server.redis.discovery.ServerMode;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -134,6 +135,45 @@ class SentinelPortTest {
         assertThat(areMasters(library + "1", command, FakeWorkers.IDS)).containsExactly(false, true, false);
         assertThat(areMasters(library + "2", command, List.of("w1"))).containsExactly(true);
         assertThat(areMasters("other", command, FakeWorkers.IDS)).containsExactly(true, true, true);
+    }
+
+    @Test
+    void theOffsetsAreThoseOfTheLogs() {
+        elect("w1", 1);
+        workers.settings("w1").discovery().offsets().serve(() -> Map.of(0, 30L, 1, 12L));
+        workers.settings("w2").discovery().offsets().serve(() -> Map.of(0, 25L, 1, 12L));
+        workers.settings("w3").discovery().offsets().serve(() -> Map.of(0, 30L, 1, 13L));
+
+        assertThat(replication("w1", ServerMode.STANDALONE))
+                .contains("ip=h2,port=4,state=online,offset=37,lag=0 ", "master_repl_offset:43 ");
+        assertThat(replication("w2", ServerMode.REPLICA)).contains("slave_repl_offset:37 ", "master_link_status:up");
+        assertThat(workers.call(workers.connect("w1", ServerMode.STANDALONE), "ROLE"))
+                .isEqualTo("master :43 h2 4 37");
+        assertThat(workers.call(sentinel, "SENTINEL replicas mymaster"))
+                .contains("slave-repl-offset 37", "slave-repl-offset 43");
+        assertThat(workers.call(workers.connect("w1", ServerMode.CLUSTER), "CLUSTER SHARDS"))
+                .contains("replication-offset :37");
+    }
+
+    @Test
+    void theLagOfASilentReplicaGrows() {
+        workers.lead(partition -> partition == workers.keyspace.partition("{redis:16}") ? "w1" : "w2");
+        assertThat(replication("w1", ServerMode.STANDALONE)).contains("ip=h2,port=1,state=online,offset=0,lag=0 ");
+        workers.peers.frozen.add("w2");
+        workers.connect("w1", ServerMode.STANDALONE).send("ROLE");
+        workers.peers.run(5_000);
+        assertThat(replication("w1", ServerMode.STANDALONE)).containsPattern("ip=h2,.*,lag=5 ");
+    }
+
+    @Test
+    void silentWorkersAreReportedAsFailed() {
+        elect("w2", 1);
+        workers.peers.frozen.addAll(List.of("w2", "w3"));
+        workers.run(3);
+        assertThat(workers.call(sentinel, "SENTINEL ckquorum mymaster")).startsWith("-NOQUORUM 1 usable");
+        assertThat(workers.call(workers.connect("w1", ServerMode.CLUSTER), "CLUSTER INFO"))
+                .contains("cluster_slots_ok:15360 ", "cluster_slots_fail:1024 ");
+        assertThat(replication("w1", ServerMode.REPLICA)).contains("master_link_status:down");
     }
 
     @Test

@@ -97,7 +97,9 @@ class ServerCommandsTest {
     void theKeyCountCoversTheWholeCluster() {
         connection.call("MSET a 1 b 2 c 3 d 4");
         connection.call("EXPIRE a 100");
-        assertThat(connection.call("INFO keyspace")).contains("db0:keys=4,expires=1,avg_ttl=0");
+        assertThat(connection.call("INFO keyspace"))
+                .contains("db0:keys=4,expires=1")
+                .doesNotContain("avg_ttl");
         assertThat(new FakeConnection(new FakeKeyspace()).call("INFO keyspace")).endsWith("# Keyspace");
     }
 
@@ -112,11 +114,13 @@ class ServerCommandsTest {
         assertThat(connection.call("COMMAND COUNT"))
                 .isEqualTo(":" + CommandTable.all().size());
         assertThat(connection.call("COMMAND INFO get nosuch"))
-                .isEqualTo("*2 *10 $3 get :2 *1 +readonly :1 :1 :1 *2 +@string +@read *0 *1 *6 $5 flags *2 +RO +access"
-                        + " $12 begin_search *4 $4 type $5 index $4 spec *2 $5 index :1 $9 find_keys *4 $4 type $5 range"
-                        + " $4 spec *6 $7 lastkey :0 $7 keystep :1 $5 limit :0 *0 $-1");
+                .isEqualTo(
+                        "*2 *10 $3 get :2 *1 +readonly :1 :1 :1 *3 +@string +@read +@fast *0 *1 *6 $5 flags *2 +RO +access"
+                                + " $12 begin_search *4 $4 type $5 index $4 spec *2 $5 index :1 $9 find_keys *4 $4 type $5 range"
+                                + " $4 spec *6 $7 lastkey :0 $7 keystep :1 $5 limit :0 *0 $-1");
         assertThat(connection.call("COMMAND DOCS get")).contains("summary", "Returns the value of a key.");
-        assertThat(connection.call("COMMAND INFO bitop")).contains(":-4 *1 +write :2 :-1 :1 *2 +@bitmap +@write");
+        assertThat(connection.call("COMMAND INFO bitop"))
+                .contains(":-4 *1 +write :2 :-1 :1 *3 +@bitmap +@write +@slow");
     }
 
     @ParameterizedTest

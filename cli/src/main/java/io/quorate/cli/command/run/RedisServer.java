@@ -98,6 +98,12 @@ public final class RedisServer implements Callable<Integer> {
             return Daemon.start(arguments, config.standardInput(), output::line);
         }
         process.beginLog();
+        if (!arguments.isEmpty() && !arguments.getFirst().startsWith("-")) {
+            // INFO shows it.
+            System.setProperty(
+                    "quorate.config.file",
+                    Path.of(arguments.getFirst()).toAbsolutePath().toString());
+        }
         try {
             return Serve.run(plan, output, process);
         } catch (InvalidSettingsException e) {

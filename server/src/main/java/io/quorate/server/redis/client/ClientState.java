@@ -268,7 +268,7 @@ public final class ClientState {
     public void require(boolean isAllowed, String command) throws CommandException {
         if (!isAllowed) {
             deny(command);
-            throw Errors.notAllowed(command.replace(' ', '|'));
+            throw Errors.notAllowed(user(), command.replace(' ', '|'));
         }
     }
 
@@ -314,6 +314,7 @@ public final class ClientState {
         shared().subscriptions().clear(subscriber);
         stopPushes();
         silence(0);
+        memory.isProtected = false;
         protocol = ReplyWriter.RESP2;
         name = Bytes.EMPTY;
         select(0);
@@ -330,7 +331,8 @@ public final class ClientState {
                 + " db=" + database + " sub=" + subscriber.count(Topic.Kind.CHANNEL) + " psub="
                 + subscriber.count(Topic.Kind.PATTERN) + " ssub=" + subscriber.count(Topic.Kind.SHARD_CHANNEL)
                 + " multi=" + queued + " watch="
-                + watched.revisions().size() + " qbuf=0 qbuf-free=0 argv-mem=0 obl=0 oll=0 omem="
+                + watched.revisions().size() + " qbuf=" + subscriber.output.unparsedBytes() + " qbuf-free=0 argv-mem="
+                + subscriber.output.pendingBytes() + " obl=0 oll=0 omem="
                 + subscriber.output.unsentBytes()
                 + " tot-mem=" + memory.heldBytes() + " cmd="
                 + lastCommand.toLowerCase(Locale.ROOT)
@@ -355,11 +357,13 @@ public final class ClientState {
     }
 
     private String flags() {
-        String flags = (subscriber.isSubscribed() ? "P" : "")
+        String flags = (settings.shared().monitors().contains(subscriber) ? "O" : "")
+                + (subscriber.isSubscribed() ? "P" : "")
                 + (transaction == null ? "" : "x")
                 + (blocking.isBlocked() ? "b" : "")
                 + (remote.startsWith("/") ? "U" : "")
-                + (tracker == null ? "" : "t");
+                + (tracker == null ? "" : "t")
+                + (memory.isProtected ? "e" : "");
         return flags.isEmpty() ? "N" : flags;
     }
 }

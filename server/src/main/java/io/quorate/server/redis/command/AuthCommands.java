@@ -10,6 +10,7 @@ import io.quorate.core.port.AccessService;
 import io.quorate.core.port.AccessService.AuthResult;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
 import io.quorate.redis.command.CommandSpec;
@@ -167,12 +168,21 @@ final class AuthCommands {
                 : !spec.name().endsWith("PUBLISH")) {
             throw new CommandException("ERR ACL DRYRUN cannot check " + spec.name() + ". Use ACL GETUSER");
         }
-        return user.permissions().allowsAnything()
-                        && spec.isPermitted(command, user.permissions())
-                        && spec.isAllowed(command, client.database(), user.permissions())
-                ? Reply.OK
-                : Reply.bulk("User " + user.name() + " has no permissions to run the '"
-                        + spec.name().toLowerCase(Locale.ROOT) + "' command with these arguments");
+        String denial = "User " + user.name() + " has no permissions to ";
+        if (!user.permissions().allowsAnything() || !spec.isPermitted(command, user.permissions())) {
+            return Reply.bulk(denial + "run the '" + spec.name().toLowerCase(Locale.ROOT) + "' command");
+        }
+        if (spec.isAllowed(command, client.database(), user.permissions())) {
+            return Reply.OK;
+        }
+        Bytes name = spec.keys(command).stream()
+                .filter(key -> !user.permissions().canRead(Databases.stored(client.database(), key)))
+                .findFirst()
+                .or(() -> spec.keys(command).stream()
+                        .filter(key -> !user.permissions().canWrite(Databases.stored(client.database(), key)))
+                        .findFirst())
+                .orElse(command.at(1));
+        return Reply.bulk(denial + "access the '" + Errors.abbreviate(name) + (spec.hasKeys() ? "' key" : "' channel"));
     }
 
     private static Reply password(long bits) throws CommandException {

@@ -3,6 +3,7 @@ package io.quorate.server.redis.command;
 import static io.quorate.redis.command.CommandFamily.CONNECTION;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.message.PeerQuery;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
@@ -71,15 +72,31 @@ public final class ClientCommands {
             case "TRACKINGINFO" -> Prepared.ofReply(TrackingCommands.describe(client));
             case "CAPA" -> Prepared.ofReply(Reply.OK);
             case "SETINFO" -> setInfo(arguments, client);
-            case "NO-EVICT", "NO-TOUCH" -> {
-                String wanted = arguments.keyword(2);
-                if (!wanted.equals("ON") && !wanted.equals("OFF")) {
-                    throw Errors.syntax();
-                }
-                yield Prepared.ofReply(Reply.OK);
+            case "NO-EVICT" -> {
+                boolean isOn = isOn(arguments);
+                yield Prepared.ofAction(() -> client.memory().isProtected = isOn);
             }
+            case "NO-TOUCH" -> noTouch(isOn(arguments), client);
             default -> throw Errors.subcommand("CLIENT", arguments.at(1));
         };
+    }
+
+    private static boolean isOn(Arguments arguments) throws CommandException {
+        return switch (arguments.keyword(2)) {
+            case "ON" -> true;
+            case "OFF" -> false;
+            default -> throw Errors.syntax();
+        };
+    }
+
+    /** Only the eviction policies that follow reads record them, and they do so for all clients. */
+    private static Prepared noTouch(boolean isOn, ClientState client) throws CommandException {
+        SizeLimit limit = client.settings().config().get().limitOf(client.database());
+        if (isOn && limit.maxBytes() > 0 && limit.policy().label().matches(".*-(lru|lfu)")) {
+            throw new CommandException("ERR CLIENT NO-TOUCH is not supported with the policy "
+                    + limit.policy().label() + ", which counts the reads of all clients");
+        }
+        return Prepared.ofReply(Reply.OK);
     }
 
     private static Prepared reply(Arguments arguments, ClientState client) throws CommandException {

@@ -5,6 +5,8 @@ import static io.quorate.redis.command.CommandFamily.SERVER;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
+import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.Masters;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
@@ -30,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The commands and redirections of Redis Cluster. Each worker appears as a master without replicas. */
@@ -102,12 +105,15 @@ public final class ClusterCommands {
         Discovery discovery = client.settings().discovery();
         Topology topology = discovery.topology(ServerMode.CLUSTER);
         long epoch = client.gateway().map().version();
+        if (subcommand.equals("SHARDS")) {
+            return Prepared.deferredReply(
+                    callback -> discovery.offsets().refresh(() -> callback.accept(shards(topology, discovery))));
+        }
         return Prepared.ofReply(
                 switch (subcommand) {
                     case "SLOTS" -> Reply.array(topology.ranges(), ClusterCommands::slots);
-                    case "SHARDS" -> shards(topology, discovery);
                     case "NODES" -> nodes(topology, discovery, epoch);
-                    case "INFO" -> info(topology, epoch);
+                    case "INFO" -> info(topology, discovery, client.gateway().map());
                     case "MYID", "MYSHARDID" ->
                         discovery
                                 .self(ServerMode.CLUSTER)
@@ -174,7 +180,7 @@ public final class ClusterCommands {
                     host,
                     host,
                     Reply.bulk("master"),
-                    Reply.ZERO,
+                    new Reply.Int(discovery.offsets().entriesOf(node)),
                     Reply.bulk(discovery.isDown(node) ? "fail" : "online"));
             List<Reply> bounds = ranges.stream()
                     .flatMap(range -> Stream.<Reply>of(new Reply.Int(range.first()), new Reply.Int(range.last())))
@@ -189,8 +195,14 @@ public final class ClusterCommands {
         byNode(topology, discovery).forEach((node, ranges) -> {
             boolean isDown = discovery.isDown(node);
             String flags = (discovery.isSelf(node) ? "myself," : "") + (isDown ? "master,fail" : "master");
-            text.append("%s %s@0 %s - 0 0 %s %s"
-                    .formatted(node.id(), node.address(), flags, epoch, isDown ? "disconnected" : "connected"));
+            text.append("%s %s@0 %s - 0 %s %s %s"
+                    .formatted(
+                            node.id(),
+                            node.address(),
+                            flags,
+                            discovery.isSelf(node) ? 0 : System.currentTimeMillis() - discovery.silentMillis(node),
+                            epoch,
+                            isDown ? "disconnected" : "connected"));
             ranges.forEach(
                     range -> text.append(' ').append(range.first()).append('-').append(range.last()));
             text.append('\n');
@@ -198,14 +210,20 @@ public final class ClusterCommands {
         return new Reply.Verbatim(text.toString());
     }
 
-    /** The state is always ok, because commands wait for a failover. */
-    private static Reply info(Topology topology, long epoch) {
+    /** As in Redis without {@code cluster-require-full-coverage}, the state is ok while any slot is served. */
+    private static Reply info(Topology topology, Discovery discovery, ClusterMap map) {
+        List<Node> owners = topology.owners();
+        int served = IntStream.range(0, owners.size())
+                .filter(each -> Masters.leader(map, each).isPresent() && !discovery.isDown(owners.get(each)))
+                .map(each ->
+                        (each + 1) * Partitioning.SLOTS / owners.size() - each * Partitioning.SLOTS / owners.size())
+                .sum();
         return new Reply.Verbatim("""
-            cluster_state:ok
+            cluster_state:%5$s
             cluster_slots_assigned:%1$s
-            cluster_slots_ok:%1$s
+            cluster_slots_ok:%6$s
             cluster_slots_pfail:0
-            cluster_slots_fail:0
+            cluster_slots_fail:%7$s
             cluster_known_nodes:%2$s
             cluster_size:%3$s
             cluster_current_epoch:%4$s
@@ -214,7 +232,10 @@ public final class ClusterCommands {
                         Partitioning.SLOTS,
                         topology.nodes().size(),
                         Set.copyOf(topology.owners()).size(),
-                        epoch)
+                        map.version(),
+                        served > 0 ? "ok" : "fail",
+                        served,
+                        Partitioning.SLOTS - served)
                 .replace("\n", "\r\n"));
     }
 }

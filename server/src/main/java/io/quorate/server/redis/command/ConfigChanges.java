@@ -36,8 +36,8 @@ final class ConfigChanges {
      */
     private static final Pattern WITHOUT_EFFECT = Pattern.compile("""
         appendfsync=(always|everysec|no)
-        | ( appendonly | activedefrag | activerehashing | dynamic-hz | lazyfree-lazy-(eviction|expire|server-del|user-(del|flush))
-          | no-appendfsync-on-rewrite | rdbcompression | aof-use-rdb-preamble | stop-writes-on-bgsave-error )=(yes|no)
+        | ( appendonly | activerehashing | dynamic-hz | lazyfree-lazy-(eviction|expire|server-del|user-(del|flush))
+          | no-appendfsync-on-rewrite | rdbcompression | aof-use-rdb-preamble )=(yes|no)
         | ( hz | maxmemory-samples | auto-aof-rewrite-(percentage|min-size) | list-compress-depth | set-max-intset-entries
           | (hash|set|zset)-max-(listpack|ziplist)-(entries|value) | list-max-(listpack|ziplist)-size )=-?\\d{1,18}[kmg]?b?
         """, Pattern.COMMENTS);

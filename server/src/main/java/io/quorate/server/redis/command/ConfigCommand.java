@@ -29,7 +29,7 @@ final class ConfigCommand {
 
     /** The parameters of Redis whose value describes every worker. */
     private static final Map<String, String> CONSTANTS = Stream.of("""
-        activedefrag=no appendfsync=always appendonly=no cluster-enabled=no daemonize=no enable-debug-command=no
+        activedefrag=no appendfsync=always appendonly=no cluster-enabled=no enable-debug-command=no
         enable-module-command=no enable-protected-configs=no latency-tracking=yes lazyfree-lazy-eviction=yes
         lazyfree-lazy-expire=yes lazyfree-lazy-server-del=yes lazyfree-lazy-user-del=yes lazyfree-lazy-user-flush=yes
         no-appendfsync-on-rewrite=no replica-priority=100 replica-read-only=no replica-serve-stale-data=no save=
@@ -80,6 +80,7 @@ final class ConfigCommand {
     private static Map<String, String> values(ClientState client) {
         Map<String, String> values = new HashMap<>(CONSTANTS);
         addConnections(client, values);
+        values.put("daemonize", Boolean.getBoolean("quorate.daemon") ? "yes" : "no");
         values.put("databases", Integer.toString(Databases.COUNT));
         SizeLimit limit = client.settings().config().get().limitOf(client.database());
         values.put(ConfigChanges.MAXMEMORY, Long.toString(limit.maxBytes()));

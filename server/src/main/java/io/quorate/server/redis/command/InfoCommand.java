@@ -8,13 +8,16 @@ import io.quorate.core.port.WorkerService.WorkerStatus;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ScriptEngine;
+import io.quorate.core.replica.response.Responder;
 import io.quorate.redis.KeylessCommands;
 import io.quorate.server.redis.client.ClientRegistry;
 import io.quorate.server.redis.client.ClientState;
 import io.quorate.server.redis.client.Prepared;
 import io.quorate.server.redis.discovery.Node;
+import io.quorate.server.redis.discovery.Replication;
 import io.quorate.server.redis.discovery.ServerMode;
 import io.quorate.server.redis.execution.GatewayClient;
 import io.quorate.server.redis.execution.RedisSettings;
@@ -65,14 +68,14 @@ final class InfoCommand {
         """);
 
     private static final String ABSENT_STATS = zeros("""
-        total_forks latest_fork_usec sync_full sync_partial_ok sync_partial_err migrate_cached_sockets
+        total_forks latest_fork_usec sync_partial_ok sync_partial_err migrate_cached_sockets
         slave_expires_tracked_keys active_defrag_hits active_defrag_misses active_defrag_key_hits
         active_defrag_key_misses total_active_defrag_time current_active_defrag_time io_threaded_reads_processed
         io_threaded_writes_processed\
         """);
 
     private static final String ABSENT_REPLICATION = zeros("""
-        master_repl_offset repl_backlog_active repl_backlog_size repl_backlog_first_byte_offset repl_backlog_histlen\
+        repl_backlog_active repl_backlog_size repl_backlog_first_byte_offset repl_backlog_histlen\
         """)
             + "master_failover_state:no-failover\nmaster_replid2:" + "0".repeat(40) + "\nsecond_repl_offset:-1\n";
 
@@ -100,7 +103,17 @@ final class InfoCommand {
         }
         String question = wanted.contains("replication") ? "INFO" : "";
         return Prepared.deferredReply(callback -> client.replicaOf(
-                question, master -> info.measureDatabase(client, () -> info.collect(client, master, callback))));
+                question,
+                master -> info.askWorkers(
+                        client, () -> info.measureDatabase(client, () -> info.collect(client, master, callback)))));
+    }
+
+    private void askWorkers(ClientState client, Runnable next) {
+        if (isWanted("replication")) {
+            client.settings().discovery().offsets().refresh(next);
+        } else {
+            next.run();
+        }
     }
 
     private void collect(ClientState client, Optional<Node> replicaOf, Consumer<Reply> callback) {
@@ -139,7 +152,7 @@ final class InfoCommand {
         }
     }
 
-    /** Only an explicit INFO keyspace bypasses the cache. The cached counts are for users who may read all keys. */
+    /** Only an explicit INFO keyspace waits without a limit. The shared counts are for users who may read all keys. */
     private void countKeys(ClientState client, Consumer<Optional<List<KeyCount.Count>>> onCounted, Runnable otherwise) {
         ClientRegistry registry = client.registry();
         GatewayClient gateway = client.gateway();
@@ -206,7 +219,7 @@ final class InfoCommand {
             uptime_in_seconds:%d
             uptime_in_days:%d
             executable:%s
-            config_file:
+            config_file:%s
             io_threads_active:0
             """.formatted(
                         KeylessCommands.REDIS_VERSION,
@@ -225,7 +238,8 @@ final class InfoCommand {
                         ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()),
                         TimeUnit.MILLISECONDS.toSeconds(uptimeMillis),
                         TimeUnit.MILLISECONDS.toDays(uptimeMillis),
-                        EXECUTABLE));
+                        EXECUTABLE,
+                        System.getProperty("quorate.config.file", "")));
     }
 
     private void clients(ClientState client) {
@@ -312,40 +326,17 @@ final class InfoCommand {
                                         counts.countLocal(Topic.Kind.PATTERN),
                                         counts.countLocal(Topic.Kind.SHARD_CHANNEL),
                                         shared.tracking().keys())
+                        + "sync_full:" + stats.successes("SYNC") + "\n"
                         + ABSENT_STATS);
         section("Commandstats", () -> stats.commandInfo());
         section("Errorstats", () -> stats.errorInfo());
         section("Latencystats", () -> stats.latencyInfo());
     }
 
-    /** The offsets and lags are 0, because a read is never stale at any worker. */
     private void replication(RedisSettings settings, ClusterMap map, Optional<Node> replicaOf) {
-        StringBuilder lines = new StringBuilder(replicaOf
-                .map(master -> """
-                    role:slave
-                    master_host:%s
-                    master_port:%s
-                    master_link_status:up
-                    master_last_io_seconds_ago:0
-                    master_sync_in_progress:0
-                    slave_read_repl_offset:0
-                    slave_repl_offset:0
-                    slave_priority:100
-                    slave_read_only:0
-                    replica_announced:1
-                    """.formatted(master.host(), master.port()))
-                .orElse("role:master\n"));
-        List<Node> replicas =
-                replicaOf.isPresent() ? List.of() : settings.discovery().connectedReplicas(settings.mode());
-        lines.append("connected_slaves:").append(replicas.size()).append('\n');
-        for (int index = 0; index < replicas.size(); index++) {
-            Node replica = replicas.get(index);
-            lines.append("slave%s:ip=%s,port=%s,state=online,offset=0,lag=0"
-                            .formatted(index, replica.host(), replica.port()))
-                    .append('\n');
-        }
+        Replication state = new Replication(settings.discovery(), settings.mode(), replicaOf);
         String id = map.cluster().orElse(new UUID(0, 0)).toString().replace("-", "") + "00000000";
-        section("Replication", () -> lines + "master_replid:" + id + "\n" + ABSENT_REPLICATION);
+        section("Replication", () -> state.info() + "master_replid:" + id + "\n" + ABSENT_REPLICATION);
     }
 
     private void cluster(RedisSettings settings, ClusterMap map, WorkerStatus status) {
@@ -374,14 +365,20 @@ final class InfoCommand {
                         map.cluster().map(UUID::toString).orElse("")));
     }
 
+    /** An empty section would mean that there are no keys. The average TTL is not measured. */
     private Reply keyspace(RedisSettings settings, Optional<List<KeyCount.Count>> counts) {
+        if (counts.isEmpty()) {
+            return wanted.contains(KEYSPACE)
+                    ? Errors.failure("TRYAGAIN the keys cannot be counted now" + Responder.SEE_STATUS)
+                    : reply();
+        }
         section(
                 "Keyspace",
-                () -> counts.orElse(List.of()).stream()
+                () -> counts.get().stream()
                         .filter(count -> count.keys() > 0)
                         .sorted(Comparator.comparingInt(count -> settings.swapped(count.database())))
                         .map(count -> "db" + settings.swapped(count.database()) + ":keys=" + count.keys() + ",expires="
-                                + count.expiring() + ",avg_ttl=0\n")
+                                + count.expiring() + (count.expiring() == 0 ? ",avg_ttl=0\n" : "\n"))
                         .collect(Collectors.joining()));
         return reply();
     }

@@ -137,8 +137,7 @@ public final class PubSubCommands {
         for (Topic topic : topics) {
             if (!topic.isAllowedBy(permissions)) {
                 client.deny(command);
-                throw new CommandException(
-                        "NOPERM this user has no permissions to access one of the channels used as arguments");
+                throw Errors.channelNotAllowed();
             }
         }
         return topics;

@@ -53,7 +53,7 @@ final class SentinelCommands {
                         "SENTINEL",
                         -2,
                         "Resolves master names.",
-                        (arguments, client) -> Prepared.ofReply(new SentinelCommands(client).sentinel(arguments)))),
+                        (arguments, client) -> new SentinelCommands(client).prepare(arguments))),
                 ServerCommands.answer(
                         "INFO",
                         -1,
@@ -79,6 +79,17 @@ final class SentinelCommands {
         });
     }
 
+    private Prepared prepare(Arguments arguments) throws CommandException {
+        if (!Set.of("REPLICAS", "SLAVES").contains(arguments.keyword(1))) {
+            return Prepared.ofReply(sentinel(arguments));
+        }
+        Node master = resolve(arguments);
+        return Prepared.deferredReply(callback -> discovery
+                .offsets()
+                .refresh(
+                        () -> callback.accept(Reply.array(discovery.replicas(), replica -> replica(replica, master)))));
+    }
+
     private Reply sentinel(Arguments arguments) throws CommandException {
         return switch (arguments.keyword(1)) {
             case "GET-MASTER-ADDR-BY-NAME", "GET-PRIMARY-ADDR-BY-NAME" ->
@@ -90,10 +101,6 @@ final class SentinelCommands {
             case "MASTERS", "PRIMARIES" ->
                 Reply.array(discovery.masters().entrySet(), each -> master(each.getKey(), each.getValue()));
             case "MASTER", "PRIMARY" -> master(name(arguments), resolve(arguments));
-            case "REPLICAS", "SLAVES" -> {
-                Node master = resolve(arguments);
-                yield Reply.array(discovery.replicas(), replica -> replica(replica, master));
-            }
             case "SENTINELS" -> {
                 resolve(arguments);
                 yield Reply.array(otherSentinels(), other -> instance(other.id(), other, "sentinel", ""));
@@ -104,7 +111,9 @@ final class SentinelCommands {
                         + otherSentinels().stream()
                                 .filter(other -> !discovery.isDown(other))
                                 .count();
-                yield new Reply.Simple("OK " + usable + " usable Sentinels. The controllers decide failovers");
+                yield 2 * usable > otherSentinels().size() + 1
+                        ? new Reply.Simple("OK " + usable + " usable Sentinels. The controllers decide failovers")
+                        : Errors.failure("NOQUORUM " + usable + " usable Sentinels, which is no majority");
             }
             case "PENDING-SCRIPTS" -> Reply.array();
             case "MYID" ->
@@ -153,8 +162,12 @@ final class SentinelCommands {
                 replica.address(),
                 replica,
                 "slave",
-                " role-reported slave master-link-status ok master-host %s master-port %s slave-priority 100 slave-repl-offset 0"
-                        .formatted(master.host(), master.port()));
+                " role-reported slave master-link-status %s master-host %s master-port %s slave-priority 100 slave-repl-offset %s"
+                        .formatted(
+                                discovery.isDown(replica) ? "err" : "ok",
+                                master.host(),
+                                master.port(),
+                                discovery.offsets().entriesOf(replica)));
     }
 
     /** @param more further names and values, each after a space */

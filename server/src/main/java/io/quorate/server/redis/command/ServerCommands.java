@@ -14,7 +14,7 @@ import io.quorate.server.redis.client.ClientState;
 import io.quorate.server.redis.client.Preparation;
 import io.quorate.server.redis.client.Prepared;
 import io.quorate.server.redis.discovery.Discovery;
-import io.quorate.server.redis.discovery.Node;
+import io.quorate.server.redis.discovery.Replication;
 import io.quorate.server.redis.pubsub.Monitors;
 import io.quorate.server.redis.pubsub.Subscriptions;
 import java.util.List;
@@ -59,11 +59,7 @@ final class ServerCommands {
                 answer("READWRITE", 1, "Has no effect.", _ -> Reply.OK),
                 SERVER.keyless("SHUTDOWN", -1, "Shuts down a node of 'quorate serve'.", ServerCommands::shutdown),
                 SERVER.keyless(
-                        "ROLE",
-                        1,
-                        "Returns the role of this port. Every port accepts writes.",
-                        (_, client) -> Prepared.deferredReply(
-                                callback -> client.replicaOf("ROLE", master -> callback.accept(role(client, master))))),
+                        "ROLE", 1, "Returns the role of this port. Every port accepts writes.", ServerCommands::role),
                 answer(
                         "LOLWUT",
                         -1,
@@ -81,20 +77,14 @@ final class ServerCommands {
         return SERVER.keyless(name, arity, summary, (_, client) -> Prepared.ofReply(reply.apply(client)));
     }
 
-    private static Reply role(ClientState client, Optional<Node> replicaOf) {
+    private static Prepared role(Arguments arguments, ClientState client) {
         Discovery discovery = client.settings().discovery();
-        List<Reply> replicas = discovery.connectedReplicas(client.settings().mode()).stream()
-                .map(node -> Reply.array(
-                        Reply.bulk(node.host()), Reply.bulk(Integer.toString(node.port())), Reply.bulk("0")))
-                .toList();
-        return new Reply.Array(replicaOf
-                .map(master -> List.of(
-                        Reply.bulk("slave"),
-                        Reply.bulk(master.host()),
-                        new Reply.Int(master.port()),
-                        Reply.bulk("connected"),
-                        Reply.ZERO))
-                .orElse(List.of(Reply.bulk("master"), Reply.ZERO, new Reply.Array(replicas))));
+        return Prepared.deferredReply(callback -> client.replicaOf(
+                "ROLE",
+                master -> discovery
+                        .offsets()
+                        .refresh(() -> callback.accept(
+                                new Replication(discovery, client.settings().mode(), master).role()))));
     }
 
     /** Returns empty for a subcommand of MEMORY that is not a report. */

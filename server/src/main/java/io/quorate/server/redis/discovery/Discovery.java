@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.Masters;
+import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.PartitionRoute;
 import io.quorate.core.cluster.ProcessId;
 import io.quorate.core.redis.Databases;
@@ -26,6 +27,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -66,6 +68,7 @@ public final class Discovery {
     private final Function<ProcessId, Fitness> fitness;
     private final Reachability reachability;
     private final ReplicaPorts replicaPorts;
+    private final Offsets offsets;
     private final Map<ServerMode, Topology> topologies = new EnumMap<>(ServerMode.class);
     private final Deque<Topology> recentSlots = new ArrayDeque<>();
     private final Map<String, Node> announcedMasters = new HashMap<>();
@@ -90,6 +93,7 @@ public final class Discovery {
         this.self = LoopId.processOf(peers.self());
         this.reachability = new Reachability(peers);
         this.replicaPorts = new ReplicaPorts(peers);
+        this.offsets = new Offsets(peers, reachability);
     }
 
     /** Announces the replica port that the worker's first loop has bound, or 0 if it has none. */
@@ -99,6 +103,25 @@ public final class Discovery {
 
     public DiscoverySettings settings() {
         return settings;
+    }
+
+    public Offsets offsets() {
+        return offsets;
+    }
+
+    /** Whether the worker has a replica that is still being copied, and none that is complete. */
+    public boolean isCopying(Node node) {
+        Predicate<List<Member>> hasNode =
+                all -> all.stream().map(Member::process).anyMatch(node.process()::equals);
+        return map.routes().values().stream().map(PartitionRoute::learners).anyMatch(hasNode)
+                && map.routes().values().stream()
+                        .map(route -> route.configuration().members())
+                        .noneMatch(hasNode);
+    }
+
+    /** The time since the worker was last heard, to within {@link #TICK_MILLIS}. */
+    public long silentMillis(Node node) {
+        return reachability.silentTicks(node.process()) * TICK_MILLIS;
     }
 
     public Topology topology(ServerMode mode) {

@@ -47,7 +47,11 @@ final class Reachability {
     }
 
     boolean isSilent(ProcessId process) {
-        return silentTicks.getOrDefault(process, 0L) >= SILENT_TICKS;
+        return silentTicks(process) >= SILENT_TICKS;
+    }
+
+    long silentTicks(ProcessId process) {
+        return silentTicks.getOrDefault(process, 0L);
     }
 
     /**

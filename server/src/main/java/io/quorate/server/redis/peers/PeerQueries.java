@@ -98,6 +98,10 @@ public final class PeerQueries {
         return network.level();
     }
 
+    public long nanos() {
+        return scheduler.nanos();
+    }
+
     /** A kind without a handler is answered with null. */
     public void serve(PeerQuery.Kind kind, Handler handler) {
         handlers.put(kind, handler);
@@ -167,8 +171,14 @@ public final class PeerQueries {
 
     /** Calls back with the replies that arrive in time, by worker. */
     public void queryConnected(PeerQuery query, Consumer<SortedMap<String, Reply>> callback) {
+        queryConnected(_ -> true, query, callback);
+    }
+
+    /** Like {@link #queryConnected(PeerQuery, Consumer)}, for the selected workers. */
+    public void queryConnected(
+            Predicate<String> selected, PeerQuery query, Consumer<SortedMap<String, Reply>> callback) {
         SortedMap<String, Reply> replies = new TreeMap<>();
-        fanOut(connected, query, replies, () -> callback.accept(replies));
+        fanOut(connected.stream().filter(selected).toList(), query, replies, () -> callback.accept(replies));
     }
 
     /**
@@ -243,7 +253,7 @@ public final class PeerQueries {
         return leaders;
     }
 
-    private void fanOut(Set<String> workers, PeerQuery query, SortedMap<String, Reply> replies, Runnable onEnd) {
+    private void fanOut(Collection<String> workers, PeerQuery query, SortedMap<String, Reply> replies, Runnable onEnd) {
         long id = ++lastId;
         Set<String> awaited = new TreeSet<>();
         for (String worker : workers) {

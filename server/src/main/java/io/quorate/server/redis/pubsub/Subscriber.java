@@ -21,6 +21,16 @@ public final class Subscriber {
         /** Leaves out one large message, which is no sign of a slow client. */
         long unsentBytes();
 
+        /** The input that has not become a command yet. */
+        default long unparsedBytes() {
+            return 0;
+        }
+
+        /** The memory of the commands that have no reply yet. */
+        default long pendingBytes() {
+            return 0;
+        }
+
         /** While this is set, nothing is written to the socket. */
         void hold(boolean isHeld);
 

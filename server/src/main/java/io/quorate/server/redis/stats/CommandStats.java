@@ -129,6 +129,12 @@ public final class CommandStats {
                 errors.values().stream().mapToLong(Long::longValue).sum());
     }
 
+    /** The calls of a command that have not failed. */
+    public long successes(String name) {
+        Counts counts = byName.get(name);
+        return counts == null ? 0 : counts.calls - counts.failed;
+    }
+
     public String commandInfo() {
         return lines(
                 byName,

@@ -32,6 +32,7 @@ import io.quorate.core.port.WorkerService.WorkerStatus;
 import io.quorate.core.redis.InternalCommands;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
+import io.quorate.core.replica.ReplicaRoles;
 import io.quorate.core.scan.CountRequests;
 import io.quorate.core.worker.health.HealthMonitor;
 import io.quorate.redis.LeaderCommands;
@@ -49,6 +50,7 @@ import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -286,6 +288,15 @@ final class LocalWorkerService implements WorkerService {
     @Override
     public ClusterMap map() {
         return loop.core().map();
+    }
+
+    @Override
+    public Map<Integer, Long> logEnds() {
+        return loop.core().replicas().stream()
+                .map(ReplicaRoles::replica)
+                .collect(Collectors.toMap(
+                        replica -> replica.partition,
+                        replica -> replica.log().last().index()));
     }
 
     @Override
