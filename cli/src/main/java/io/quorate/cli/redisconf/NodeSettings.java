@@ -157,7 +157,12 @@ public final class NodeSettings {
     private void copyNumber(Directive directive, Setting setting, int min, int max) throws InvalidSettingsException {
         Optional<Line> line = config.line(directive);
         if (line.isPresent()) {
-            values.put(setting, Integer.toString(Math.min(line.get().number(min, Integer.MAX_VALUE), max)));
+            values.put(
+                    setting,
+                    Integer.toString(
+                            line.get().value().matches("[1-9]\\d{9}")
+                                    ? max
+                                    : Math.min(line.get().number(min, Integer.MAX_VALUE), max)));
         }
     }
 

@@ -51,6 +51,9 @@ public final class RedisConf {
             "shutdown-on-sigint",
             "shutdown-on-sigterm");
 
+    /** The classes of keyspace notifications of Redis 8 that Quorate does not send. */
+    private static final String MISSING_EVENTS = "[abcorISTV]";
+
     private static final int MAX_PORT = 65_535;
 
     private final Map<String, Line> last = new HashMap<>();
@@ -99,7 +102,8 @@ public final class RedisConf {
                 .findFirst();
         if (refusal.equals(Optional.of(Refusal.LOADMODULE))) {
             // Every line counts, not only the last.
-            Refusal.LOADMODULE.check(given);
+            Refusal.LOADMODULE.check(new Line(
+                    given.origin(), name, given.values().stream().limit(1).toList()));
             if (!given.values().getFirst().matches("(?i).*(json|search|lua)[^/]*")) {
                 ignored.add(name + " " + Printable.of(given.values().getFirst()));
             }
@@ -110,6 +114,12 @@ public final class RedisConf {
         } else if (name.equals(Directive.SAVE.text())) {
             String points = String.join(" ", checked(given).values());
             savePoints = Optional.of(points.isEmpty() ? "" : (savePoints.orElse("") + " " + points).strip());
+        } else if (name.equals(Directive.NOTIFY_KEYSPACE_EVENTS.text())) {
+            String flags = given.value().replaceAll(MISSING_EVENTS, "");
+            if (!flags.equals(given.value())) {
+                ignored.add("the flags " + MISSING_EVENTS + " of " + name);
+            }
+            last.put(name, new Line(given.origin(), name, List.of(flags)));
         } else if (APPLIED.contains(name) || OwnSettings.byName().containsKey(name)) {
             last.put(name, checked(given));
         } else if (IGNORED.contains(name) || TUNING.matcher(name).matches()) {

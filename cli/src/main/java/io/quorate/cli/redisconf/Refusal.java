@@ -35,7 +35,7 @@ enum Refusal {
             "rename-command"),
     LOADMODULE(
             "(.*/)?(lib)?(re|redis|valkey)?[-_]?(json|search|redisearch|bloom|timeseries|gears|graph|compat|cell|ai|lua|luajit"
-                    + "|ldap|rdma|tls|vset|vectorset|roaring)\\b[-.\\w]*( .*)?",
+                    + "|ldap|rdma|tls|vset|vectorset|roaring)\\b[-.\\w]*",
             "names an unknown module, which may restrict or audit access. Remove it if it does not.",
             "loadmodule"),
     IMPORT_MODE("no", "is not supported, so keys would expire. Remove it.", "import-mode"),

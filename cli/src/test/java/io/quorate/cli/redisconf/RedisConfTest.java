@@ -160,6 +160,7 @@ class RedisConfTest {
                 "bf-error-rate 0.01;cf-bucket-size 2;ts-compaction-policy \"\"",
                 "io-threads-client-types normal pubsub;preload-file \"\";tls-groups-mode strict",
                 "forkless-policy prefer-forkless;repl-compression lz4;maxmemory-scripts 0;hotkeys-top-k 8",
+                "notify-keyspace-events AKEocSTIV;maxclients 4294967295",
                 "databases 1024;user app on ~* +@all"
             })
     void theDirectivesOfCurrentReleasesAndTheirModulesAreAccepted(String lines) {
@@ -173,6 +174,7 @@ class RedisConfTest {
                 "slaveof a 1",
                 "rename-command FLUSHALL \"\"",
                 "loadmodule a.so;loadmodule /modules/rejson.so",
+                "loadmodule a.so /modules/rejson.so",
                 "cluster-enabled yes",
                 "min-replicas-to-write 1",
                 "min-slaves-to-write 2",
