@@ -1,5 +1,6 @@
 package io.quorate.redis.json;
 
+import java.util.Map;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.quorate.api.Bytes;
@@ -22,7 +23,26 @@ final class Regex implements Filter.Relation {
     /** A character is charged one step for this many instructions of the program. */
     private static final int USUAL_SHARE = 32;
 
+    /**
+     * What a class escape stands for within brackets. In Redis they cover Unicode, as Annex C of UTS #18 defines them, and in
+     * RE2 only ASCII.
+     */
+    private static final Map<Character, String> CLASSES = Map.of(
+            'd', "\\p{Nd}",
+            'D', "\\P{Nd}",
+            's', "\\t\\n\\v\\f\\r\\x{85}\\p{Z}",
+            'S', "\\x00-\\x08\\x0e-\\x1f!-\\x{84}\\x{86}-\\x{9f}\\x{a1}-\\x{167f}\\x{1681}-\\x{1fff}\\x{200b}-\\x{2027}"
+                    + "\\x{202a}-\\x{202e}\\x{2030}-\\x{205e}\\x{2060}-\\x{2fff}\\x{3001}-\\x{10ffff}",
+            'w', "\\p{L}\\p{M}\\p{Nd}\\p{Nl}\\p{Pc}",
+            'W', "\\p{No}\\p{Pd}\\p{Ps}\\p{Pe}\\p{Pi}\\p{Pf}\\p{Po}\\p{S}\\p{Z}\\p{C}");
+
+    /** The work of compiling one of them, which has hundreds of ranges. */
+    private static final int CLASS_STEPS = 4_096;
+
     private Bytes source = Bytes.EMPTY;
+
+    /** Whether the pattern has the classes for Unicode, which the first subject beyond ASCII makes necessary. */
+    private boolean isUnicode;
 
     /** Null if the source is invalid. As in Redis, nothing matches then. */
     private @Nullable Pattern pattern;
@@ -34,7 +54,11 @@ final class Regex implements Filter.Relation {
         }
         Meter meter = subject.meter();
         meter.pass(expression.length());
-        if (!source.equals(expression.text())) {
+        meter.hold(4L * subject.length());
+        Bytes bytes = subject.string();
+        String text = bytes.asUtf8().orElse("");
+        if (!source.equals(expression.text()) || (!isUnicode && text.length() < bytes.length())) {
+            isUnicode = text.length() < bytes.length();
             pattern = compile(expression.string(), meter);
             source = expression.text();
         }
@@ -42,8 +66,6 @@ final class Regex implements Filter.Relation {
             return false;
         }
         meter.expectAtMost(subject.length() * (1L + pattern.programSize() / 2));
-        meter.hold(4L * subject.length());
-        String text = subject.string().asUtf8().orElse("");
         try {
             return pattern.matcher(new MeteredText(text, meter, 1 + pattern.programSize() / USUAL_SHARE))
                     .find();
@@ -89,7 +111,7 @@ final class Regex implements Filter.Relation {
         }
     }
 
-    private static @Nullable Pattern compile(Bytes expression, Meter meter) throws CommandException {
+    private @Nullable Pattern compile(Bytes expression, Meter meter) throws CommandException {
         long size = expression.length() > MAX_BYTES ? Long.MAX_VALUE : expandedSize(expression);
         if (size > MAX_SIZE) {
             throw CommandException.limit("ERR a regular expression has at most " + MAX_BYTES + " bytes, and at most "
@@ -97,10 +119,35 @@ final class Regex implements Filter.Relation {
         }
         meter.charge(COMPILE_STEPS_PER_SIZE * (size + MAX_BYTES / 8));
         try {
-            return Pattern.compile(expression.asUtf8().orElse("("));
+            String text = expression.asUtf8().orElse("(");
+            return Pattern.compile(isUnicode ? withUnicodeClasses(text, meter) : text);
         } catch (PatternSyntaxException invalid) {
             return null;
         }
+    }
+
+    private static String withUnicodeClasses(String expression, Meter meter) throws CommandException {
+        StringBuilder result = new StringBuilder();
+        // Within brackets, the position at which a closing one is still a literal.
+        int first = -1;
+        for (int at = 0; at < expression.length(); ) {
+            char next = expression.charAt(at);
+            int end = at + 1;
+            String members = null;
+            if (next == '\\' && end < expression.length()) {
+                members = CLASSES.get(expression.charAt(end++));
+            } else if (first < 0 && next == '[') {
+                first = expression.startsWith("^", end) ? end + 1 : end;
+            } else if (expression.startsWith("[:", at) && expression.indexOf(":]", at) > at) {
+                end = expression.indexOf(":]", at) + 2;
+            } else if (next == ']' && at > first) {
+                first = -1;
+            }
+            meter.charge(members == null ? 0 : CLASS_STEPS);
+            result.append(members == null ? expression.substring(at, end) : first < 0 ? "[" + members + "]" : members);
+            at = end;
+        }
+        return result.toString();
     }
 
     /**

@@ -71,6 +71,23 @@ class JsonCommandsTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ^\\w+$       | ["José","٤٢","a1"]
+        ^[\\w-]+$    | ["José","٤٢","é-é","a1"]
+        ^\\d+$       | ["٤٢"]
+        ^\\D+$       | ["José","é-é","a\u2003b"]
+        \\s          | ["a\u2003b"]
+        ^[\\S]+$     | ["José","٤٢","é-é","a1"]
+        \\W          | ["é-é","a\u2003b"]
+        ^[^]\\W]+$   | ["José","٤٢","a1"]
+        ^[[:digit:]\\w]+$ | ["José","٤٢","a1"]
+        """)
+    void theClassesOfARegularExpressionCoverUnicode(String expression, String matches) {
+        redis.run("JSON.SET", "k", "$", "[\"José\",\"٤٢\",\"é-é\",\"a\u2003b\",\"a1\"]");
+        assertThat(redis.run("JSON.GET", "k", "$[?(@=~'" + expression + "')]")).isEqualTo(Reply.bulk(matches));
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '§', textBlock = """
         JSON.GET k .none                       | ERR Path does not exist
         JSON.GET k $.a[                        | Error occurred at position 4, expected one of the following: a string, an index, a slice, '*' or a filter
