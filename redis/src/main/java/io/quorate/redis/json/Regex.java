@@ -1,10 +1,10 @@
 package io.quorate.redis.json;
 
-import java.util.Map;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.CommandException;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,8 +31,9 @@ final class Regex implements Filter.Relation {
             'd', "\\p{Nd}",
             'D', "\\P{Nd}",
             's', "\\t\\n\\v\\f\\r\\x{85}\\p{Z}",
-            'S', "\\x00-\\x08\\x0e-\\x1f!-\\x{84}\\x{86}-\\x{9f}\\x{a1}-\\x{167f}\\x{1681}-\\x{1fff}\\x{200b}-\\x{2027}"
-                    + "\\x{202a}-\\x{202e}\\x{2030}-\\x{205e}\\x{2060}-\\x{2fff}\\x{3001}-\\x{10ffff}",
+            'S',
+                    "\\x00-\\x08\\x0e-\\x1f!-\\x{84}\\x{86}-\\x{9f}\\x{a1}-\\x{167f}\\x{1681}-\\x{1fff}\\x{200b}-\\x{2027}"
+                            + "\\x{202a}-\\x{202e}\\x{2030}-\\x{205e}\\x{2060}-\\x{2fff}\\x{3001}-\\x{10ffff}",
             'w', "\\p{L}\\p{M}\\p{Nd}\\p{Nl}\\p{Pc}",
             'W', "\\p{No}\\p{Pd}\\p{Ps}\\p{Pe}\\p{Pi}\\p{Pf}\\p{Po}\\p{S}\\p{Z}\\p{C}");
 

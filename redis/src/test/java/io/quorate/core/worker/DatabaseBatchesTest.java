@@ -69,6 +69,12 @@ class DatabaseBatchesTest extends RedisScenario {
     }
 
     @Test
+    void aTransactionThatSelectsAnotherDatabaseRunsOnceInItsBatch() {
+        assertThat(call(1, "INCR n", "INCR n;SELECT 2;INCR n", "SELECT 2;INCR n", "INCR n"))
+                .isEqualTo("1 [2 OK 1] [OK 2] 3");
+    }
+
+    @Test
     void aFlushOfDatabaseZeroKeepsADatabaseWhoseFirstWriteIsUncommitted() {
         call(0, "SET a 1");
         call(1, "GET a", "DEL a");
