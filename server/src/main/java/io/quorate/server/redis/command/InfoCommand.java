@@ -61,8 +61,7 @@ final class InfoCommand {
         """) + "mem_allocator:jvm\n";
 
     private static final String ABSENT_PERSISTENCE = zeros("""
-        current_cow_peak current_cow_size current_cow_size_age current_fork_perc
-        current_save_keys_total rdb_last_cow_size rdb_last_load_keys_expired rdb_last_load_keys_loaded
+        current_cow_peak current_cow_size current_cow_size_age rdb_last_cow_size
         aof_rewrites aof_rewrites_consecutive_failures aof_last_cow_size aof_pending_rewrite aof_delayed_fsync
         module_fork_in_progress module_fork_last_cow_size\
         """);
