@@ -1,7 +1,6 @@
 package io.quorate.cli.load;
 
 import io.quorate.cli.FileFailure;
-import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
 import io.quorate.server.wiring.StartupException;
@@ -143,11 +142,6 @@ public final class Load {
         } catch (UncheckedIOException failure) {
             throw stopped(new IOException(failure.getMessage(), failure), config);
         }
-    }
-
-    /** Loads the files without a limit. */
-    public void run(Function<List<Arguments>, CompletableFuture<List<Reply>>> node) throws StartupException {
-        run(node, new SizeCheck(() -> Optional.of(RedisConfig.NONE), Optional::empty), false);
     }
 
     /** Explains a failure to read the files. */

@@ -1,6 +1,7 @@
 package io.quorate.cli.node;
 
 import io.quorate.core.cluster.LoopId;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.message.KeyCounts;
 import io.quorate.server.redis.LoaderConnection;
 import io.quorate.server.telemetry.Telemetry;
@@ -209,6 +210,11 @@ public final class EmbeddedWorker implements Node {
         if (running != null) {
             running.flush(TimeUnit.MINUTES.toNanos(FLUSH_TIMEOUT_MINUTES));
         }
+    }
+
+    /** Returns the Redis settings that the worker knows; empty if it is not running. */
+    public Optional<RedisConfig> redisConfig() {
+        return Optional.ofNullable(node).map(WorkerNode::redisConfig);
     }
 
     /** Counts the databases of the cluster; empty if that is not possible now. */

@@ -93,7 +93,9 @@ public final class RdbReader {
                 .asUtf8()
                 .filter(SIGNATURE.asMatchPredicate())
                 .map(text -> Integer.parseInt(text.replaceAll("\\D", "")))
-                .orElseThrow(() -> new IOException("it is not an RDB file"));
+                .orElseThrow(
+                        () -> new IOException("it is not an RDB file, or Valkey has compressed it as a whole, which"
+                                + " 'rdbcompression yes' prevents"));
     }
 
     /** Reads a whole file, and throws unless it is intact. Returns its {@link #position} at the end. */

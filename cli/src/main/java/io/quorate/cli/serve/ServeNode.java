@@ -3,6 +3,7 @@ package io.quorate.cli.serve;
 import io.quorate.cli.LogSetup;
 import io.quorate.cli.Pause;
 import io.quorate.cli.load.Load;
+import io.quorate.cli.load.SizeCheck;
 import io.quorate.cli.load.SnapshotFile;
 import io.quorate.cli.node.EmbeddedController;
 import io.quorate.cli.node.Node;
@@ -10,9 +11,11 @@ import io.quorate.cli.node.NodeListener;
 import io.quorate.cli.node.WorkerProcess;
 import io.quorate.cli.snapshot.NodeSnapshots;
 import io.quorate.core.cluster.NodeController;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.port.Gate;
 import io.quorate.server.access.StartupGate;
 import io.quorate.server.config.InvalidSettingsException;
+import io.quorate.server.config.Setting;
 import io.quorate.server.files.Directories;
 import io.quorate.server.files.LockFile;
 import io.quorate.server.metadata.ControllerPeer;
@@ -285,6 +288,14 @@ public final class ServeNode implements Node {
         }
     }
 
+    /** No limit is enforced while the gate is closed, and a load that fails takes back the parameters. */
+    private Optional<RedisConfig> limits() {
+        applyParameters();
+        return worker.first()
+                .redisConfig()
+                .filter(_ -> unmetParameters.isEmpty() && worker.first().canRoute());
+    }
+
     /** Returns whether the load is complete. If not, the node stops with its gate closed. */
     private boolean load(Load load) {
         while (!isStopping && !(worker.first().canRoute() && unmetChecks().equals(List.of(Gate.CHECK)))) {
@@ -297,7 +308,10 @@ public final class ServeNode implements Node {
                     .connectLoader()
                     .orElseThrow(() -> new StartupException(
                             "Redis's files cannot be loaded while REDIS_PORT is off. Set it for this start."));
-            load.run(connection::run);
+            load.run(
+                    connection::run,
+                    new SizeCheck(this::limits, worker::countDatabases),
+                    prepared.plan().settings().isTrue(Setting.ACCEPT_LOSS));
             return true;
         } catch (StartupException failure) {
             reason = String.valueOf(failure.getMessage());
