@@ -15,7 +15,6 @@ import io.quorate.redis.command.CommandSpec;
 import io.quorate.redis.key.ListingCalls;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /** The commands that a leader runs only for scripts. A gateway serves their direct calls. */
 final class ScriptOnlyCommands {
@@ -30,7 +29,8 @@ final class ScriptOnlyCommands {
                     "LASTSAVE",
                     1,
                     "",
-                    (_, keyspace) -> new Reply.Int(TimeUnit.MILLISECONDS.toSeconds(keyspace.nowMillis())))));
+                    (_, keyspace) ->
+                            new Reply.Int(keyspace.context().environment().lastSaveSeconds()))));
 
     private ScriptOnlyCommands() {}
 

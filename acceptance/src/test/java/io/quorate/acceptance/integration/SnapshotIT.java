@@ -21,12 +21,13 @@ import org.junit.jupiter.api.Test;
 class SnapshotIT {
     private static final String LIBRARY = "#!lua name=library\nredis.register_function('one', function() return 1 end)";
 
-    private static final String FILL = "for i = 1, 5000 do redis.call('ZADD', 'zset', i, 'member' .. i) end";
+    private static final String FILL =
+            "for i = 1, 5000 do redis.call('ZADD', 'zset', i, 'member' .. i) end for i = 1, 4100 do redis.call('SET', i, i) end";
 
     private static final String WRITES = """
         SET old changed; DEL deleted; SET expiring 1 EX 100000; HSET fields a 1 b 2; HEXPIRE fields 100000 FIELDS 1 a; \
         XADD stream 1-1 f v; XGROUP CREATE stream group 0; XREADGROUP GROUP group reader STREAMS stream >; \
-        SETRANGE long 3000000 end; SELECT 3; SADD set a b\
+        SETRANGE long 3000000 end; SELECT 3; SADD set a b; SELECT 4; SET after 1; SELECT 3\
         """;
 
     @AutoClose
@@ -59,6 +60,7 @@ class SnapshotIT {
             assertThat(call(port, "INFO persistence"))
                     .contains("rdb_changes_since_last_save:0", "bgsave_status:ok", "rdb_saves:1");
 
+            assertThat(call(port, "EVAL return(redis.call('LASTSAVE')) 0")).isEqualTo(call(port, "LASTSAVE"));
             assertThat(call(port, "MSET a 1 b 1; INFO persistence")).contains("rdb_changes_since_last_save:2");
             loaded(fetch(port, "--rdb")).assertEqualTo(RedisContents.of(port, Release.ORACLE), 0);
             assertThat(loaded(fetch(port, "--functions-rdb")).values()).containsOnlyKeys("library");
@@ -81,6 +83,12 @@ class SnapshotIT {
             call(port, "FLUSHALL");
             eventually(() -> assertThat(call(port, "INFO persistence")).contains("rdb_saves:1"));
             assertThat(loaded(dump).values()).containsOnlyKeys("library");
+
+            try (RedisConnection client = new RedisConnection(port)) {
+                client.call("CONFIG", "SET", "save", "1 1");
+            }
+            assertThat(call(port, "SET point 1; CONFIG REWRITE")).contains("Set save there");
+            eventually(() -> assertThat(call(port, "INFO persistence")).contains("rdb_saves:2"));
         }
     }
 

@@ -21,6 +21,7 @@ import io.quorate.core.access.Caller;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
@@ -83,8 +84,11 @@ final class NodeReads implements ClusterReads {
     public PageResult.Page list(ListOptions options) throws RequestFailedException {
         limits.beforeRead(0);
         Cursors.Snapshot cursor = Cursors.Snapshot.of(options.from());
-        MergedScan scan = new MergedScan(
-                partitioning, options.prefix(), Cursors.next(cursor.position()), options.pageSize(), ScanDetail.VALUES);
+        Bytes from = Cursors.next(cursor.position());
+        // Only one partition has the rest of a Redis database, and it is asked for whole pages.
+        int database = options.prefix().isEmpty() ? Databases.of(from) : 0;
+        Bytes prefix = database == 0 ? options.prefix() : Databases.prefix(database);
+        MergedScan scan = new MergedScan(partitioning, prefix, from, options.pageSize(), ScanDetail.VALUES);
         while (!scan.isFinished()) {
             List<ScanRequest> requests = scan.nextRequests();
             List<CompletableFuture<ClientReply>> replies = requests.stream()
@@ -100,9 +104,10 @@ final class NodeReads implements ClusterReads {
         if (scan.failure().orElse(null) instanceof ScanOutcome.NotServed(Problem problem, String detail)) {
             throw RequestFailedException.notApplied(problem, detail);
         }
+        Optional<Bytes> next = database == 0 ? scan.next() : scan.next().or(() -> Optional.of(Databases.end(database)));
         return new PageResult.Page(
                 scan.records().stream().map(NodeReads::listed).toList(),
-                (cursor.isNew() ? Optional.of("") : scan.next().map(Cursors::ofNext)).map(cursor::at));
+                (cursor.isNew() ? Optional.of("") : next.map(Cursors::ofNext)).map(cursor::at));
     }
 
     private static ListedKey listed(KeyedRecord each) {

@@ -51,6 +51,11 @@ public interface RedisEnvironment {
         return Optional.of(call);
     }
 
+    /** The reply to LASTSAVE, in Unix seconds. */
+    default long lastSaveSeconds() {
+        return 0;
+    }
+
     /** Whether a script may call FLUSHDB. */
     default boolean allowsFlush() {
         return false;

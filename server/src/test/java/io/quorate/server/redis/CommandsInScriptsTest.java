@@ -163,9 +163,8 @@ class CommandsInScriptsTest {
 
     @Test
     void commandsWithoutAnEffectSucceed() {
-        assertThat(eval("return {redis.call('READONLY'), redis.call('READWRITE'), redis.call('MEMORY', 'PURGE'),"
-                        + " redis.call('LASTSAVE') - redis.call('TIME')[1]}"))
-                .isEqualTo("*4 +OK +OK +OK :0");
+        assertThat(eval("return {redis.call('READONLY'), redis.call('READWRITE'), redis.call('MEMORY', 'PURGE')}"))
+                .isEqualTo("*3 +OK +OK +OK");
         assertThat(connection.call("MEMORY PURGE")).isEqualTo("+OK");
     }
 }

@@ -104,6 +104,10 @@ final class ConfigChanges {
                     throw failed(name, "only a node of 'quorate serve' or 'quorate redis-server' writes snapshots");
                 }
                 savePoints = Optional.of(value);
+                if (!value.strip().equals(current.get(name))) {
+                    // Only CONFIG REWRITE reads it.
+                    ofProcess.put(name, 1);
+                }
             }
             case ServerOptions.TIMEOUT -> ofProcess.put(name, integer(name, value, 0, Integer.MAX_VALUE));
             case ServerOptions.MAX_CLIENTS ->

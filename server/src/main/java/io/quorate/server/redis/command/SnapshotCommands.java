@@ -17,9 +17,7 @@ import io.quorate.server.redis.execution.Snapshots;
 import io.quorate.server.redis.execution.Snapshots.AtShutdown;
 import io.quorate.server.redis.pubsub.Subscriptions;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -64,22 +62,8 @@ final class SnapshotCommands {
                         + " writes snapshots. Use 'quorate export --format rdb' or 'quorate backup'"));
     }
 
-    /** As in Redis, a process that has not saved shows the time of its start. */
     private static Snapshots.Status status(ClientState client) {
-        return client.settings()
-                .server()
-                .snapshots()
-                .map(Snapshots::status)
-                .orElseGet(() -> new Snapshots.Status(
-                        client.shared().keyspace().changes(),
-                        Instant.ofEpochMilli(
-                                ManagementFactory.getRuntimeMXBean().getStartTime()),
-                        false,
-                        Optional.empty(),
-                        Optional.empty(),
-                        0,
-                        0,
-                        0));
+        return client.settings().server().link().status();
     }
 
     /** The fields of INFO persistence that describe the RDB file. */

@@ -2,6 +2,7 @@ package io.quorate.server.redis.execution;
 
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.port.WorkerService;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -25,6 +26,7 @@ public final class SnapshotLink {
             Runnable stopClients) {}
 
     private final SortedMap<String, Loop> loops = new TreeMap<>();
+    private final Instant start = Instant.now();
     private long earlierChanges;
     private volatile Optional<Snapshots> snapshots = Optional.empty();
 
@@ -49,6 +51,14 @@ public final class SnapshotLink {
 
     public synchronized void stopClients() {
         loops.values().forEach(loop -> loop.executor().execute(loop.stopClients()));
+    }
+
+    /** Without a node, it is that of a Redis that has not saved since its start. */
+    public Snapshots.Status status() {
+        return snapshots
+                .map(Snapshots::status)
+                .orElseGet(() ->
+                        new Snapshots.Status(changes(), start, false, Optional.empty(), Optional.empty(), 0, 0, 0));
     }
 
     public void attach(Snapshots ofNode) {

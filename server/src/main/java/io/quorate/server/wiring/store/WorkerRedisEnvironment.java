@@ -20,6 +20,7 @@ import io.quorate.server.heap.HeapLimits;
 import io.quorate.server.redis.ServerCalls;
 import io.quorate.server.redis.execution.CommandRewrites;
 import io.quorate.server.redis.execution.SharedState;
+import io.quorate.server.redis.execution.SnapshotLink;
 import io.quorate.server.redis.peers.ScanPositions.Position;
 import io.quorate.server.redis.peers.SharedCursors;
 import io.quorate.server.redis.peers.SharedScripts;
@@ -61,6 +62,7 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
     private final WorkerRedisConfig config;
     private final ServerCalls serverCalls;
     private final CommandRewrites rewrites;
+    private final SnapshotLink snapshots;
     private final long maxMessageBytes;
 
     public WorkerRedisEnvironment(
@@ -70,7 +72,9 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
             Counters counters,
             WorkerRedisConfig config,
             Supplier<ClusterMap> map,
+            SnapshotLink snapshots,
             long maxMessageBytes) {
+        this.snapshots = snapshots;
         this.maxMessageBytes = maxMessageBytes;
         this.config = config;
         this.serverCalls = new ServerCalls(shared.subscriptions().counts(), map, Release.SOFTWARE.version());
@@ -106,6 +110,11 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
         } catch (CommandException doesNotCompile) {
             return Optional.empty();
         }
+    }
+
+    @Override
+    public long lastSaveSeconds() {
+        return snapshots.status().lastSave().getEpochSecond();
     }
 
     @Override

@@ -262,6 +262,7 @@ public final class WorkerNode {
                 redisCounters,
                 health.redis(),
                 service::map,
+                options.process().snapshots(),
                 MessageAssembler.maxMessageBytes(unsentBytes));
         loop.core().attach(environment);
         store.tasks.attach(environment);
