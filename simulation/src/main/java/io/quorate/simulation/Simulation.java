@@ -199,7 +199,9 @@ final class Simulation implements Observer {
         new LastingFault(cluster, clients).check();
         settings.change();
         settings.await();
-        new Operator(cluster).checkDrainCompletes();
+        Operator operator = new Operator(cluster);
+        operator.checkDrainCompletes();
+        operator.checkGroupKeepsItsMajority();
     }
 
     private void scheduleClientCalls(long untilNanos, boolean faultFree) {

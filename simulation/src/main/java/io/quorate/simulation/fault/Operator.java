@@ -4,6 +4,8 @@ import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.controller.ControllerCore;
+import io.quorate.core.controller.state.ClusterState;
+import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.port.ControllerService.WorkerView;
 import io.quorate.simulation.cluster.Coverage;
 import io.quorate.simulation.cluster.Feature;
@@ -15,6 +17,7 @@ import io.quorate.simulation.cluster.SimulatedControllers;
 import io.quorate.simulation.cluster.SimulatedWorker;
 import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Violation;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +31,10 @@ import java.util.random.RandomGenerator;
 public final class Operator {
     static final long POLL_NANOS = 500 * Now.NANOS_PER_MILLI;
     private static final int MAX_DRAIN_POLLS = 60;
+
+    /** A copy without faults is quick. Given more time, an expiry would end one that waits for a write. */
+    private static final int MAX_COPY_POLLS = 8;
+
     private static final double ROLLBACK_PROBABILITY = 0.3;
 
     private final SimulatedCluster cluster;
@@ -63,10 +70,18 @@ public final class Operator {
 
     /** Checks that, without faults, a drain that the controller accepts completes in time. */
     public void checkDrainCompletes() {
-        SimulatedWorker worker = cluster.workers().getFirst();
+        ClusterState state = controllers.committedState();
+        SimulatedWorker worker = cluster.workers().stream()
+                .filter(each -> state.needs(each.id))
+                .findFirst()
+                .orElseThrow();
         controllers.active().ifPresent(active -> active.drain(worker.id, true));
-        for (int attempt = 0; attempt < MAX_DRAIN_POLLS; attempt++) {
+        Map<PartitionState, Integer> copying = new HashMap<>();
+        for (int attempt = 0; attempt < MAX_DRAIN_POLLS && !copying.containsValue(MAX_COPY_POLLS); attempt++) {
             cluster.time.runUntil(cluster.time.nanos() + POLL_NANOS);
+            controllers.committedState().partitions().values().stream()
+                    .filter(PartitionState::inCatchUpPhase)
+                    .forEach(partition -> copying.merge(partition, 1, Integer::sum));
             if (!controllers.committedState().drained().contains(worker.id)
                     || ReplicaInspector.all(worker.core().orElseThrow()).isEmpty()) {
                 return;
@@ -76,6 +91,13 @@ public final class Operator {
                 Invariant.DRAIN_ENDS,
                 worker.id + " still has replicas: "
                         + controllers.committedState().partitions());
+    }
+
+    /** Adds controllers that were never started. The group must refuse them before it loses its majority. */
+    public void checkGroupKeepsItsMajority() {
+        for (int left = controllers.all().size(); left > 0; left--) {
+            controllers.change(1, false, List.of());
+        }
     }
 
     void changeGroup(RandomGenerator random) {
