@@ -145,6 +145,7 @@ spec:
             - {name: JOIN, value: "http://quorate-node-0.$(DOMAIN):8000,http://quorate-node-1.$(DOMAIN):8000,http://quorate-node-2.$(DOMAIN):8000"}
             - {name: PASSWORD_FILE, value: "/secrets/password"}
             - {name: SECRET_FILE, value: "/secrets/secret"}
+            - {name: START_TIMEOUT, value: "10m"}
           ports:
             - {name: controller, containerPort: 8000}
             - {name: http, containerPort: 8001}

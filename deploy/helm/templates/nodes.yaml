@@ -60,6 +60,8 @@ spec:
 {{- if $serves }}
   {{- $ports = merge (dict "controller" 8000 "redis" 6379) $ports }}
   {{- $_ := merge $env (dict "JOIN" (include "quorate.controllers" $) "ADDRESS" "http://$(ID).$(DOMAIN):8000") }}
+  {{- /* Longer than the longest back-off between restarts, so that waiting pods meet. */}}
+  {{- $_ = merge $env (dict "START_TIMEOUT" "10m") }}
   {{- $_ = merge $env (dict "PASSWORD_FILE" "/secrets/password" "SECRET_FILE" "/secrets/secret") }}
   {{- if $own.tlsSecret }}{{ $_ = merge $env (dict "TLS_CERT_FILE" "/secrets/tls.crt" "TLS_KEY_FILE" "/secrets/tls.key") }}{{ end }}
 {{- else if $hasData }}

@@ -82,6 +82,9 @@ public record FoundFiles(RedisFiles config, List<Path> paths) {
     }
 
     private static List<String> names(Path directory) throws IOException {
+        if (!Files.isReadable(directory)) {
+            return List.of();
+        }
         return DurableFiles.list(directory).stream()
                 .map(file -> String.valueOf(file.getFileName()))
                 .toList();

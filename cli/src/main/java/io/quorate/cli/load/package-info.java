@@ -1,7 +1,7 @@
 /**
- * Loads the files of a Redis server at the first start of a node (ADR 116).
+ * Loads the files of a Redis server into a new or restored node (ADRs 116 and 127).
  *
- * <p>{@link io.quorate.cli.load.Load} decides whether to load, and {@code Dataset} which files. {@code ReplayPlan} reads them
+ * <p>{@link io.quorate.cli.load.FoundFiles} finds them, and {@link io.quorate.cli.load.Load} runs the steps. {@code ReplayPlan} reads them
  * once. {@code Replay} then turns their keys and commands into Redis commands, as a migration does, with {@code
  * PostponedExpiry} in place of Redis's suspended expiry.
  */

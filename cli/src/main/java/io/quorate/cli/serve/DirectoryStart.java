@@ -19,7 +19,7 @@ record DirectoryStart(NodeFile file, SnapshotFile snapshot, Optional<Load> load)
         Path directory = plan.directory();
         SnapshotFile snapshot = new SnapshotFile(plan.redisFiles(), directory);
         Replacement.undo(directory);
-        return switch (DirectoryState.of(plan, snapshot)) {
+        return switch (inspect(plan, snapshot)) {
             case DirectoryState.Conflict(String message) -> throw new StartupException(message);
             case DirectoryState.Unused(FoundFiles files) -> first(plan, snapshot, files);
             case DirectoryState.Unfinished(FoundFiles files) -> {
@@ -46,6 +46,14 @@ record DirectoryStart(NodeFile file, SnapshotFile snapshot, Optional<Load> load)
                 yield loading(plan, NodeFile.read(directory).orElseThrow(), snapshot, files);
             }
         };
+    }
+
+    private static DirectoryState inspect(ServePlan plan, SnapshotFile snapshot) throws StartupException {
+        try {
+            return DirectoryState.of(plan, snapshot);
+        } catch (IOException unreadable) {
+            throw Load.stopped(unreadable, plan.redisFiles());
+        }
     }
 
     private static DirectoryStart first(ServePlan plan, SnapshotFile snapshot, FoundFiles files)

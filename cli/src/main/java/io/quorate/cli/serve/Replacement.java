@@ -39,7 +39,8 @@ final class Replacement {
 
     static void begin(ServePlan plan) throws IOException, StartupException {
         Path directory = plan.directory();
-        Optional<ClusterState> state = Predecessor.stateOf(plan.controllerDirectory());
+        // A controller that has lost its log creates a cluster without the settings, which no worker joins.
+        Optional<ClusterState> state = Predecessor.stateOf(plan.controllerDirectory()).filter(found -> !found.workers().isEmpty());
         Path prepared = directory.resolve(PENDING + DurableFiles.TEMPORARY_SUFFIX);
         delete(prepared);
         Directories.createPrivate(prepared);

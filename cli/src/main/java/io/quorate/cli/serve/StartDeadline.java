@@ -63,7 +63,8 @@ final class StartDeadline {
         if (contact instanceof NodeLink.Contact.None(String failure) && !isAlone) {
             return Optional.of("No active controller has answered" + ending() + "The last attempt: " + failure
                     + ". This node's data is unchanged. Check --join, start the other nodes, and then this one again."
-                    + " If most nodes with a vote have lost their data, see docs/growth.md#recovery.");
+                    + " If most nodes with a vote were lost or emptied, or have created another cluster since, keep this"
+                    + " node's data, and see docs/growth.md#recovery.");
         }
         List<String> missing =
                 unmet.stream().filter(check -> !check.equals(Gate.CHECK)).toList();

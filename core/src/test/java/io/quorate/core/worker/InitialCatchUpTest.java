@@ -97,6 +97,18 @@ class InitialCatchUpTest {
     }
 
     @Test
+    void theOnlyWorkerNeverStopsWaitingForALeader() {
+        run("workers w3 quorum 1", "create term 1", "sync");
+        cluster.route(2, Optional.empty(), 1, new Configuration(List.of(new Member("w3", new UUID(9, 9))), 1));
+        cluster.settle();
+        assertThat(isComplete()).isFalse();
+
+        cluster.pass(LONG_NANOS);
+
+        assertThat(isComplete()).isFalse();
+    }
+
+    @Test
     void aWorkerOnANewDiskWaitsUntilTheOldOneIsReplaced() {
         w3MissesWritesAndRestarts(ONE_ENTRY_AT_A_TIME, 0);
         Member leader = cluster.worker("w1").member;
