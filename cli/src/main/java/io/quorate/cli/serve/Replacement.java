@@ -40,7 +40,8 @@ final class Replacement {
     static void begin(ServePlan plan) throws IOException, StartupException {
         Path directory = plan.directory();
         // A controller that has lost its log creates a cluster without the settings, which no worker joins.
-        Optional<ClusterState> state = Predecessor.stateOf(plan.controllerDirectory()).filter(found -> !found.workers().isEmpty());
+        Optional<ClusterState> state = Predecessor.stateOf(plan.controllerDirectory())
+                .filter(found -> !found.workers().isEmpty());
         Path prepared = directory.resolve(PENDING + DurableFiles.TEMPORARY_SUFFIX);
         delete(prepared);
         Directories.createPrivate(prepared);

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.cli.load.RedisFiles;
+import io.quorate.cli.load.SizeCheck;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.redis.Reply;
 import io.quorate.server.config.PropertiesFile;
 import io.quorate.server.config.Role;
@@ -32,6 +34,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Starts a node, without its parts, on what earlier starts and operators have left. Its data is one word in a file. */
 class DirectoryStartTest {
+    private static final SizeCheck NO_LIMIT = new SizeCheck(() -> Optional.of(RedisConfig.NONE), Optional::empty);
+
     @TempDir
     private Path root = Path.of("");
 
@@ -99,14 +103,17 @@ class DirectoryStartTest {
             List<String> keys = new ArrayList<>();
             start.load()
                     .get()
-                    .run(batch -> CompletableFuture.completedFuture(batch.stream()
-                            .map(command -> {
-                                if (command.argv().getFirst().toString().equals("SET")) {
-                                    keys.add(command.argv().get(1).toString());
-                                }
-                                return Reply.OK;
-                            })
-                            .toList()));
+                    .run(
+                            batch -> CompletableFuture.completedFuture(batch.stream()
+                                    .map(command -> {
+                                        if (command.argv().getFirst().toString().equals("SET")) {
+                                            keys.add(command.argv().get(1).toString());
+                                        }
+                                        return Reply.OK;
+                                    })
+                                    .toList()),
+                            NO_LIMIT,
+                            false);
             Files.writeString(data, Files.readString(data).replace("empty", "") + String.join("+", keys));
         }
     }
