@@ -67,7 +67,9 @@ final class DerivedIndex {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(4);
 
     /** @param key the last one that could not be indexed */
-    record Failures(long count, Optional<String> reason, Optional<Bytes> key) {}
+    record Failures(long count, Optional<String> reason, Optional<Bytes> key) {
+        static final Failures NONE = new Failures(0, Optional.empty(), Optional.empty());
+    }
 
     /**
      * The index at one snapshot.
@@ -100,6 +102,10 @@ final class DerivedIndex {
 
         int documents() {
             return reader == null ? 0 : reader.numDocs();
+        }
+
+        static State empty(DerivedIndex index) {
+            return new State(index, null, Optional.empty(), 0, 0, Record.NEVER, 0, Failures.NONE, false);
         }
 
         /** Returns the index as a transaction sees it. */
@@ -138,7 +144,7 @@ final class DerivedIndex {
     private @Nullable DirectoryReader reader;
     private Optional<String> failure = Optional.empty();
     private long retryNanos;
-    private Failures failures = new Failures(0, Optional.empty(), Optional.empty());
+    private Failures failures = Failures.NONE;
 
     /** No document expires earlier. */
     private long expiresMillis;

@@ -74,19 +74,33 @@ record IndexView(
     }
 
     @Override
-    public Optional<Reply> query(SearchEngine.Query query, Snapshot snapshot, Budget.Allowance allowance) {
+    public SearchEngine.Session open(Snapshot snapshot, Budget.Allowance allowance) {
+        WrittenIndexes written = new WrittenIndexes(this, snapshot, new Budget(allowance));
+        ReusedMemory memory = new ReusedMemory(allowance);
+        return (query, keys) -> {
+            written.add(keys);
+            Optional<Reply> reply = query(query, written, snapshot, memory);
+            memory.keepOnly(reply.map(Reply::size).orElse(0L));
+            return reply;
+        };
+    }
+
+    private Optional<Reply> query(
+            SearchEngine.Query query, WrittenIndexes written, Snapshot snapshot, Budget.Allowance allowance) {
         Arguments command = query.command();
         String name = command.keyword(0);
         if (command.count() < (name.equals("FT.INFO") ? 2 : name.equals("FT.CURSOR") ? 4 : 3)) {
             return Optional.of(Errors.arity(command.name()).reply());
         }
-        DerivedIndex index =
-                names.getOrDefault(query.database(), Map.of()).get(command.at(name.equals("FT.CURSOR") ? 2 : 1));
-        if (index == null) {
-            return Optional.of(IndexCatalog.missing(command).reply());
-        }
-        DerivedIndex.State state = Objects.requireNonNull(states.get(index));
+        DerivedIndex index = null;
         try {
+            index = written.find(query.database(), command.at(name.equals("FT.CURSOR") ? 2 : 1))
+                    .orElseThrow(() -> IndexCatalog.missing(command));
+            // As in Redis, a user with its rules needs access to all keys of the index.
+            if (query.scope().permissions().isRedisOnly() && !mayReadAll(index, query)) {
+                throw Errors.notAllowed(name);
+            }
+            DerivedIndex.State state = written.stateOf(index);
             if (name.equals("FT.INFO")) {
                 return Optional.of(info(state, query));
             } else if (name.equals("FT.CURSOR")) {
@@ -108,7 +122,7 @@ record IndexView(
                     Errors.failure(
                             "OOM the query needs more memory than the leader has free: make it smaller, or raise QUORATE_JAVA_OPTS=-Xmx"));
         } catch (IOException | RuntimeException | VirtualMachineError failure) {
-            if (!allowance.isCancelled()) {
+            if (index != null && !allowance.isCancelled()) {
                 LOG.warn("{} failed on the search index in {}, which will be verified", name, index.path, failure);
                 index.suspect();
             }

@@ -65,6 +65,15 @@ record StoredContent(Content content, long expiresMillis) {
         throw tooLarge(maxBytes);
     }
 
+    /** Returns the size of the document, or of the values of the hash. */
+    long bytes() {
+        return switch (content) {
+            case Content.Json json -> json.text().length();
+            case Content.Hash hash ->
+                hash.fields().values().stream().mapToLong(Bytes::length).sum();
+        };
+    }
+
     /** Like {@link #load}, but of a large hash it reads only the fields that the index uses. */
     static Optional<StoredContent> forIndex(Snapshot snapshot, Record record, Layout layout, long maxBytes)
             throws CommandException {

@@ -1,5 +1,7 @@
 package io.quorate.search;
 
+import java.util.function.Function;
+import java.util.concurrent.atomic.AtomicLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
@@ -198,11 +200,18 @@ class LuceneSearchTest {
 
     private static Optional<Reply> query(SearchEngine.View view, Keys keys, String line) {
         var scope = new CommandEngine.Scope("", Permissions.ALL, Map.of(), _ -> true);
-        return view.query(new SearchEngine.Query(DATABASE, command(line), scope, true, false), keys, UNLIMITED)
+        return view.open(keys, UNLIMITED).query(new SearchEngine.Query(DATABASE, command(line), scope, true, false), List.of())
                 .map(reply -> reply instanceof Reply.Versioned both ? both.resp2() : reply);
     }
 
     private void check(SearchEngine.View view, Keys keys) {
+        List<Map.Entry<Bytes, Record>> scanned = check(view, keys, line -> query(view, keys, line));
+        assertThat(view.expiresMillis()).isGreaterThan(keys.timeMillis());
+        assertThat(scanned).allMatch(each -> each.getValue().expiresMillis() >= view.expiresMillis());
+    }
+
+    /** Compares a search with a scan, whose result it returns. */
+    private List<Map.Entry<Bytes, Record>> check(SearchEngine.View view, Keys keys, Function<String, Optional<Reply>> search) {
         String color = "c" + random.nextInt(COLORS);
         List<Map.Entry<Bytes, Record>> scanned = keys.records().entrySet().stream()
                 .filter(each -> view.covered().contains(each.getKey())
@@ -211,7 +220,7 @@ class LuceneSearchTest {
                         && each.getValue().value().bytes().toString().contains(color))
                 .toList();
         List<Reply> found = ((Reply.Array)
-                        query(view, keys, "FT.SEARCH index @color:{" + color + "} NOCONTENT LIMIT 0 9999")
+                        search.apply("FT.SEARCH index @color:{" + color + "} NOCONTENT LIMIT 0 9999")
                                 .orElseThrow())
                 .items();
         assertThat(found.stream()
@@ -220,8 +229,7 @@ class LuceneSearchTest {
                         .sorted())
                 .isNotEmpty()
                 .isEqualTo(scanned.stream().map(Map.Entry::getKey).toList());
-        assertThat(view.expiresMillis()).isGreaterThan(keys.timeMillis());
-        assertThat(scanned).allMatch(each -> each.getValue().expiresMillis() >= view.expiresMillis());
+        return scanned;
     }
 
     private List<Path> files() throws IOException {
@@ -390,7 +398,7 @@ class LuceneSearchTest {
                     getClass().getClassLoader(), new Class<?>[] {SearchEngine.Snapshot.class}, (_, _, _) -> {
                         throw failure;
                     });
-            assertThat(view.query(query, failing, UNLIMITED)).containsInstanceOf(Reply.ErrorReply.class);
+            assertThat(view.open(failing, UNLIMITED).query(query, List.of())).containsInstanceOf(Reply.ErrorReply.class);
             listedPages = 0;
             check(update(snapshot(), true), snapshot());
             assertThat(listedPages).isZero();
@@ -465,6 +473,35 @@ class LuceneSearchTest {
                 Map.of("t", "t".repeat(600_000), "a", "a".repeat(600_000), "b", "b".repeat(600_000)),
                 Record.NEVER);
         assertThat(keys(settle(this::snapshot), "@t:{x}")).contains("TRYAGAIN", "bytes of memory");
+    }
+
+    @Test
+    void aSessionSeesItsOwnWritesInTheMemoryOfOneQuery() {
+        write(KEYS);
+        define("$.color AS color TAG");
+        SearchEngine.View view = build();
+        Keys committed = snapshot();
+        AtomicLong reserved = new AtomicLong();
+        var allowance = (Budget.Allowance) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Budget.Allowance.class}, (_, method, arguments) -> {
+                    reserved.addAndGet(method.getName().equals("reserve") ? (long) arguments[0] : 0);
+                    return method.invoke(UNLIMITED, arguments);
+                });
+        SearchEngine.Session session = view.open(new Keys(records, nowMillis, () -> {}), allowance);
+        var scope = new CommandEngine.Scope("", Permissions.ALL, Map.of(), _ -> true);
+        for (int round = 0; round < 50; round++) {
+            write(10);
+            if (round == 40) {
+                define("$.color AS color TAG $.other AS other NUMERIC");
+            }
+            List<Bytes> written = List.copyOf(changed);
+            changed.clear();
+            check(view, snapshot(), line -> session.query(
+                            new SearchEngine.Query(DATABASE, command(line), scope, true, false), written)
+                    .map(reply -> ((Reply.Versioned) reply).resp2()));
+        }
+        assertThat(reserved).hasValueLessThan(10 << 20);
+        check(view, committed);
     }
 
     @Test

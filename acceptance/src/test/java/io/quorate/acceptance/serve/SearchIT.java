@@ -1,5 +1,11 @@
 package io.quorate.acceptance.serve;
 
+import java.util.stream.IntStream;
+import java.util.concurrent.Future;
+import java.util.concurrent.Executors;
+import java.util.UUID;
+import java.util.ArrayList;
+import java.util.concurrent.Callable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -161,8 +167,75 @@ class SearchIT {
                 .map(reply -> reply.replace("\r\n", " ").strip())
                 .startsWith(":1", "*2 :1 $6 item:1", ":1", "*1 :2")
                 .contains("*2 *1 :2 -none: no such index")
-                .endsWith(":1");
-        assertThat(replies.get(11)).contains("cannot run in a script, or in a transaction with other");
+                .endsWith("*2 :1 *3 :1 $6 item:2 *2 $5 color $3 red", ":0");
+    }
+
+    private static String transaction(RedisConnection on, String... lines) throws IOException {
+        on.call("MULTI");
+        for (String line : lines) {
+            assertThat(on.call(line.split(" "))).isEqualTo("+QUEUED");
+        }
+        return on.call("EXEC");
+    }
+
+    @Test
+    void aSearchSeesTheEarlierWritesOfItsTransactionAndNoLaterOnes() throws IOException {
+        String search = "FT.SEARCH items @color:{red} RETURN 1 size SORTBY size";
+        call("HSET item:1 color red size 1");
+        assertThat(transaction(
+                        redis,
+                        search,
+                        "HSET item:2 color red size 2",
+                        search,
+                        "HINCRBY item:1 size 2",
+                        search,
+                        "DEL item:2",
+                        "FT.AGGREGATE items * GROUPBY 0 REDUCE SUM 1 @size AS sum",
+                        "FT.CREATE sizes SCHEMA size NUMERIC",
+                        "HSET other size 4",
+                        "FT.SEARCH sizes @size:[3,4] NOCONTENT SORTBY size",
+                        "FT.DROPINDEX items",
+                        search))
+                .isEqualTo("[[:1, item:1, [size, 1]], :2, [:2, item:1, [size, 1], item:2, [size, 2]], :3,"
+                        + " [:2, item:2, [size, 2], item:1, [size, 3]], :1, [:1, [sum, 3]], +OK, :1,"
+                        + " [:2, item:1, other], +OK, -items: no such index]");
+    }
+
+    @Test
+    void aScriptSearchesItsOwnWritesEvenWhileTheIndexIsBuilt() throws IOException {
+        String script = "redis.call('FT.CREATE', 'new', 'PREFIX', 1, 'new', 'SCHEMA', 'n', 'NUMERIC')"
+                + " redis.call('HSET', 'new:1', 'n', 1) return redis.call('FT.SEARCH', 'new', '*')";
+        call("FLUSHDB");
+        assertThat(redis.call("EVAL", script, "0")).isEqualTo("[:1, new:1, [n, 1]]");
+        fill();
+        call(CREATE);
+        script = "redis.call('DEL', 'item:3') return redis.call('FT.SEARCH', 'items', '@color:{red}', 'LIMIT', 0, 0)";
+        assertThat(redis.call("EVAL", script, "0")).isEqualTo("[:9999]");
+    }
+
+    @Test
+    void concurrentTransactionsThatSearchAreSerializable() {
+        int each = 20;
+        Callable<List<String>> client = () -> {
+            try (RedisConnection own = connect(node)) {
+                List<String> replies = new ArrayList<>();
+                for (int round = 0; round < each; round++) {
+                    String write = "HSET item:" + UUID.randomUUID() + " color red";
+                    replies.add(transaction(own, write, "INCR count", "FT.SEARCH items @color:{red} LIMIT 0 0"));
+                    assertThat(own.call("FT.SEARCH", "items", "*", "LIMIT", "0", "0")).startsWith("[:");
+                }
+                return replies;
+            }
+        };
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<Future<List<String>>> clients =
+                    Stream.generate(() -> threads.submit(client)).limit(4).toList();
+            await().atMost(LIMIT).until(() -> clients.stream().allMatch(Future::isDone));
+            assertThat(clients.stream().flatMap(done -> done.resultNow().stream()))
+                    .containsExactlyInAnyOrderElementsOf(IntStream.rangeClosed(1, 4 * each)
+                            .mapToObj(count -> "[:1, :%d, [:%d]]".formatted(count, count))
+                            .toList());
+        }
     }
 
     @Test

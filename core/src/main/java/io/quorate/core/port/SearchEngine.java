@@ -17,7 +17,7 @@ import java.util.Set;
  * Keeps the search indexes of a worker's replicas, and answers queries from them (ADR 125). An index is derived from the
  * keys, and its definition is in the key {@link ReservedKeys#INDEXES} of its database.
  *
- * <p>Only {@link #update} and {@link View#query} may block. They throw nothing but the exceptions of their {@link Snapshot}.
+ * <p>Only {@link #update} and {@link Session#query} may block. They throw nothing but the exceptions of their {@link Snapshot}.
  */
 public interface SearchEngine {
     /** The commands that need an index, and not only its definition. */
@@ -72,10 +72,20 @@ public interface SearchEngine {
 
         Work work();
 
-        /** Returns empty if the query has to wait for further updates. */
-        Optional<Reply> query(Query query, Snapshot snapshot, Budget.Allowance allowance);
+        /** @param snapshot that of the update, or an equal one with the writes of a transaction on top */
+        Session open(Snapshot snapshot, Budget.Allowance allowance);
 
         void close();
+    }
+
+    /** The queries of one request, which use the same memory one after another. It need not be closed. */
+    interface Session {
+        /**
+         * Returns empty if the query has to wait for further updates.
+         *
+         * @param written the stored keys that the request itself has changed since its previous query
+         */
+        Optional<Reply> query(Query query, List<Bytes> written);
     }
 
     static boolean isQuery(Arguments command) {

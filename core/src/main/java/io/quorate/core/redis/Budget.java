@@ -74,6 +74,7 @@ public final class Budget {
                 0,
                 "a string of more than " + Limits.MAX_VALUE_BYTES
                         + " bytes cannot be created by a command or transaction whose keys span partitions"),
+        SEARCHES(0, "a transaction or script that uses several databases cannot search an index"),
         /** What the regular expressions of one command take at worst. */
         PATTERN_STEPS(WORK_THRESHOLD, MAX_WORK, "the regular expressions of a command can take at most %s steps"),
         /** The pages of collections that are read or missed, each counted once. */

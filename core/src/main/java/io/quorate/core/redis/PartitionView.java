@@ -78,6 +78,12 @@ public interface PartitionView {
         throw new IllegalStateException("only a leader stores collections");
     }
 
+    /** Runs a query of a search index on the keys as the keyspace has them. Only a long request can. */
+    default Reply search(Arguments query, Keyspace keyspace) {
+        keyspace.budget().admit(Budget.Usage.SEARCHES, 1);
+        return Reply.NULL;
+    }
+
     /** The cluster's feature level. */
     default int level() {
         return FeatureLevel.CURRENT;

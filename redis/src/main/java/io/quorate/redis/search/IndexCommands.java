@@ -26,7 +26,7 @@ import java.util.Optional;
 
 /**
  * The commands of search indexes. Those that define them are ordinary writes of the {@link IndexCatalog}. A leader passes
- * the queries to its {@code SearchEngine}, so they run here only if that is impossible, and fail.
+ * the queries to its {@code SearchEngine}, so only those of a transaction or script run here.
  */
 public final class IndexCommands {
     /** The module that clients look for, in the version whose commands these are. */
@@ -55,16 +55,16 @@ public final class IndexCommands {
                 writes("FT.ALIASDEL", 2, "Deletes an alias.", IndexCommands::deleteAlias)
                         .with(SpaceUse.REMOVES),
                 reads("FT._LIST", -1, "Lists the indexes.", IndexCommands::list),
-                reads("FT.INFO", 2, "Describes an index.", IndexCommands::refuse),
-                reads("FT.SEARCH", -3, "Finds the keys that match a query.", IndexCommands::refuse),
+                reads("FT.INFO", 2, "Describes an index.", IndexCommands::query),
+                reads("FT.SEARCH", -3, "Finds the keys that match a query.", IndexCommands::query),
                 reads(
                         "FT.AGGREGATE",
                         -3,
                         "Groups, sorts and transforms the results of a query.",
-                        IndexCommands::refuse),
-                reads("FT.TAGVALS", 3, "Lists the values of a tag field.", IndexCommands::refuse),
+                        IndexCommands::query),
+                reads("FT.TAGVALS", 3, "Lists the values of a tag field.", IndexCommands::query),
                 // A gateway marks the retry of a request only if it may write, and a repeated read would skip rows.
-                reads("FT.CURSOR", -4, "Reads or deletes a cursor of FT.AGGREGATE.", IndexCommands::refuse)
+                reads("FT.CURSOR", -4, "Reads or deletes a cursor of FT.AGGREGATE.", IndexCommands::query)
                         .withFlags(CommandSpec.READONLY, CommandSpec.MAY_REPLICATE));
     }
 
@@ -228,13 +228,20 @@ public final class IndexCommands {
         return new Reply.SetReply(names.stream().<Reply>map(Reply.Bulk::new).toList());
     }
 
-    private static Reply refuse(Arguments arguments, Keyspace keyspace) throws CommandException {
+    private static Reply query(Arguments arguments, Keyspace keyspace) throws CommandException {
         if (load(keyspace)
                 .resolve(arguments.at(arguments.keyword(0).equals("FT.CURSOR") ? 2 : 1))
                 .isEmpty()) {
             throw IndexCatalog.missing(arguments);
         }
-        throw CommandException.limit("ERR " + arguments.keyword(0)
-                + " cannot run in a script, or in a transaction with other kinds of commands");
+        if (arguments.keyword(0).equals("FT.CURSOR")) {
+            // The request may run several times, and each run would take further rows.
+            throw CommandException.limit("ERR FT.CURSOR cannot run in a script, or in a transaction with other kinds of commands");
+        }
+        Reply reply = keyspace.partition().search(arguments, keyspace);
+        if (reply instanceof Reply.ErrorReply(String text) && (text.startsWith("TRYAGAIN ") || text.startsWith("OOM "))) {
+            throw CommandException.limit(text);
+        }
+        return reply;
     }
 }

@@ -53,8 +53,8 @@ class SearchesTest extends RedisScenario {
         }
 
         @Override
-        public Optional<Reply> query(Query query, Snapshot snapshot, Budget.Allowance allowance) {
-            return Optional.of(new Reply.Int(updates.size()));
+        public Session open(Snapshot snapshot, Budget.Allowance allowance) {
+            return (_, _) -> Optional.of(new Reply.Int(updates.size()));
         }
 
         @Override

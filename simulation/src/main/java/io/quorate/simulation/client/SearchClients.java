@@ -86,6 +86,11 @@ final class SearchClients extends DatabaseClient {
             for (int left = isLong ? 4 : 1 + time.random().nextInt(3); left > 0; left--) {
                 commands.addAll(change(database));
             }
+            if (cluster.has(Feature.LONG_REQUESTS) && time.chance(0.25)) {
+                commands.addFirst("FT.SEARCH index *");
+                search(database, write(database, commands, isLong), false);
+                return;
+            }
             write = write(database, commands, isLong);
         }
         send(worker, write, _ -> search(database, faultFree));
@@ -114,10 +119,19 @@ final class SearchClients extends DatabaseClient {
 
     /** A query that counts as a write is merged with writes, and its retry is logged. */
     private void search(int database, boolean faultFree) {
+        search(database, batch(database, SEARCH, time.chance(0.3)), faultFree);
+    }
+
+    /** @param request a search, or a transaction that begins with one */
+    private void search(int database, RedisBatch request, boolean faultFree) {
         long startIndex = log.last();
         long idleMillis = (time.nanos() - committedNanos) / Now.NANOS_PER_MILLI;
-        send(batch(database, SEARCH, time.chance(0.3)), outcome -> {
-            if (outcome instanceof RedisOutcome.Done) {
+        send(request, outcome -> {
+            if (request.atomicCommands().getFirst().isTransaction()) {
+                if (replyOf(outcome) instanceof Reply.Array(List<Reply> replies)) {
+                    check(database, replies.getFirst(), startIndex, idleMillis);
+                }
+            } else if (outcome instanceof RedisOutcome.Done) {
                 check(database, replyOf(outcome), startIndex, idleMillis);
             } else if (faultFree && cluster.isFaultFree()) {
                 throw violation(Invariant.CALM_SUCCEEDS, "without faults, a search returned " + outcome);

@@ -1,5 +1,6 @@
 package io.quorate.simulation.cluster;
 
+import java.util.LinkedHashSet;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.collection.PageUnavailable;
@@ -185,7 +186,15 @@ public final class SimulatedSearch implements SearchEngine {
         }
 
         @Override
-        public Optional<Reply> query(Query query, Snapshot snapshot, Budget.Allowance allowance) {
+        public Session open(Snapshot snapshot, Budget.Allowance allowance) {
+            Set<Bytes> written = new LinkedHashSet<>();
+            return (query, keys) -> {
+                written.addAll(keys);
+                return query(query, snapshot, written);
+            };
+        }
+
+        private Optional<Reply> query(Query query, Snapshot snapshot, Set<Bytes> written) {
             requireOpen(openViews.contains(this));
             Index index = byDatabase.get(query.database());
             if (index == null) {
@@ -195,7 +204,11 @@ public final class SimulatedSearch implements SearchEngine {
                 return Optional.empty();
             }
             List<Reply> found = new ArrayList<>();
-            index.hashes().forEach((key, hash) -> {
+            Map<Bytes, Hash> hashes = new TreeMap<>(index.hashes());
+            written.stream()
+                    .filter(key -> key.startsWith(index.prefix()))
+                    .forEach(key -> hashes.compute(key, (_, _) -> Hash.read(key, snapshot).orElse(null)));
+            hashes.forEach((key, hash) -> {
                 // A real engine takes the content of its results from the snapshot.
                 Optional<String> stored = Hash.read(key, snapshot).map(Hash::text);
                 found.add(new Reply.Bulk(Bytes.utf8(

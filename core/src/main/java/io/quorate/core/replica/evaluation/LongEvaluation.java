@@ -1,5 +1,6 @@
 package io.quorate.core.replica.evaluation;
 
+import io.quorate.core.replica.index.OwnQueries;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.SystemKeys;
@@ -69,6 +70,9 @@ public final class LongEvaluation implements LongTask {
     private final Footprint footprint;
     private final Removals removals;
     private final long partBytes;
+    private final OwnQueries queries = new OwnQueries();
+    private boolean awaitsIndexes;
+    private boolean hasSnapshot;
     private MemoryRange unflushed;
     private Optional<Result> result = Optional.empty();
 
@@ -96,13 +100,36 @@ public final class LongEvaluation implements LongTask {
         return result;
     }
 
+    /** Makes the first run only take the snapshot. The second follows once the {@link #queries} have their indexes. */
+    public void awaitIndexes() {
+        awaitsIndexes = true;
+    }
+
+    public OwnQueries queries() {
+        return queries;
+    }
+
+    /** False after a run if the store was unreadable. */
+    public boolean hasSnapshot() {
+        return hasSnapshot;
+    }
+
+    @Override
+    public boolean keepsSnapshot() {
+        return awaitsIndexes;
+    }
+
     @Override
     public void run(Host host) {
-        if (!unflushed.isEmpty()) {
+        if (!hasSnapshot && !unflushed.isEmpty()) {
             host.skipNextWrite();
         }
+        hasSnapshot = true;
+        if (awaitsIndexes && !queries.isAttached()) {
+            return;
+        }
         Budget budget = new Budget(host);
-        StoredView view = new StoredView(input, host, unflushed, start, footprint, removals, budget);
+        StoredView view = new StoredView(input, host, unflushed, start, footprint, removals, budget, queries);
         var context = new Keyspace.Context(
                 request.database(),
                 start.clockOffset().toWallTime(start.logTimeMillis()),

@@ -1,5 +1,10 @@
 package io.quorate.core.replica.evaluation;
 
+import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.replica.index.OwnQueries;
+import io.quorate.core.redis.CommandEngine;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
@@ -44,6 +49,8 @@ final class StoredView implements PartitionView {
     private final Footprint footprint;
     private final Removals removals;
     private final Budget budget;
+    private final CommandEngine.Scope scope;
+    private final OwnQueries queries;
     private final List<Bytes> createdIds = new ArrayList<>();
     private long serial = FIRST_SERIAL;
 
@@ -54,7 +61,10 @@ final class StoredView implements PartitionView {
             Entry start,
             Footprint footprint,
             Removals removals,
-            Budget budget) {
+            Budget budget,
+            OwnQueries queries) {
+        this.scope = input.scope();
+        this.queries = queries;
         this.removals = removals;
         this.footprint = footprint;
         this.budget = budget;
@@ -135,6 +145,16 @@ final class StoredView implements PartitionView {
     @Override
     public Revision lastRemoval(Bytes key) {
         return removals.lastOf(key);
+    }
+
+    @Override
+    public Reply search(Arguments query, Keyspace keyspace) {
+        if (!footprint.mayList(Databases.prefix(keyspace.context().database()))) {
+            budget.stop(LOCKED);
+            return Reply.NULL;
+        }
+        footprint.expiresAt(queries.expiresMillis());
+        return queries.run(query, keyspace, scope, store);
     }
 
     @Override

@@ -87,8 +87,8 @@ public final class ReplicaIndexes {
     /** The last update, while it keeps its snapshot. */
     private @Nullable IndexUpdate latest;
 
-    /** The running queries, and the updates whose snapshots they read. */
-    private final Map<LongTask, IndexUpdate> queries = new LinkedHashMap<>();
+    /** The running queries and long requests, and the updates that they read. */
+    private final Map<Object, IndexUpdate> queries = new LinkedHashMap<>();
 
     private boolean isReserved;
 
@@ -197,6 +197,10 @@ public final class ReplicaIndexes {
         return running != null && hasBatches(MAX_BATCHES);
     }
 
+    public boolean isBuilding() {
+        return work == SearchEngine.Work.NOW;
+    }
+
     public boolean isUpdating() {
         return running != null;
     }
@@ -239,10 +243,7 @@ public final class ReplicaIndexes {
     /** Returns whether the task was the running update. */
     @SuppressWarnings("ReferenceEquality")
     public boolean taskEnded(LongTask task) {
-        IndexUpdate queried = queries.remove(task);
-        if (queried != null && queried != latest && !queries.containsValue(queried)) {
-            release(queried);
-        }
+        unpin(task);
         IndexUpdate ended = running;
         if (ended == null || ended != task) {
             return false;
@@ -268,8 +269,21 @@ public final class ReplicaIndexes {
 
     /** Starts a task that reads the snapshot of an update. */
     public void query(IndexUpdate update, LongTask task) {
-        queries.put(task, update);
+        pin(update, task);
         context.emit(new Effect.RunQuery(replica.partition, update, task));
+    }
+
+    /** Keeps the view of an update open for a reader. */
+    public void pin(IndexUpdate update, Object reader) {
+        queries.put(reader, update);
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    public void unpin(Object reader) {
+        IndexUpdate queried = queries.remove(reader);
+        if (queried != null && queried != latest && !queries.containsValue(queried)) {
+            release(queried);
+        }
     }
 
     private void retire() {
@@ -331,6 +345,7 @@ public final class ReplicaIndexes {
     public void close() {
         retire();
         queries.values().stream().distinct().forEach(this::release);
+        queries.clear();
         if (running != null) {
             running.abandon();
             replica.store().submit(new Effect.ReleaseTask(replica.partition, running));

@@ -48,7 +48,7 @@ record Writers(
             Searches searches) {
         NotificationSetting notifications = new NotificationSetting(leader);
         StagedWrites staged = new StagedWrites(leader, limits, watches);
-        LongRequests longRequests = new LongRequests(leader, staged, limits);
+        LongRequests longRequests = new LongRequests(leader, staged, limits, searches);
         var redis =
                 new RedisAdmission(leader, runtime, limits, notifications, longRequests, copies, searches, coordinator);
         return new Writers(

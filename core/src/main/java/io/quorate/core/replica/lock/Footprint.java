@@ -70,6 +70,11 @@ public final class Footprint {
         }
     }
 
+    /** Notes when something else that the request has seen expires. */
+    public void expiresAt(long logTimeMillis) {
+        earliestExpiryMillis = Math.min(earliestExpiryMillis, logTimeMillis);
+    }
+
     /** Takes the keys of a request that is about to log changes. */
     public void complete(List<UsedKey> keys) {
         if (keys.stream().anyMatch(used -> used.isChanged() && !isOwn(used.storedKey()))) {

@@ -1,5 +1,7 @@
 package io.quorate.core.replica.lead.redis;
 
+import io.quorate.core.port.SearchEngine;
+import io.quorate.core.replica.index.IndexUpdate;
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.Now;
@@ -67,6 +69,10 @@ public final class LongRequests implements LeaderComponent {
         /** The keys that have changed since the snapshot; null if that is unknown or does not matter. */
         @Nullable Set<Bytes> changed;
 
+        /** The indexes of a request with queries, and whether its snapshot is taken. It runs once it has both. */
+        @Nullable IndexUpdate indexes;
+
+        boolean hasSnapshot;
         boolean sharesMemory;
         boolean isWriting;
 
@@ -91,10 +97,12 @@ public final class LongRequests implements LeaderComponent {
     private final LongLocks locks;
     private final StagedWrites writes;
     private final WriteLimits limits;
+    private final Searches searches;
     private final List<Run> runs = new ArrayList<>();
     private long progressNanos;
 
-    public LongRequests(LeaderContext leader, StagedWrites writes, WriteLimits limits) {
+    public LongRequests(LeaderContext leader, StagedWrites writes, WriteLimits limits, Searches searches) {
+        this.searches = searches;
         this.leader = leader;
         this.replica = leader.replica();
         this.context = leader.worker();
@@ -119,14 +127,46 @@ public final class LongRequests implements LeaderComponent {
         RedisBatch batch = request.input().request();
         Origin origin = request.pending().origin;
         Claim wanted = locks.earlierClaim(origin)
-                .orElseGet(() -> Claim.declaredBy(
-                        context.commands, batch.atomicCommands().getFirst(), batch.database()));
-        Claim claim = awaitsSources() ? wanted : wanted.exclusivePart();
+                .orElseGet(() -> declaredBy(batch));
+        boolean hasQueries = hasQueries(batch, wanted);
+        Claim needed = hasQueries && wanted.prefix().isEmpty() ? withListing(wanted, batch) : wanted;
+        Claim claim = awaitsSources() ? needed : needed.exclusivePart();
         boolean isLocked = leader.locks().blocks(claim);
         if (!locks.admits(origin, claim) || (!locks.isEmpty() && (isLocked || wouldOvertakeListing(origin, batch)))) {
             return new Next.Refuse(claim, true);
         }
-        return isLocked ? new Next.AwaitLocks(claim) : new Next.AwaitTurn(_ -> start(request, claim.exclusivePart()));
+        if (isLocked) {
+            return new Next.AwaitLocks(claim);
+        }
+        if (hasQueries && !searches.isIdle()) {
+            request.pending().yielded();
+            return new Next.AwaitTurn(searches::awaitIdle);
+        }
+        return new Next.AwaitTurn(_ -> start(request, claim.exclusivePart(), hasQueries));
+    }
+
+    /**
+     * Whether a request gets the search indexes. A script's queries are known only once it has run without them. It then returns
+     * with a claim to list its database, or after a conflict with one to the partition.
+     */
+    private boolean hasQueries(RedisBatch batch, Claim wanted) {
+        List<Arguments> commands = batch.atomicCommands().getFirst().commands();
+        if (context.search().isEmpty()) {
+            return false;
+        }
+        boolean mayHaveSearched = wanted.prefix().isPresent()
+                && !batch.scripts().isEmpty()
+                && (searches.indexes().isActive()
+                        || wanted.prefix().equals(withListing(wanted, batch).prefix()));
+        return mayHaveSearched || commands.stream().anyMatch(SearchEngine::isQuery);
+    }
+
+    private static Claim withListing(Claim claim, RedisBatch batch) {
+        return new Claim(claim.keys(), Claim.toList(Databases.prefix(batch.database())).prefix(), claim.isTransaction());
+    }
+
+    private Claim declaredBy(RedisBatch batch) {
+        return Claim.declaredBy(context.commands, batch.atomicCommands().getFirst(), batch.database());
     }
 
     /**
@@ -145,7 +185,7 @@ public final class LongRequests implements LeaderComponent {
         return context.rules.enforces(Rule.LONG_REQUEST_AWAITS_SOURCES);
     }
 
-    private void start(Request request, Claim locked) {
+    private void start(Request request, Claim locked, boolean hasQueries) {
         // Log time must reach the time at which the command sees keys expire.
         leader.openEntry().close();
         leader.openEntry().add(new Change.Time());
@@ -161,6 +201,10 @@ public final class LongRequests implements LeaderComponent {
             removals.watchAll();
         }
         Run run = new Run(request, start, locked, others, removals.copy(), context);
+        if (hasQueries) {
+            run.task.awaitIndexes();
+            searches.read(start, update -> supply(run, update));
+        }
         runs.add(run);
         runs.forEach(each -> each.sharesMemory |= runs.size() > 1);
         locks.hold(run.index, locked);
@@ -205,6 +249,23 @@ public final class LongRequests implements LeaderComponent {
         }
     }
 
+    private void supply(Run run, Optional<IndexUpdate> update) {
+        if (runs.contains(run) && update.isEmpty()) {
+            giveBack(run);
+        } else if (runs.contains(run)) {
+            run.indexes = update.get();
+            searches.indexes().pin(update.get(), run);
+            resume(run);
+        }
+    }
+
+    private void resume(Run run) {
+        if (run.hasSnapshot && run.indexes != null) {
+            run.task.queries().attach(run.indexes.view().orElseThrow(), searches.mayAwaitBuild());
+            replica.store().submit(new Effect.RunTask(replica.partition, run.task));
+        }
+    }
+
     /** Notes a change in the open entry. */
     void changed(Change change) {
         for (int position = 0; position < runs.size(); position++) {
@@ -224,8 +285,13 @@ public final class LongRequests implements LeaderComponent {
             return;
         }
         LongEvaluation.Result result = run.task.result().orElse(null);
-        if (result == null) {
+        if (run.task.keepsSnapshot() && run.task.hasSnapshot() && !run.hasSnapshot) {
+            run.hasSnapshot = true;
+            resume(run);
+        } else if (result == null) {
             giveBack(run);
+        } else if (run.task.queries().isPostponed() && context.search().isPresent()) {
+            runAgain(run, withListing(declaredBy(run.batch()), run.batch()));
         } else if (run.sharesMemory && result.lacksMemory()) {
             runAgain(run, Claim.toClear());
         } else if (run.footprint.hasConflict() || (!result.parts().isEmpty() && !lockUndeclared(run))) {
@@ -303,6 +369,7 @@ public final class LongRequests implements LeaderComponent {
     private void release(Run run) {
         runs.remove(run);
         locks.release(run.index);
+        searches.indexes().unpin(run);
         replica.store().submit(new Effect.ReleaseTask(replica.partition, run.task));
     }
 

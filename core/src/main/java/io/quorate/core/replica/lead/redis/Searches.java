@@ -1,5 +1,7 @@
 package io.quorate.core.replica.lead.redis;
 
+import java.util.function.Consumer;
+import java.util.OptionalLong;
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Entry;
@@ -36,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  * the end of the log is applied, the group needs indexes that equal the applied state: those of the last update if no
  * indexed key has changed or expired since, or else those of a new one. Each query then runs off the event loop, on the
  * snapshot of that update, and is answered like any read.
+ *
+ * <p>A long request with queries takes the place of a group, and gets the indexes as of its own snapshot (ADR 132).
  */
 public final class Searches implements LeaderComponent {
     private static final int MAX_QUERIES = 4_096;
@@ -75,9 +79,11 @@ public final class Searches implements LeaderComponent {
 
         @Override
         public void run(Host host) {
+            IndexUpdate on = Objects.requireNonNull(update);
+            SearchEngine.Session session = on.view().orElseThrow().open(on.snapshot(host), host);
             long bytes = 0;
             for (AtomicCommand each : request.input().request().atomicCommands()) {
-                Optional<Reply> reply = bytes < MAX_REPLY_BYTES && includes(each) ? run(each, host) : Optional.empty();
+                Optional<Reply> reply = bytes < MAX_REPLY_BYTES && includes(each) ? run(each, session) : Optional.empty();
                 if (reply.isEmpty()) {
                     return;
                 }
@@ -86,14 +92,13 @@ public final class Searches implements LeaderComponent {
             }
         }
 
-        private Optional<Reply> run(AtomicCommand atomicCommand, Host host) {
-            IndexUpdate on = Objects.requireNonNull(update);
+        private Optional<Reply> run(AtomicCommand atomicCommand, SearchEngine.Session session) {
             RedisBatch batch = request.input().request();
             List<Reply> results = new ArrayList<>(1);
             for (Arguments command : atomicCommand.commands()) {
                 var query = new SearchEngine.Query(
                         batch.database(), command, request.input().scope(), mayWait, batch.isRetry());
-                Optional<Reply> result = on.view().orElseThrow().query(query, on.snapshot(host), host);
+                Optional<Reply> result = session.query(query, List.of());
                 if (result.isEmpty()) {
                     return result;
                 }
@@ -108,6 +113,9 @@ public final class Searches implements LeaderComponent {
             this(attempt.gateway(), attempt.session());
         }
     }
+
+    /** @param then receives no update if the store is unreadable */
+    private record Reader(long timeMillis, Consumer<Optional<IndexUpdate>> then) {}
 
     private final LeaderContext leader;
     private final WorkerContext context;
@@ -128,6 +136,17 @@ public final class Searches implements LeaderComponent {
 
     /** The entry that the group waits for; 0 if it waits for an update. */
     private long groupIndex;
+
+    /** The long request that waits instead of a group, and those that wait for their turn. */
+    private @Nullable Reader reader;
+
+    private final List<Runnable> readers = new ArrayList<>();
+
+    /** Groups and long requests take turns, so that neither can keep the other waiting. */
+    private boolean isTurnOfGroup;
+
+    /** When the current build began; empty if there is none. */
+    private OptionalLong buildNanos = OptionalLong.empty();
 
     private long progressNanos;
 
@@ -177,7 +196,7 @@ public final class Searches implements LeaderComponent {
     }
 
     int waitingWriters() {
-        return writers.size();
+        return writers.size() + readers.size();
     }
 
     Next next(LongRequests.Request request) {
@@ -198,11 +217,48 @@ public final class Searches implements LeaderComponent {
         });
     }
 
-    /** Forms the next group, unless there is one or an update runs. */
+    /** Whether a long request may {@link #read} now. */
+    boolean isIdle() {
+        return group.isEmpty() && reader == null && !indexes.isUpdating();
+    }
+
+    void awaitIdle(Runnable request) {
+        readers.add(request);
+    }
+
+    /** Supplies the indexes as of an entry that is not applied yet. */
+    void read(Entry entry, Consumer<Optional<IndexUpdate>> then) {
+        reader = new Reader(entry.logTimeMillis(), then);
+        groupIndex = entry.index();
+        isTurnOfGroup = true;
+        indexes.reserve(true);
+    }
+
+    /** Whether a long request may be put off until the indexes are built. It returns to its gateway, so its age is unknown. */
+    boolean mayAwaitBuild() {
+        return context.nanos() - buildNanos.orElse(context.nanos()) < MAX_BUILD_NANOS;
+    }
+
+    ReplicaIndexes indexes() {
+        return indexes;
+    }
+
+    /** Forms the next group or resumes the long requests, unless one of them or an update runs. */
     public void advance() {
-        if (!group.isEmpty() || queued.isEmpty() || indexes.isUpdating()) {
+        if (isTurnOfGroup || readers.isEmpty()) {
+            formGroup();
+        }
+        if (isIdle() && !readers.isEmpty()) {
+            take(readers).forEach(Runnable::run);
+            formGroup();
+        }
+    }
+
+    private void formGroup() {
+        if (queued.isEmpty() || !isIdle()) {
             return;
         }
+        isTurnOfGroup = false;
         long nowMillis = leader.openEntry().logTimeMillis();
         for (Search search : take(queued)) {
             Claim claim = Claim.toList(
@@ -240,8 +296,9 @@ public final class Searches implements LeaderComponent {
     private void reached() {
         groupIndex = 0;
         indexes.reserve(false);
-        Optional<IndexUpdate> current = indexes.current(group.getFirst().timeMillis);
+        Optional<IndexUpdate> current = indexes.current(reader == null ? group.getFirst().timeMillis : reader.timeMillis());
         if (current.isPresent()) {
+            supply(current);
             take(group).forEach(search -> start(search, current.get()));
             indexes.tick();
         } else {
@@ -249,8 +306,20 @@ public final class Searches implements LeaderComponent {
         }
     }
 
+    private void supply(Optional<IndexUpdate> update) {
+        Reader waiting = reader;
+        reader = null;
+        if (waiting != null) {
+            waiting.then().accept(update);
+        }
+    }
+
     /** An update has ended. */
     public void updated() {
+        buildNanos = indexes.isBuilding() ? OptionalLong.of(buildNanos.orElse(context.nanos())) : OptionalLong.empty();
+        if (groupIndex == 0) {
+            supply(indexes.latest());
+        }
         for (Search search : groupIndex == 0 ? take(group) : List.<Search>of()) {
             if (indexes.latest().isEmpty()) {
                 giveBack(search);
@@ -336,6 +405,7 @@ public final class Searches implements LeaderComponent {
         indexes.reserve(false);
         context.wakeBy(indexes.isActive() ? context.nanos() : Long.MAX_VALUE);
         List.copyOf(all).forEach(this::giveBack);
+        take(readers).forEach(Runnable::run);
         take(writers).forEach(Runnable::run);
     }
 }

@@ -1,0 +1,182 @@
+package io.quorate.search;
+
+import org.apache.lucene.search.DocIdSetIterator;
+import org.apache.lucene.store.ByteBuffersDirectory;
+import org.apache.lucene.util.IOUtils;
+import org.apache.lucene.util.BytesRef;
+import org.apache.lucene.util.Bits;
+import org.apache.lucene.util.FixedBitSet;
+import org.apache.lucene.index.FilterLeafReader;
+import org.apache.lucene.index.PostingsEnum;
+import org.apache.lucene.index.Term;
+import org.apache.lucene.index.MultiReader;
+import org.apache.lucene.index.SerialMergeScheduler;
+import org.apache.lucene.index.IndexWriterConfig;
+import org.apache.lucene.index.LeafReaderContext;
+import org.apache.lucene.index.IndexReader;
+import org.apache.lucene.index.DirectoryReader;
+import org.apache.lucene.index.IndexWriter;
+import org.apache.lucene.index.LeafReader;
+import io.quorate.search.index.Indexed;
+import io.quorate.search.index.Layout;
+import io.quorate.api.Record;
+import io.quorate.core.redis.PartitionView;
+import org.jspecify.annotations.Nullable;
+import java.io.IOException;
+import java.util.stream.Stream;
+import io.quorate.core.redis.CommandException;
+import java.util.Objects;
+import java.util.Optional;
+import io.quorate.core.redis.Databases;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.List;
+import io.quorate.core.redis.Budget;
+import io.quorate.core.port.SearchEngine.Snapshot;
+import io.quorate.api.Bytes;
+/**
+ * One index with the uncommitted writes of a request. It hides the documents of the written keys, and indexes these keys again on
+ * the heap. It has no threads or files, so it needs no closing. Not thread-safe.
+ */
+final class IndexOverlay {
+    /** The heap memory of a document, and its ratio to the size of the key's content. */
+    private static final int DOCUMENT_BYTES = 1_024;
+
+    private static final int CONTENT_FACTOR = 2;
+
+    private final DerivedIndex index;
+    private final List<LeafReader> segments;
+    private final Snapshot snapshot;
+    private final long maxKeyBytes;
+    private final Budget budget;
+    private final IndexWriter writer;
+
+    /** The live documents of the segments that have a written key. */
+    private final Map<LeafReader, FixedBitSet> visible = new IdentityHashMap<>();
+
+    private @Nullable DirectoryReader added;
+    private boolean isBuilt;
+    private int readKeys;
+
+    /** @param committed null if the request itself has defined the index, which then gets all its keys here */
+    IndexOverlay(
+            DerivedIndex index,
+            @Nullable IndexReader committed,
+            Snapshot snapshot,
+            LuceneSearch.Settings settings,
+            Budget budget)
+            throws IOException {
+        this.index = index;
+        this.segments = committed == null
+                ? List.of()
+                : committed.leaves().stream().map(LeafReaderContext::reader).toList();
+        this.isBuilt = committed != null;
+        this.snapshot = snapshot;
+        this.maxKeyBytes = settings.maxKeyBytes();
+        this.budget = budget;
+        this.writer = new IndexWriter(
+                new ByteBuffersDirectory(),
+                index.layout.configure(new IndexWriterConfig(), 0).setMergeScheduler(new SerialMergeScheduler()));
+    }
+
+    /**
+     * Returns a reader that is valid until the next call.
+     *
+     * @param written the stored keys of the previous call, and those that were written since
+     */
+    IndexReader read(List<Bytes> written) throws IOException, CommandException {
+        if (!isBuilt) {
+            build();
+            isBuilt = true;
+        }
+        for (; readKeys < written.size(); readKeys++) {
+            if (index.covers(written.get(readKeys))) {
+                replace(written.get(readKeys));
+            }
+        }
+        DirectoryReader before = added;
+        DirectoryReader after = before == null ? DirectoryReader.open(writer) : DirectoryReader.openIfChanged(before, writer);
+        if (after != null) {
+            added = after;
+            IOUtils.close(before);
+        }
+        return new MultiReader(Stream.concat(segments.stream().map(this::withoutWritten), Stream.ofNullable(added))
+                .toArray(IndexReader[]::new));
+    }
+
+    private void build() throws IOException, CommandException {
+        for (Bytes prefix : index.prefixes) {
+            Bytes stored = Databases.stored(index.database, prefix);
+            for (Optional<Bytes> from = Optional.of(stored); from.isPresent(); ) {
+                PartitionView.Page page = snapshot.list(stored, from.get());
+                for (Bytes key : page.keys()) {
+                    replace(key);
+                }
+                from = page.next();
+            }
+        }
+    }
+
+    private void replace(Bytes storedKey) throws IOException, CommandException {
+        Bytes key = Databases.clientKey(index.database, storedKey);
+        Term term = new Term(Layout.KEY, new BytesRef(key.toArray()));
+        for (LeafReader segment : segments) {
+            hide(segment, term);
+        }
+        writer.deleteDocuments(term);
+        Optional<Record> record = index.find(snapshot, key);
+        Optional<StoredContent> stored = record.isEmpty()
+                ? Optional.empty()
+                : StoredContent.forIndex(snapshot, record.get(), index.layout, maxKeyBytes);
+        hold(stored.map(found -> DOCUMENT_BYTES + CONTENT_FACTOR * found.bytes()).orElse(0L));
+        if (stored.isPresent() && index.layout.extract(key, stored.get().content()) instanceof Indexed.Fields fields) {
+            writer.addDocument(fields.fields());
+        }
+    }
+
+    private void hide(LeafReader segment, Term key) throws IOException, CommandException {
+        PostingsEnum documents = segment.postings(key, PostingsEnum.NONE);
+        if (documents != null && !visible.containsKey(segment)) {
+            hold(segment.maxDoc() / Byte.SIZE);
+            Bits live = segment.getLiveDocs();
+            visible.put(segment, FixedBitSet.copyOf(live == null ? new Bits.MatchAllBits(segment.maxDoc()) : live));
+        }
+        while (documents != null && documents.nextDoc() != DocIdSetIterator.NO_MORE_DOCS) {
+            Objects.requireNonNull(visible.get(segment)).clear(documents.docID());
+        }
+    }
+
+    private void hold(long bytes) throws CommandException {
+        if (!budget.retain(bytes) || !budget.charge(0)) {
+            throw new CommandException(budget.failure().text());
+        }
+    }
+
+    private IndexReader withoutWritten(LeafReader segment) {
+        FixedBitSet live = visible.get(segment);
+        int documents = live == null ? 0 : live.cardinality();
+        return live == null
+                ? segment
+                : new FilterLeafReader(segment) {
+                    @Override
+                    public Bits getLiveDocs() {
+                        return live;
+                    }
+
+                    @Override
+                    public int numDocs() {
+                        return documents;
+                    }
+
+                    @Override
+                    public @Nullable CacheHelper getCoreCacheHelper() {
+                        return null;
+                    }
+
+                    @Override
+                    public @Nullable CacheHelper getReaderCacheHelper() {
+                        return null;
+                    }
+                };
+    }
+}

@@ -1,0 +1,81 @@
+package io.quorate.search;
+
+import java.io.IOException;
+import java.util.concurrent.Semaphore;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import io.quorate.redis.search.IndexDefinition;
+import io.quorate.redis.search.IndexCatalog;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandException;
+import java.util.Optional;
+import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.ReservedKeys;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.BitSet;
+import java.util.ArrayList;
+import java.util.List;
+import io.quorate.core.redis.Budget;
+import io.quorate.core.port.SearchEngine.Snapshot;
+import io.quorate.api.Bytes;
+/** The indexes of a view as a transaction or script sees them after its own writes, also to their definitions (ADR 132). */
+final class WrittenIndexes {
+    private final IndexView view;
+    private final Snapshot snapshot;
+    private final Budget budget;
+
+    /** The stored keys in the order of the writes. Each overlay has read a part of them. */
+    private final List<Bytes> written = new ArrayList<>();
+
+    private final BitSet redefined = new BitSet();
+    private final Map<DerivedIndex, IndexOverlay> overlays = new HashMap<>();
+    private final List<DerivedIndex> created = new ArrayList<>();
+
+    WrittenIndexes(IndexView view, Snapshot snapshot, Budget budget) {
+        this.view = view;
+        this.snapshot = snapshot;
+        this.budget = budget;
+    }
+
+    void add(List<Bytes> storedKeys) {
+        written.addAll(storedKeys);
+        storedKeys.stream().filter(key -> ReservedKeys.holdsIndexes(0, key)).forEach(key -> redefined.set(Databases.of(key)));
+    }
+
+    /** @param name that of the index or of an alias */
+    Optional<DerivedIndex> find(int database, Bytes name) throws CommandException {
+        Map<Bytes, DerivedIndex> known = view.names().getOrDefault(database, Map.of());
+        if (!redefined.get(database) && known.containsKey(name)) {
+            return Optional.of(known.get(name));
+        }
+        Optional<Arguments> create = snapshot.key(Databases.stored(database, ReservedKeys.INDEXES))
+                .flatMap(record -> IndexCatalog.decode(record.value()))
+                .flatMap(catalog -> catalog.resolve(name).map(catalog.definitions()::get));
+        if (create.isEmpty()) {
+            return Optional.empty();
+        }
+        IndexDefinition definition = IndexDefinition.parse(create.get());
+        Optional<DerivedIndex> same = Stream.concat(known.values().stream(), created.stream())
+                .filter(index -> index.database == database && index.layout.definition().equals(definition))
+                .findAny();
+        if (same.isEmpty()) {
+            // It is never updated, so it has no files.
+            created.add(new DerivedIndex(database, definition, Path.of(""), view.settings(), new Semaphore(0)));
+        }
+        return same.or(() -> Optional.of(created.getLast()));
+    }
+
+    DerivedIndex.State stateOf(DerivedIndex index) throws IOException, CommandException {
+        DerivedIndex.State state = view.states().get(index);
+        if (state != null && (!state.isComplete() || written.isEmpty())) {
+            return state;
+        }
+        IndexOverlay overlay = overlays.get(index);
+        if (overlay == null) {
+            overlay = new IndexOverlay(index, state == null ? null : state.reader(), snapshot, view.settings(), budget);
+            overlays.put(index, overlay);
+        }
+        return (state == null ? DerivedIndex.State.empty(index) : state).with(overlay.read(written));
+    }
+}
