@@ -252,6 +252,23 @@ final class DerivedIndex {
                 isMerging);
     }
 
+    interface KeyVisitor<E extends Exception> {
+        void visit(Bytes storedKey) throws E, CommandException;
+    }
+
+    /** Visits all keys that a snapshot lists for the prefixes. */
+    <E extends Exception> void forEachKey(Snapshot snapshot, KeyVisitor<E> visitor) throws E, CommandException {
+        for (Bytes prefix : storedPrefixes) {
+            for (Optional<Bytes> from = Optional.of(prefix); from.isPresent(); ) {
+                PartitionView.Page page = snapshot.list(prefix, from.get());
+                for (Bytes key : page.keys()) {
+                    visitor.visit(key);
+                }
+                from = page.next();
+            }
+        }
+    }
+
     /** Returns a key's record, unless no listing shows it. */
     Optional<Record> find(Snapshot snapshot, Bytes key) {
         if (!Databases.canHold(database, key)) {

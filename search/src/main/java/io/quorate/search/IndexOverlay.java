@@ -1,39 +1,39 @@
 package io.quorate.search;
 
-import org.apache.lucene.search.DocIdSetIterator;
-import org.apache.lucene.store.ByteBuffersDirectory;
-import org.apache.lucene.util.IOUtils;
-import org.apache.lucene.util.BytesRef;
-import org.apache.lucene.util.Bits;
-import org.apache.lucene.util.FixedBitSet;
-import org.apache.lucene.index.FilterLeafReader;
-import org.apache.lucene.index.PostingsEnum;
-import org.apache.lucene.index.Term;
-import org.apache.lucene.index.MultiReader;
-import org.apache.lucene.index.SerialMergeScheduler;
-import org.apache.lucene.index.IndexWriterConfig;
-import org.apache.lucene.index.LeafReaderContext;
-import org.apache.lucene.index.IndexReader;
-import org.apache.lucene.index.DirectoryReader;
-import org.apache.lucene.index.IndexWriter;
-import org.apache.lucene.index.LeafReader;
+import io.quorate.api.Bytes;
+import io.quorate.api.Record;
+import io.quorate.core.port.SearchEngine.Snapshot;
+import io.quorate.core.redis.Budget;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Databases;
 import io.quorate.search.index.Indexed;
 import io.quorate.search.index.Layout;
-import io.quorate.api.Record;
-import io.quorate.core.redis.PartitionView;
-import org.jspecify.annotations.Nullable;
 import java.io.IOException;
-import java.util.stream.Stream;
-import io.quorate.core.redis.CommandException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import io.quorate.core.redis.Databases;
-import java.util.IdentityHashMap;
-import java.util.Map;
-import java.util.List;
-import io.quorate.core.redis.Budget;
-import io.quorate.core.port.SearchEngine.Snapshot;
-import io.quorate.api.Bytes;
+import java.util.stream.Stream;
+import org.apache.lucene.index.DirectoryReader;
+import org.apache.lucene.index.FilterLeafReader;
+import org.apache.lucene.index.IndexReader;
+import org.apache.lucene.index.IndexWriter;
+import org.apache.lucene.index.IndexWriterConfig;
+import org.apache.lucene.index.LeafReader;
+import org.apache.lucene.index.LeafReaderContext;
+import org.apache.lucene.index.MultiReader;
+import org.apache.lucene.index.PostingsEnum;
+import org.apache.lucene.index.SerialMergeScheduler;
+import org.apache.lucene.index.Term;
+import org.apache.lucene.search.DocIdSetIterator;
+import org.apache.lucene.store.ByteBuffersDirectory;
+import org.apache.lucene.util.Bits;
+import org.apache.lucene.util.BytesRef;
+import org.apache.lucene.util.FixedBitSet;
+import org.apache.lucene.util.IOUtils;
+import org.jspecify.annotations.Nullable;
+
 /**
  * One index with the uncommitted writes of a request. It hides the documents of the written keys, and indexes these keys again on
  * the heap. It has no threads or files, so it needs no closing. Not thread-safe.
@@ -52,7 +52,7 @@ final class IndexOverlay {
     private final IndexWriter writer;
 
     /** The live documents of the segments that have a written key. */
-    private final Map<LeafReader, FixedBitSet> visible = new IdentityHashMap<>();
+    private final Map<LeafReader, FixedBitSet> visible = new HashMap<>();
 
     private @Nullable DirectoryReader added;
     private boolean isBuilt;
@@ -86,7 +86,7 @@ final class IndexOverlay {
      */
     IndexReader read(List<Bytes> written) throws IOException, CommandException {
         if (!isBuilt) {
-            build();
+            index.forEachKey(snapshot, this::replace);
             isBuilt = true;
         }
         for (; readKeys < written.size(); readKeys++) {
@@ -95,26 +95,14 @@ final class IndexOverlay {
             }
         }
         DirectoryReader before = added;
-        DirectoryReader after = before == null ? DirectoryReader.open(writer) : DirectoryReader.openIfChanged(before, writer);
+        DirectoryReader after =
+                before == null ? DirectoryReader.open(writer) : DirectoryReader.openIfChanged(before, writer);
         if (after != null) {
             added = after;
             IOUtils.close(before);
         }
         return new MultiReader(Stream.concat(segments.stream().map(this::withoutWritten), Stream.ofNullable(added))
                 .toArray(IndexReader[]::new));
-    }
-
-    private void build() throws IOException, CommandException {
-        for (Bytes prefix : index.prefixes) {
-            Bytes stored = Databases.stored(index.database, prefix);
-            for (Optional<Bytes> from = Optional.of(stored); from.isPresent(); ) {
-                PartitionView.Page page = snapshot.list(stored, from.get());
-                for (Bytes key : page.keys()) {
-                    replace(key);
-                }
-                from = page.next();
-            }
-        }
     }
 
     private void replace(Bytes storedKey) throws IOException, CommandException {
@@ -128,7 +116,8 @@ final class IndexOverlay {
         Optional<StoredContent> stored = record.isEmpty()
                 ? Optional.empty()
                 : StoredContent.forIndex(snapshot, record.get(), index.layout, maxKeyBytes);
-        hold(stored.map(found -> DOCUMENT_BYTES + CONTENT_FACTOR * found.bytes()).orElse(0L));
+        hold(stored.map(found -> DOCUMENT_BYTES + CONTENT_FACTOR * found.bytes())
+                .orElse(0L));
         if (stored.isPresent() && index.layout.extract(key, stored.get().content()) instanceof Indexed.Fields fields) {
             writer.addDocument(fields.fields());
         }

@@ -89,16 +89,18 @@ record IndexView(
             SearchEngine.Query query, WrittenIndexes written, Snapshot snapshot, Budget.Allowance allowance) {
         Arguments command = query.command();
         String name = command.keyword(0);
-        if (command.count() < (name.equals("FT.INFO") ? 2 : name.equals("FT.CURSOR") ? 4 : 3)) {
+        if (command.count()
+                < (name.equals("FT.INFO") || name.equals(SearchEngine.MEMBERS)
+                        ? 2
+                        : name.equals("FT.CURSOR") ? 4 : 3)) {
             return Optional.of(Errors.arity(command.name()).reply());
         }
         DerivedIndex index = null;
         try {
             index = written.find(query.database(), command.at(name.equals("FT.CURSOR") ? 2 : 1))
                     .orElseThrow(() -> IndexCatalog.missing(command));
-            // As in Redis, a user with its rules needs access to all keys of the index.
-            if (query.scope().permissions().isRedisOnly() && !mayReadAll(index, query)) {
-                throw Errors.notAllowed(name);
+            if (name.equals(SearchEngine.MEMBERS)) {
+                return Optional.of(Reply.array(written.members(index), Reply.Bulk::new));
             }
             DerivedIndex.State state = written.stateOf(index);
             if (name.equals("FT.INFO")) {

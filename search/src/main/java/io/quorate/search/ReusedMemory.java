@@ -1,6 +1,7 @@
 package io.quorate.search;
 
 import io.quorate.core.redis.Budget;
+
 /** Lets the queries of a request reserve the same memory one after another. A reservation lasts until the request ends. */
 final class ReusedMemory implements Budget.Allowance {
     private final Budget.Allowance request;

@@ -1,26 +1,34 @@
 package io.quorate.search;
 
-import java.io.IOException;
-import java.util.concurrent.Semaphore;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import io.quorate.redis.search.IndexDefinition;
-import io.quorate.redis.search.IndexCatalog;
+import io.quorate.api.Bytes;
+import io.quorate.api.Record;
+import io.quorate.core.port.SearchEngine.Snapshot;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
-import java.util.Optional;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.ReservedKeys;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.BitSet;
+import io.quorate.redis.search.IndexCatalog;
+import io.quorate.redis.search.IndexDefinition;
+import io.quorate.search.index.Indexed;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import io.quorate.core.redis.Budget;
-import io.quorate.core.port.SearchEngine.Snapshot;
-import io.quorate.api.Bytes;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
+
 /** The indexes of a view as a transaction or script sees them after its own writes, also to their definitions (ADR 132). */
 final class WrittenIndexes {
+    /** The heap memory of a key in a set and in a reply, without its bytes. */
+    private static final int KEY_BYTES = 128;
+
     private final IndexView view;
     private final Snapshot snapshot;
     private final Budget budget;
@@ -40,7 +48,9 @@ final class WrittenIndexes {
 
     void add(List<Bytes> storedKeys) {
         written.addAll(storedKeys);
-        storedKeys.stream().filter(key -> ReservedKeys.holdsIndexes(0, key)).forEach(key -> redefined.set(Databases.of(key)));
+        storedKeys.stream()
+                .filter(key -> ReservedKeys.holdsIndexes(0, key))
+                .forEach(key -> redefined.set(Databases.of(key)));
     }
 
     /** @param name that of the index or of an alias */
@@ -57,13 +67,48 @@ final class WrittenIndexes {
         }
         IndexDefinition definition = IndexDefinition.parse(create.get());
         Optional<DerivedIndex> same = Stream.concat(known.values().stream(), created.stream())
-                .filter(index -> index.database == database && index.layout.definition().equals(definition))
+                .filter(index ->
+                        index.database == database && index.layout.definition().equals(definition))
                 .findAny();
         if (same.isEmpty()) {
             // It is never updated, so it has no files.
             created.add(new DerivedIndex(database, definition, Path.of(""), view.settings(), new Semaphore(0)));
         }
         return same.or(() -> Optional.of(created.getLast()));
+    }
+
+    /** Reads the keys and not the index, so that it works on a full disk too. */
+    Set<Bytes> members(DerivedIndex index) throws CommandException {
+        Set<Bytes> members = new LinkedHashSet<>();
+        index.forEachKey(snapshot, stored -> addIfMember(index, stored, members));
+        for (Bytes stored : written) {
+            if (index.covers(stored)) {
+                addIfMember(index, stored, members);
+            }
+        }
+        return members;
+    }
+
+    private void addIfMember(DerivedIndex index, Bytes stored, Set<Bytes> members) throws CommandException {
+        Bytes key = Databases.clientKey(index.database, stored);
+        if (!budget.retain(KEY_BYTES + (long) key.length()) || !budget.charge(0)) {
+            throw new CommandException(budget.failure().text());
+        }
+        Optional<Record> record = index.find(snapshot, key);
+        try {
+            Optional<StoredContent> content = record.isEmpty()
+                    ? Optional.empty()
+                    : StoredContent.forIndex(
+                            snapshot,
+                            record.get(),
+                            index.layout,
+                            view.settings().maxKeyBytes());
+            if (content.isPresent() && index.layout.extract(key, content.get().content()) instanceof Indexed.Fields) {
+                members.add(key);
+            }
+        } catch (CommandException limit) {
+            throw new CommandException("TRYAGAIN a key cannot be compared with the index: " + limit.getMessage());
+        }
     }
 
     DerivedIndex.State stateOf(DerivedIndex index) throws IOException, CommandException {

@@ -1,7 +1,5 @@
 package io.quorate.search;
 
-import java.util.function.Function;
-import java.util.concurrent.atomic.AtomicLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
@@ -39,6 +37,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -200,7 +200,8 @@ class LuceneSearchTest {
 
     private static Optional<Reply> query(SearchEngine.View view, Keys keys, String line) {
         var scope = new CommandEngine.Scope("", Permissions.ALL, Map.of(), _ -> true);
-        return view.open(keys, UNLIMITED).query(new SearchEngine.Query(DATABASE, command(line), scope, true, false), List.of())
+        return view.open(keys, UNLIMITED)
+                .query(new SearchEngine.Query(DATABASE, command(line), scope, true, false), List.of())
                 .map(reply -> reply instanceof Reply.Versioned both ? both.resp2() : reply);
     }
 
@@ -211,7 +212,8 @@ class LuceneSearchTest {
     }
 
     /** Compares a search with a scan, whose result it returns. */
-    private List<Map.Entry<Bytes, Record>> check(SearchEngine.View view, Keys keys, Function<String, Optional<Reply>> search) {
+    private List<Map.Entry<Bytes, Record>> check(
+            SearchEngine.View view, Keys keys, Function<String, Optional<Reply>> search) {
         String color = "c" + random.nextInt(COLORS);
         List<Map.Entry<Bytes, Record>> scanned = keys.records().entrySet().stream()
                 .filter(each -> view.covered().contains(each.getKey())
@@ -219,9 +221,8 @@ class LuceneSearchTest {
                 .filter(each -> each.getValue().value().isDocument()
                         && each.getValue().value().bytes().toString().contains(color))
                 .toList();
-        List<Reply> found = ((Reply.Array)
-                        search.apply("FT.SEARCH index @color:{" + color + "} NOCONTENT LIMIT 0 9999")
-                                .orElseThrow())
+        List<Reply> found = ((Reply.Array) search.apply("FT.SEARCH index @color:{" + color + "} NOCONTENT LIMIT 0 9999")
+                        .orElseThrow())
                 .items();
         assertThat(found.stream()
                         .skip(1)
@@ -398,7 +399,8 @@ class LuceneSearchTest {
                     getClass().getClassLoader(), new Class<?>[] {SearchEngine.Snapshot.class}, (_, _, _) -> {
                         throw failure;
                     });
-            assertThat(view.open(failing, UNLIMITED).query(query, List.of())).containsInstanceOf(Reply.ErrorReply.class);
+            assertThat(view.open(failing, UNLIMITED).query(query, List.of()))
+                    .containsInstanceOf(Reply.ErrorReply.class);
             listedPages = 0;
             check(update(snapshot(), true), snapshot());
             assertThat(listedPages).isZero();
@@ -496,9 +498,11 @@ class LuceneSearchTest {
             }
             List<Bytes> written = List.copyOf(changed);
             changed.clear();
-            check(view, snapshot(), line -> session.query(
-                            new SearchEngine.Query(DATABASE, command(line), scope, true, false), written)
-                    .map(reply -> ((Reply.Versioned) reply).resp2()));
+            check(
+                    view,
+                    snapshot(),
+                    line -> session.query(new SearchEngine.Query(DATABASE, command(line), scope, true, false), written)
+                            .map(reply -> ((Reply.Versioned) reply).resp2()));
         }
         assertThat(reserved).hasValueLessThan(10 << 20);
         check(view, committed);

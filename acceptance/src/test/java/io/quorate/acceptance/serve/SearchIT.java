@@ -1,11 +1,5 @@
 package io.quorate.acceptance.serve;
 
-import java.util.stream.IntStream;
-import java.util.concurrent.Future;
-import java.util.concurrent.Executors;
-import java.util.UUID;
-import java.util.ArrayList;
-import java.util.concurrent.Callable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -18,12 +12,18 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -101,6 +101,18 @@ class SearchIT {
         call(CREATE);
         call("FLUSHDB");
         assertThat(red()).isEqualTo("-items: no such index");
+    }
+
+    @Test
+    void droppingAnIndexDeletesOnlyTheKeysInIt() throws IOException {
+        call("HSET item:1 size 1");
+        call("HSET item:2 size 2");
+        call("HSET item:invalid size large");
+        call("FT.CREATE large FILTER @size>1 SCHEMA size NUMERIC");
+        assertThat(transaction(redis, "HSET item:3 size 3", "FT.DROPINDEX large DD", "KEYS *"))
+                .isEqualTo("[:1, +OK, [item:1, item:invalid]]");
+        assertThat(call("FT.DROP items")).isEqualTo("+OK");
+        assertThat(call("KEYS *")).isEqualTo("[item:invalid]");
     }
 
     @Test
@@ -222,7 +234,8 @@ class SearchIT {
                 for (int round = 0; round < each; round++) {
                     String write = "HSET item:" + UUID.randomUUID() + " color red";
                     replies.add(transaction(own, write, "INCR count", "FT.SEARCH items @color:{red} LIMIT 0 0"));
-                    assertThat(own.call("FT.SEARCH", "items", "*", "LIMIT", "0", "0")).startsWith("[:");
+                    assertThat(own.call("FT.SEARCH", "items", "*", "LIMIT", "0", "0"))
+                            .startsWith("[:");
                 }
                 return replies;
             }

@@ -23,6 +23,9 @@ public interface SearchEngine {
     /** The commands that need an index, and not only its definition. */
     List<String> QUERIES = List.of("FT.SEARCH", "FT.AGGREGATE", "FT.INFO", "FT.CURSOR", "FT.TAGVALS");
 
+    /** As a query, this command returns the keys that it is to delete: those that belong into the index, even if it is not built. */
+    String MEMBERS = "FT.DROPINDEX";
+
     /** A partition at one entry of its log, in log time. Thread-safe. */
     interface Snapshot {
         long timeMillis();
@@ -91,6 +94,11 @@ public interface SearchEngine {
     static boolean isQuery(Arguments command) {
         Bytes name = command.at(0);
         return name.length() > 2 && name.at(2) == '.' && QUERIES.contains(command.keyword(0));
+    }
+
+    /** Whether a command may need a {@link Session}. */
+    static boolean usesIndex(Arguments command) {
+        return isQuery(command) || command.keyword(0).startsWith("FT.DROP");
     }
 
     /** Applies the changes, and does a part of any build. The updates of a partition do not overlap. */

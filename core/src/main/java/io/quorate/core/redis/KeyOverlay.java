@@ -209,7 +209,9 @@ final class KeyOverlay {
                     || stored.next().filter(next -> key.compareTo(next) >= 0).isPresent()) {
                 break;
             }
-            keys.add(key);
+            if (!ReservedKeys.matches(key)) {
+                keys.add(key);
+            }
         }
         budget.charge(keys.size());
         keys.removeIf(key -> {

@@ -84,7 +84,7 @@ public record KeyspaceEvents(String flags, long version) {
 
     /** Returns the keyspace notifications for an event on a key of a database. */
     public List<Publication> messages(char type, String event, int database, Bytes key) {
-        if (!has(type)) {
+        if (!has(type) || StagingKeys.isInternal(Databases.stored(database, key))) {
             return List.of();
         }
         List<Publication> messages = new ArrayList<>(2);

@@ -19,6 +19,8 @@ public final class StagingKeys {
 
     private static final String INFIX = ".quorate-upload.";
 
+    private static final Bytes INFIX_BYTES = Bytes.utf8(INFIX);
+
     /** The infix, the ID of the upload, the number of parts, and a number that selects the partition. */
     private static final int SUFFIX_BYTES = INFIX.length() + 16 + 8 + 8;
 
@@ -49,9 +51,13 @@ public final class StagingKeys {
                 && CollectionType.of(record.value()).isPresent();
     }
 
+    /** Whether no watch, notification or invalidation names a stored key: an upload, or one of the {@link ReservedKeys}. */
+    public static boolean isInternal(Bytes storedKey) {
+        return matches(storedKey) || ReservedKeys.matches(storedKey);
+    }
+
     /** Whether a collection with this key is an unfinished upload. */
     public static boolean matches(Bytes key) {
-        return key.length() > SUFFIX_BYTES
-                && key.slice(key.length() - SUFFIX_BYTES, key.length()).startsWith(Bytes.utf8(INFIX));
+        return key.length() > SUFFIX_BYTES && key.hasAt(key.length() - SUFFIX_BYTES, INFIX_BYTES);
     }
 }

@@ -3,9 +3,9 @@ package io.quorate.redis.search;
 import io.quorate.api.Bytes;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Limits;
-import io.quorate.api.ScanRequest;
 import io.quorate.api.Value;
 import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.port.SearchEngine;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Databases;
@@ -13,7 +13,6 @@ import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.LeaderCommand;
-import io.quorate.core.redis.PartitionView;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.redis.SpaceUse;
@@ -57,11 +56,7 @@ public final class IndexCommands {
                 reads("FT._LIST", -1, "Lists the indexes.", IndexCommands::list),
                 reads("FT.INFO", 2, "Describes an index.", IndexCommands::query),
                 reads("FT.SEARCH", -3, "Finds the keys that match a query.", IndexCommands::query),
-                reads(
-                        "FT.AGGREGATE",
-                        -3,
-                        "Groups, sorts and transforms the results of a query.",
-                        IndexCommands::query),
+                reads("FT.AGGREGATE", -3, "Groups, sorts and transforms the results of a query.", IndexCommands::query),
                 reads("FT.TAGVALS", 3, "Lists the values of a tag field.", IndexCommands::query),
                 // A gateway marks the retry of a request only if it may write, and a repeated read would skip rows.
                 reads("FT.CURSOR", -4, "Reads or deletes a cursor of FT.AGGREGATE.", IndexCommands::query)
@@ -169,24 +164,16 @@ public final class IndexCommands {
     }
 
     private static void deleteKeys(IndexDefinition index, Keyspace keyspace) throws CommandException {
-        if (index.filter().isPresent()) {
-            throw CommandException.limit(
-                    "ERR DD is not supported for an index with a FILTER: find its keys with FT.SEARCH, and delete them");
+        Reply members = keyspace.partition()
+                .search(new Arguments(List.of(Bytes.utf8(SearchEngine.MEMBERS), index.name())), keyspace);
+        if (members instanceof Reply.ErrorReply(String text)) {
+            throw CommandException.limit(text);
         }
-        for (Bytes prefix : index.prefixes()) {
-            for (Optional<Bytes> from = Optional.of(Bytes.EMPTY);
-                    from.isPresent() && keyspace.budget().charge(1); ) {
-                PartitionView.Page page = keyspace.page(prefix, from.get(), ScanRequest.MAX_LIMIT);
-                for (Bytes key : page.keys()) {
-                    if (keyspace.stored(key)
-                            .filter(value -> Content.isOfType(value, index.isJson()))
-                            .isPresent()) {
-                        keyspace.delete(key);
-                        keyspace.notifyKeyspaceEvent(KeyspaceEvents.GENERIC, "del", key);
-                    }
-                }
-                from = page.next();
-            }
+        // Any other reply has stopped the budget.
+        for (Reply member : members instanceof Reply.Array(List<Reply> keys) ? keys : List.<Reply>of()) {
+            Bytes key = ((Reply.Bulk) member).bytes();
+            keyspace.delete(key);
+            keyspace.notifyKeyspaceEvent(KeyspaceEvents.GENERIC, "del", key);
         }
     }
 
@@ -236,10 +223,12 @@ public final class IndexCommands {
         }
         if (arguments.keyword(0).equals("FT.CURSOR")) {
             // The request may run several times, and each run would take further rows.
-            throw CommandException.limit("ERR FT.CURSOR cannot run in a script, or in a transaction with other kinds of commands");
+            throw CommandException.limit(
+                    "ERR FT.CURSOR cannot run in a script, or in a transaction with other kinds of commands");
         }
         Reply reply = keyspace.partition().search(arguments, keyspace);
-        if (reply instanceof Reply.ErrorReply(String text) && (text.startsWith("TRYAGAIN ") || text.startsWith("OOM "))) {
+        if (reply instanceof Reply.ErrorReply(String text)
+                && (text.startsWith("TRYAGAIN ") || text.startsWith("OOM "))) {
             throw CommandException.limit(text);
         }
         return reply;

@@ -78,10 +78,7 @@ class IndexCommandsTest {
     }
 
     @Test
-    void keysAreNotDeletedIfAFilterMayExcludeThem() {
+    void aFilterMustBeAnExpression() {
         assertThat(redis.call("FT.CREATE index FILTER ( SCHEMA a NUMERIC")).containsIgnoringCase("syntax error");
-        redis.call("FT.CREATE index FILTER @a>1 SCHEMA a NUMERIC");
-        assertThat(redis.call("FT.DROPINDEX index DD")).contains("FILTER");
-        assertThat(redis.call("FT._LIST")).isEqualTo("index");
     }
 }

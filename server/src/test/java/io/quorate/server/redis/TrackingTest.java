@@ -205,7 +205,7 @@ class TrackingTest {
     void aRedirectedBroadcastNamesOnlyReadableKeys() {
         FakeConnection receiver = connect(AccessService.OPEN, "SUBSCRIBE __redis__:invalidate");
         connect(FixedGrants.of("read:{redis:1}"), "CLIENT TRACKING ON BCAST REDIRECT 1");
-        change("secret", "{redis:1}a");
+        change("secret", "{redis:1}a.quorate-upload." + "0".repeat(32), "{redis:1}a");
         assertThat(receiver.replies()).isEqualTo("*3 $7 message $20 __redis__:invalidate *1 $1 a");
     }
 

@@ -11,6 +11,7 @@ import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.Space;
 import io.quorate.core.message.ClientReply;
+import io.quorate.core.redis.StagingKeys;
 import io.quorate.core.watch.ClusterWatch;
 import io.quorate.core.watch.WatchPosition;
 import io.quorate.core.watch.WatchScope;
@@ -244,7 +245,7 @@ final class Watcher {
                 Optional.of(new KeyChange.Expired(expire.key(), revision, item, entry.logTimeMillis()));
             default -> Optional.empty();
         };
-        return change.filter(found -> found.key().startsWith(prefix));
+        return change.filter(found -> found.key().startsWith(prefix) && !StagingKeys.isInternal(found.key()));
     }
 
     /** Describes a partition in which the watch has not reached the given index. */

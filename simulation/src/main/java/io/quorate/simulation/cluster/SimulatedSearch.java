@@ -1,6 +1,5 @@
 package io.quorate.simulation.cluster;
 
-import java.util.LinkedHashSet;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.collection.PageUnavailable;
@@ -21,6 +20,7 @@ import io.quorate.simulation.machine.Timeline;
 import io.quorate.simulation.machine.Violation;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -203,11 +203,16 @@ public final class SimulatedSearch implements SearchEngine {
             if (index.buildFrom().isPresent()) {
                 return Optional.empty();
             }
+            if (query.command().keyword(0).equals(MEMBERS)) {
+                return Optional.of(Reply.array(
+                        index.hashes().keySet(), key -> new Reply.Bulk(Databases.clientKey(query.database(), key))));
+            }
             List<Reply> found = new ArrayList<>();
             Map<Bytes, Hash> hashes = new TreeMap<>(index.hashes());
             written.stream()
                     .filter(key -> key.startsWith(index.prefix()))
-                    .forEach(key -> hashes.compute(key, (_, _) -> Hash.read(key, snapshot).orElse(null)));
+                    .forEach(key -> hashes.compute(
+                            key, (_, _) -> Hash.read(key, snapshot).orElse(null)));
             hashes.forEach((key, hash) -> {
                 // A real engine takes the content of its results from the snapshot.
                 Optional<String> stored = Hash.read(key, snapshot).map(Hash::text);

@@ -1,6 +1,5 @@
 package io.quorate.core.replica.evaluation;
 
-import io.quorate.core.replica.index.OwnQueries;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.SystemKeys;
@@ -21,6 +20,7 @@ import io.quorate.core.replica.evaluation.CommandEvaluator.NeedsLoad;
 import io.quorate.core.replica.evaluation.CommandEvaluator.NeedsLocks;
 import io.quorate.core.replica.evaluation.CommandEvaluator.NeedsTransaction;
 import io.quorate.core.replica.evaluation.CommandEvaluator.TooLarge;
+import io.quorate.core.replica.index.OwnQueries;
 import io.quorate.core.replica.lock.Footprint;
 import io.quorate.core.replica.state.Removals;
 import io.quorate.core.replica.table.MemoryRange;

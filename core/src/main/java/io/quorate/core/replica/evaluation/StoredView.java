@@ -1,10 +1,5 @@
 package io.quorate.core.replica.evaluation;
 
-import io.quorate.core.redis.Keyspace;
-import io.quorate.core.redis.Arguments;
-import io.quorate.core.redis.Reply;
-import io.quorate.core.replica.index.OwnQueries;
-import io.quorate.core.redis.CommandEngine;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
@@ -16,10 +11,15 @@ import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
 import io.quorate.core.log.StagedParts;
 import io.quorate.core.message.KeyCounts;
+import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
+import io.quorate.core.redis.CommandEngine;
 import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.PartitionView;
+import io.quorate.core.redis.Reply;
 import io.quorate.core.replica.context.LongTask;
+import io.quorate.core.replica.index.OwnQueries;
 import io.quorate.core.replica.lock.Footprint;
 import io.quorate.core.replica.state.Removals;
 import io.quorate.core.replica.table.MemoryRange;

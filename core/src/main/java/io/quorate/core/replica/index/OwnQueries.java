@@ -1,25 +1,26 @@
 package io.quorate.core.replica.index;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.HashMap;
-import java.util.Map;
-import io.quorate.core.redis.PartitionView;
-import io.quorate.core.redis.UsedKey;
+import io.quorate.api.Bytes;
+import io.quorate.api.Command;
+import io.quorate.api.Record;
+import io.quorate.api.Revision;
+import io.quorate.api.Value;
+import io.quorate.core.collection.CollectionType;
+import io.quorate.core.port.SearchEngine;
+import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandEngine;
 import io.quorate.core.redis.Keyspace;
-import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.PartitionView;
 import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.UsedKey;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import io.quorate.core.port.SearchEngine;
-import io.quorate.core.collection.CollectionType;
-import io.quorate.api.Command;
-import io.quorate.api.Revision;
-import io.quorate.api.Record;
-import io.quorate.api.Value;
-import io.quorate.api.Bytes;
+
 /**
  * The queries of a transaction or script that runs as a long request (ADR 132). They read indexes that equal the request's
  * snapshot, and the engine adds what the request has written. The event loop uses this only while the request does not run.

@@ -13,6 +13,7 @@ import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.message.ClientReply;
+import io.quorate.core.redis.StagingKeys;
 import io.quorate.core.replica.context.WorkerContext;
 import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.response.Origin;
@@ -241,7 +242,9 @@ public final class Watches {
         long bytes = 0;
         for (int item = fromItem; item < entry.changes().size(); item++) {
             Change change = entry.changes().get(item);
-            if (change.clientKey().filter(key -> key.startsWith(prefix)).isPresent()) {
+            if (change.clientKey()
+                    .filter(key -> key.startsWith(prefix) && !StagingKeys.isInternal(key))
+                    .isPresent()) {
                 KeyChange keyChange = toKeyChange(change, entry, item);
                 changes.add(new Found(keyChange, entry.position().revision()));
                 bytes += keyChange.bytes();

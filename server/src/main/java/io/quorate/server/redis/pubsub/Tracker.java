@@ -6,7 +6,7 @@ import io.quorate.core.access.Permissions;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.ReservedKeys;
+import io.quorate.core.redis.StagingKeys;
 import io.quorate.redis.command.CommandFamily;
 import io.quorate.redis.command.CommandSpec;
 import io.quorate.redis.command.Selectors;
@@ -193,7 +193,7 @@ public final class Tracker {
 
     private boolean mayName(Bytes storedKey) {
         return !clientKey(storedKey).isEmpty()
-                && !ReservedKeys.matches(storedKey)
+                && !StagingKeys.isInternal(storedKey)
                 && target != null
                 && (target.permissions().canRead(storedKey) || Selectors.allowReading(target.permissions(), storedKey));
     }

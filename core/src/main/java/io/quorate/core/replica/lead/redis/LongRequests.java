@@ -1,13 +1,12 @@
 package io.quorate.core.replica.lead.redis;
 
-import io.quorate.core.port.SearchEngine;
-import io.quorate.core.replica.index.IndexUpdate;
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.message.ClientReply;
+import io.quorate.core.port.SearchEngine;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
@@ -19,6 +18,7 @@ import io.quorate.core.replica.context.LeaderComponent;
 import io.quorate.core.replica.context.LongTask;
 import io.quorate.core.replica.context.WorkerContext;
 import io.quorate.core.replica.evaluation.LongEvaluation;
+import io.quorate.core.replica.index.IndexUpdate;
 import io.quorate.core.replica.lead.pipeline.LeaderContext;
 import io.quorate.core.replica.lead.pipeline.Next;
 import io.quorate.core.replica.lead.pipeline.PipelineRequest;
@@ -126,8 +126,7 @@ public final class LongRequests implements LeaderComponent {
     Next next(Request request) {
         RedisBatch batch = request.input().request();
         Origin origin = request.pending().origin;
-        Claim wanted = locks.earlierClaim(origin)
-                .orElseGet(() -> declaredBy(batch));
+        Claim wanted = locks.earlierClaim(origin).orElseGet(() -> declaredBy(batch));
         boolean hasQueries = hasQueries(batch, wanted);
         Claim needed = hasQueries && wanted.prefix().isEmpty() ? withListing(wanted, batch) : wanted;
         Claim claim = awaitsSources() ? needed : needed.exclusivePart();
@@ -158,11 +157,12 @@ public final class LongRequests implements LeaderComponent {
                 && !batch.scripts().isEmpty()
                 && (searches.indexes().isActive()
                         || wanted.prefix().equals(withListing(wanted, batch).prefix()));
-        return mayHaveSearched || commands.stream().anyMatch(SearchEngine::isQuery);
+        return mayHaveSearched || commands.stream().anyMatch(SearchEngine::usesIndex);
     }
 
     private static Claim withListing(Claim claim, RedisBatch batch) {
-        return new Claim(claim.keys(), Claim.toList(Databases.prefix(batch.database())).prefix(), claim.isTransaction());
+        return new Claim(
+                claim.keys(), Claim.toList(Databases.prefix(batch.database())).prefix(), claim.isTransaction());
     }
 
     private Claim declaredBy(RedisBatch batch) {

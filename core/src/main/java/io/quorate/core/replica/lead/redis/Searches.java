@@ -1,7 +1,5 @@
 package io.quorate.core.replica.lead.redis;
 
-import java.util.function.Consumer;
-import java.util.OptionalLong;
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Entry;
@@ -30,7 +28,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,7 +83,8 @@ public final class Searches implements LeaderComponent {
             SearchEngine.Session session = on.view().orElseThrow().open(on.snapshot(host), host);
             long bytes = 0;
             for (AtomicCommand each : request.input().request().atomicCommands()) {
-                Optional<Reply> reply = bytes < MAX_REPLY_BYTES && includes(each) ? run(each, session) : Optional.empty();
+                Optional<Reply> reply =
+                        bytes < MAX_REPLY_BYTES && includes(each) ? run(each, session) : Optional.empty();
                 if (reply.isEmpty()) {
                     return;
                 }
@@ -296,7 +297,8 @@ public final class Searches implements LeaderComponent {
     private void reached() {
         groupIndex = 0;
         indexes.reserve(false);
-        Optional<IndexUpdate> current = indexes.current(reader == null ? group.getFirst().timeMillis : reader.timeMillis());
+        Optional<IndexUpdate> current =
+                indexes.current(reader == null ? group.getFirst().timeMillis : reader.timeMillis());
         if (current.isPresent()) {
             supply(current);
             take(group).forEach(search -> start(search, current.get()));
