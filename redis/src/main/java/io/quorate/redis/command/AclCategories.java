@@ -1,5 +1,6 @@
 package io.quorate.redis.command;
 
+import java.util.Map;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -41,6 +42,14 @@ public final class AclCategories {
         WATCH XACK XACKDEL XADD XAUTOCLAIM XCLAIM XDEL XDELEX XLEN XNACK XSETID ZADD ZCARD ZCOUNT ZINCRBY ZLEXCOUNT ZMSCORE
         ZPOPMAX ZPOPMIN ZRANK ZREM ZREVRANK ZSCORE""");
 
+    /** RediSearch declares the categories of its commands, which do not follow from their flags. All are in search too. */
+    private static final Map<String, Set<String>> SEARCH = Map.of(
+            "read", names("FT.AGGREGATE FT.CURSOR FT.SEARCH FT.TAGVALS"),
+            "write", names("FT.DROP FT.DROPINDEX"),
+            "admin", names("FT._LIST"),
+            "slow", names("FT._LIST FT.DROP FT.DROPINDEX FT.TAGVALS"),
+            "dangerous", names("FT.DROP FT.DROPINDEX FT.TAGVALS"));
+
     private AclCategories() {}
 
     private static Set<String> names(String text) {
@@ -51,6 +60,9 @@ public final class AclCategories {
     public static boolean contains(String category, CommandSpec<?> spec, String subcommand) {
         String name = spec.name();
         CommandFamily family = spec.family();
+        if (family == CommandFamily.SEARCH && SEARCH.containsKey(category)) {
+            return SEARCH.get(category).contains(name);
+        }
         return switch (category) {
             case "read" ->
                 lists(READS, name, subcommand)
@@ -77,7 +89,7 @@ public final class AclCategories {
             case "connection" -> CONNECTION.contains(name);
             case "blocking" -> spec.flags().contains(CommandSpec.BLOCKING) || name.startsWith("WAIT");
             case "fast" -> FAST.contains(name);
-            case "slow" -> !FAST.contains(name);
+            case "slow" -> !FAST.contains(name) && family != CommandFamily.JSON;
             case "admin" -> isAdministrative(name, subcommand);
             case "dangerous" -> DANGEROUS.contains(name) || isAdministrative(name, subcommand);
             default -> family.label().equals(category);

@@ -236,17 +236,32 @@ public record CommandSpec<H>(
         if (permissions.canWrite(Databases.prefix(database))) {
             return true;
         }
+        boolean isLikeRedis = permissions.isRedisOnly();
+        if (isLikeRedis && sortsByPattern(arguments) && !permissions.canRead(Databases.prefix(database))) {
+            return false;
+        }
         for (Bytes key : keys(arguments)) {
             Bytes stored = Databases.stored(database, key);
-            if (!(changes(arguments, key) ? permissions.canWrite(stored) : permissions.canRead(stored))) {
+            if (!(changes(arguments, key, isLikeRedis) ? permissions.canWrite(stored) : permissions.canRead(stored))) {
                 return Selectors.allowKeys(this, arguments, database, permissions);
             }
         }
         return true;
     }
 
-    boolean changes(Arguments arguments, Bytes key) {
-        return flags.contains(WRITE) && (destination == 0 || key.equals(arguments.at(destination)));
+    /** @param isLikeRedis whether a script that may write counts as changing its keys, before it has run */
+    boolean changes(Arguments arguments, Bytes key, boolean isLikeRedis) {
+        return (isLikeRedis && family == CommandFamily.SCRIPT && !flags.contains(READONLY))
+                || (flags.contains(WRITE) && (destination == 0 || key.equals(arguments.at(destination))));
+    }
+
+    private boolean sortsByPattern(Arguments arguments) {
+        return name.startsWith("SORT")
+                && IntStream.range(2, arguments.count() - 1)
+                        .filter(at -> arguments.at(at).length() <= MAX_SUBCOMMAND_BYTES)
+                        .filter(at -> List.of("BY", "GET").contains(arguments.keyword(at)))
+                        .mapToObj(at -> arguments.at(at + 1))
+                        .anyMatch(pattern -> IntStream.range(0, pattern.length()).anyMatch(at -> pattern.at(at) == '*'));
     }
 
     /** Rejects keys that cannot be stored. The prefix of the database counts toward the length. */

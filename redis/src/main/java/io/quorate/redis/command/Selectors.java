@@ -52,7 +52,7 @@ public final class Selectors {
         Predicate<Bytes> isWritable = anyOf(patterns.writable());
         boolean isBlind = BLIND_WRITES.contains(spec.name()) || (spec.name().equals("SET") && isPlainSet(arguments));
         return spec.keys(arguments).stream()
-                .allMatch(key -> spec.changes(arguments, key)
+                .allMatch(key -> spec.changes(arguments, key, true)
                         ? isWritable.test(key) && (isBlind || isReadable.test(key))
                         : isReadable.test(key) || (spec.name().equals("WATCH") && isWritable.test(key)));
     }
