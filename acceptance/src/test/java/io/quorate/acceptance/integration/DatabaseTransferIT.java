@@ -2,11 +2,13 @@ package io.quorate.acceptance.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.cli.ExitCode;
 import io.quorate.core.redis.Databases;
 import io.quorate.test.Quorate;
 import io.quorate.test.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -58,6 +60,28 @@ class DatabaseTransferIT {
 
     private void deleteDatabase(int database) {
         cluster.client().deletePrefix(Databases.prefix(database), Optional.empty());
+        cluster.client().delete(Databases.prefix(database));
+    }
+
+    @Test
+    void aPrefixOfTheShardedDatabaseReachesNoOtherDatabase() throws IOException {
+        redis.select(7);
+        redis.set("kept", "v");
+        redis.select(0);
+        redis.set("{tag}a", "v");
+
+        assertThat(quorate("scan { --db 0")).isEqualToIgnoringWhitespace("{tag}a");
+        assertThat(quorate("scan { --db 0 --count")).isEqualToIgnoringWhitespace("1");
+        assertThat(quorate("del-prefix { --yes")).contains("1 keys deleted", "Redis databases");
+        for (String command : List.of(
+                "del-prefix {redis:7} --db 0 --yes",
+                "del {redis:7}kept --db 0",
+                "restore backups --prefix { --overwrite",
+                "mirror --prefix {redis:7 --to http://127.0.0.1:1")) {
+            assertThat(quorate(command, ExitCode.USAGE)).contains("Redis database");
+        }
+        assertSurvivesAFlushOfDatabase0(7, "kept");
+        deleteDatabase(7);
     }
 
     private void assertSurvivesAFlushOfDatabase0(int database, String... keys) {

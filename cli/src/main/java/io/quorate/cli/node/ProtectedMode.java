@@ -46,10 +46,13 @@ public final class ProtectedMode {
         }
     }
 
+    /** An optional address of REDIS_BIND, which the machine may lack, is left to the check of each connection. */
     private static Optional<String> exposedHost(Settings settings) {
         return Stream.concat(
                         Stream.of(settings.text(Setting.HOST)),
-                        settings.list(Setting.REDIS_BIND).stream().map(BindAddresses::host))
+                        settings.list(Setting.REDIS_BIND).stream()
+                                .filter(entry -> !entry.startsWith("-"))
+                                .map(BindAddresses::host))
                 .filter(host -> Authenticator.isExposed(host) && !settings.isGiven(Setting.PROTECTED_MODE))
                 .findFirst();
     }

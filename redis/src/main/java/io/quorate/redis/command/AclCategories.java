@@ -1,7 +1,7 @@
 package io.quorate.redis.command;
 
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 

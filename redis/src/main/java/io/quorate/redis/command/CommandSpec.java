@@ -261,7 +261,8 @@ public record CommandSpec<H>(
                         .filter(at -> arguments.at(at).length() <= MAX_SUBCOMMAND_BYTES)
                         .filter(at -> List.of("BY", "GET").contains(arguments.keyword(at)))
                         .mapToObj(at -> arguments.at(at + 1))
-                        .anyMatch(pattern -> IntStream.range(0, pattern.length()).anyMatch(at -> pattern.at(at) == '*'));
+                        .anyMatch(
+                                pattern -> IntStream.range(0, pattern.length()).anyMatch(at -> pattern.at(at) == '*'));
     }
 
     /** Rejects keys that cannot be stored. The prefix of the database counts toward the length. */
