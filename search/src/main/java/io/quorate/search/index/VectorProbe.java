@@ -1,6 +1,7 @@
 package io.quorate.search.index;
 
 import io.quorate.redis.search.FieldType.Vector;
+import org.apache.lucene.util.VectorUtil;
 
 /**
  * Compares {@linkplain Vectors indexed vectors} with one target, in double precision. Lucene's own scores, such as {@code 1 / (1
@@ -20,7 +21,16 @@ public final class VectorProbe {
     private static final double MAX_PLAIN = 0x1p100;
     private static final double ROOT = 1.0 / 40;
 
+    /** Up to this cosine, single precision tells vectors apart well enough for a graph. */
+    private static final float MAX_PLAIN_COSINE = 0.99f;
+
+    private final Vector type;
     private final Vector.Metric metric;
+
+    /** The target in single precision, with a last element that cancels that of any other vector. */
+    private final float[] single;
+
+    private float inverseLength;
 
     /** Of length 1 if the metric is the cosine. */
     private final double[] target;
@@ -28,13 +38,18 @@ public final class VectorProbe {
     private final double[] other;
 
     public VectorProbe(Vector type) {
+        this.type = type;
+        this.single = new float[type.dimensions() + 1];
         this.metric = type.metric();
+        single[type.dimensions()] = metric == Vector.Metric.L2 ? 1 : 0;
         this.target = new double[type.dimensions()];
         this.other = new double[type.dimensions()];
     }
 
     public void aimAt(float[] vector) {
-        Vectors.expand(vector, target);
+        System.arraycopy(vector, 0, single, 0, type.dimensions());
+        inverseLength = vector[type.dimensions()];
+        Vectors.expand(type, vector, target);
         if (metric == Vector.Metric.COSINE) {
             scale(target, product(target, target));
         }
@@ -42,7 +57,7 @@ public final class VectorProbe {
 
     /** Returns the distance of Redis, but without the 1 that it adds to a negated inner product, which would absorb a small one. */
     public double measure(float[] vector) {
-        Vectors.expand(vector, other);
+        Vectors.expand(type, vector, other);
         return switch (metric) {
             case L2 -> squaredDistance(target, other);
             case IP -> -product(target, other);
@@ -56,10 +71,28 @@ public final class VectorProbe {
 
     /** Returns a score for Lucene's graphs, which is higher for a nearer vector and as precise at any scale. */
     public float score(float[] vector) {
-        double measure = measure(vector);
+        float quick = Vectors.isDouble(type) ? Float.NaN : quickMeasure(vector);
+        double measure = Float.isNaN(quick) ? measure(vector) : quick;
         double size = Math.abs(measure);
         double bound = Math.clamp(size, MIN_PLAIN, MAX_PLAIN);
         return (float) -(size == bound ? measure : Math.copySign(bound * Math.pow(size / bound, ROOT), measure));
+    }
+
+    /** Computes the measure in single precision, which is up to twice as fast; NaN if too few of its digits would be right. */
+    private float quickMeasure(float[] vector) {
+        float scale = inverseLength * vector[type.dimensions()];
+        if (scale == 0) {
+            return Float.NaN;
+        }
+        if (metric == Vector.Metric.L2) {
+            float distance = VectorUtil.squareDistance(single, vector);
+            return distance > MIN_PLAIN ? distance : Float.NaN;
+        }
+        float product = VectorUtil.dotProduct(single, vector);
+        if (Math.abs(product * scale) > MAX_PLAIN_COSINE) {
+            return Float.NaN;
+        }
+        return metric == Vector.Metric.IP ? -product : 1 - product * scale;
     }
 
     private double cosineDistance() {

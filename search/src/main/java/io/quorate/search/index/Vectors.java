@@ -11,10 +11,15 @@ import java.util.stream.IntStream;
 /**
  * Decodes vectors into the form in which they are indexed: one float for each element, or two for a {@code FLOAT64}. These hold
  * its upper half, and its lower half without the last two bits, so that neither is a NaN, which Lucene would reject.
+ *
+ * <p>The other types have one more float: 0 if the vector's length is extreme, and otherwise its inverse, or 1 for {@code L2}.
  */
 public final class Vectors {
     /** No sum of the squares of smaller elements overflows. */
     private static final double MAX_ELEMENT = 1e150;
+
+    /** Between this length and its inverse, an inner product stays far within single precision. */
+    private static final double MAX_PLAIN_LENGTH = 1e12;
 
     private static final int DROPPED_BITS = 2;
 
@@ -22,10 +27,10 @@ public final class Vectors {
 
     /** Returns the number of floats of a vector. */
     public static int width(Vector type) {
-        return isDouble(type) ? 2 * type.dimensions() : type.dimensions();
+        return isDouble(type) ? 2 * type.dimensions() : type.dimensions() + 1;
     }
 
-    private static boolean isDouble(Vector type) {
+    static boolean isDouble(Vector type) {
         return type.element().bytes == Double.BYTES;
     }
 
@@ -44,7 +49,7 @@ public final class Vectors {
             };
             put(type, vector, index, element);
         }
-        return vector;
+        return withLength(type, vector);
     }
 
     /** Rounds JSON numbers to the type of the elements. The result is empty if their number is wrong. */
@@ -61,6 +66,19 @@ public final class Vectors {
                 case UINT8 -> (int) number & 0xFF;
             };
             put(type, vector, index, element);
+        }
+        return withLength(type, vector);
+    }
+
+    private static float[] withLength(Vector type, float[] vector) {
+        if (vector.length > 0 && !isDouble(type)) {
+            double squares = 0;
+            for (float element : vector) {
+                squares += (double) element * element;
+            }
+            double length = Math.sqrt(squares);
+            float inverse = type.metric() == Vector.Metric.L2 ? 1 : (float) (1 / length);
+            vector[type.dimensions()] = length < MAX_PLAIN_LENGTH && length > 1 / MAX_PLAIN_LENGTH ? inverse : 0;
         }
         return vector;
     }
@@ -81,8 +99,8 @@ public final class Vectors {
         return IntStream.range(0, vector.length).allMatch(index -> Float.isFinite(vector[index]));
     }
 
-    static void expand(float[] vector, double[] elements) {
-        if (vector.length == elements.length) {
+    static void expand(Vector type, float[] vector, double[] elements) {
+        if (!isDouble(type)) {
             for (int index = 0; index < elements.length; index++) {
                 elements[index] = vector[index];
             }
