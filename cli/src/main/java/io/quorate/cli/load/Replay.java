@@ -66,7 +66,7 @@ final class Replay {
     private final LostIndexes lost = new LostIndexes();
 
     /** That of the server which wrote the snapshot, and so the commands after it. */
-    private Dialect jsonDialect = Dialect.UNKNOWN;
+    private Dialect jsonDialect;
 
     private Path file;
     private int selected;
@@ -89,6 +89,9 @@ final class Replay {
         this.expiry = new PostponedExpiry(clockMillis);
         this.databases = new ArrayList<>(plan.databases());
         this.file = plan.parts().getFirst().file();
+        // From Redis 7 on, an append-only file has a base and increments.
+        boolean isSingleFile = plan.parts().size() == 1 && !file.toString().matches(".*\\.(base|incr)\\.aof");
+        this.jsonDialect = isSingleFile ? Dialect.EARLY_REDISJSON : Dialect.UNKNOWN;
     }
 
     void run(boolean acceptsLoss) throws IOException {
@@ -271,6 +274,10 @@ final class Replay {
                             + " and stop it once that has finished");
         }
         Optional<Arguments> plain = CommandEffect.of(command);
+        if (command.keyword(0).equals("JSON.SET") && file.toString().endsWith(".base.aof")) {
+            // Only Valkey's module rewrites its keys as commands.
+            jsonDialect = Dialect.VALKEY;
+        }
         if (plain.isPresent()) {
             for (Arguments each : JsonCommands.replayed(plain.get(), jsonDialect)) {
                 send(database, expiry.ofCommand(each.keyword(0), each));

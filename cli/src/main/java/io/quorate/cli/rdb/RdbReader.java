@@ -185,7 +185,7 @@ public final class RdbReader {
             jsonDialect = Dialect.VALKEY;
         } else if (field.equals("redis-ver") && jsonDialect == Dialect.UNKNOWN) {
             jsonDialect = release.matches("[1-7]\\..*")
-                    ? Dialect.REDISJSON_2
+                    ? release.startsWith("7") ? Dialect.REDISJSON_2 : Dialect.EARLY_REDISJSON
                     : release.matches("\\d\\d?\\..*") ? Dialect.REDIS_8 : Dialect.UNKNOWN;
         }
     }

@@ -142,8 +142,15 @@ class LoadTest {
         write("appendonly.aof", "REDIS0011\u00fa\12valkey-ver\0058.1.0" + NO_CHECKSUM + log);
         assertThat(load()).isEqualTo("QUORATE.JSON k VALKEY JSON.CLEAR $.a");
         write("appendonly.aof", log);
-        replies = line -> line.contains("UNKNOWN") ? new Reply.ErrorReply("AMBIGUOUS it differs") : Reply.OK;
+        replies = line -> line.contains("EARLY_REDISJSON") ? new Reply.ErrorReply("AMBIGUOUS it differs") : Reply.OK;
         assertStops("JSON.CLEAR of the key 'k'", "BGREWRITEAOF");
+
+        for (String base : List.of("SET k 1", "JSON.SET k . 1")) {
+            write("appendonlydir/1.base.aof", commands(base));
+            write(MANIFEST, "file 1.base.aof seq 1 type b\nfile 1.incr.aof seq 1 type i\n");
+            write("appendonlydir/1.incr.aof", log);
+            assertThat(load()).endsWith((base.startsWith("JSON") ? "VALKEY" : "UNKNOWN") + " JSON.CLEAR $.a");
+        }
     }
 
     @Test

@@ -95,7 +95,7 @@ class ModuleDataTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"redis-6.2, REDISJSON_2", "redis-7.4, REDISJSON_2", "redis-8.6, REDIS_8", "valkey-9.1, VALKEY"})
+    @CsvSource({"redis-6.2, EARLY_REDISJSON", "redis-7.4, REDISJSON_2", "redis-8.6, REDIS_8", "valkey-9.1, VALKEY"})
     void aSnapshotNamesItsJsonModule(String release, Dialect dialect) throws IOException {
         try (InputStream in = Objects.requireNonNull(getClass().getResourceAsStream(release + ".rdb"))) {
             RdbReader reader = new RdbReader(in);

@@ -222,13 +222,12 @@ final class Assignments {
         return new Reply.Int(cleared.size());
     }
 
-    /** Only Valkey clears strings and Booleans. */
     private static boolean isFilled(Node value, Dialect dialect) throws CommandException {
         return switch (value.type()) {
             case ARRAY, OBJECT -> value.first() != null;
             case NUMBER -> value.decimal() != 0;
-            case STRING -> value.length() > "\"\"".length() && dialect.isValkey();
-            case BOOLEAN -> value.isTrue() && dialect.isValkey();
+            case STRING -> value.length() > "\"\"".length() && dialect.clearsScalars();
+            case BOOLEAN -> value.isTrue() && dialect.clearsScalars();
             case NULL -> false;
         };
     }

@@ -12,20 +12,27 @@ public enum Dialect {
     REDIS_8,
     /** Also Redis Stack. */
     REDISJSON_2,
+    /** RedisJSON in Redis 6.2 or earlier, whose releases 2.0.7 and 2.0.8 clear as Valkey does. */
+    EARLY_REDISJSON,
     VALKEY,
-    /** Any of the three modules. */
+    /** Any of these modules. */
     UNKNOWN;
 
     /** Whether a JSON.DEL keeps a key whose root it has emptied. */
     boolean keepsEmptyRoot() throws CommandException {
-        return isValkey() || this == REDISJSON_2;
+        return isValkey() || this == REDISJSON_2 || this == EARLY_REDISJSON;
+    }
+
+    /** Whether a JSON.CLEAR also resets strings and Booleans. */
+    boolean clearsScalars() throws CommandException {
+        return (this == EARLY_REDISJSON ? UNKNOWN : this).isValkey();
     }
 
     /** Throws if that is unknown. */
     boolean isValkey() throws CommandException {
         if (this == UNKNOWN) {
             throw new CommandException(
-                    "AMBIGUOUS its result differs between the JSON modules, and the files do not name their server");
+                    "AMBIGUOUS its result differs between the JSON modules, and the files do not tell which one ran it");
         }
         return this == VALKEY;
     }

@@ -15,6 +15,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DialectTest {
     private final PartitionFixture redis = new PartitionFixture();
 
+    private void startLoading() {
+        redis.environment = new RedisEnvironment() {
+            @Override
+            public boolean isLoading() {
+                return true;
+            }
+        };
+    }
+
     private Reply replay(String command, Dialect dialect) {
         Arguments logged = PartitionFixture.command((Object[]) command.split(" "));
         List<Arguments> replayed = JsonCommands.replayed(logged, dialect);
@@ -46,12 +55,7 @@ class DialectTest {
         """)
     void theEffectIsThatOfTheModule(
             String before, String command, String redis8, String redisJson2, String valkey, String unknown) {
-        redis.environment = new RedisEnvironment() {
-            @Override
-            public boolean isLoading() {
-                return true;
-            }
-        };
+        startLoading();
         assertThat(List.of(Dialect.REDIS_8, Dialect.REDISJSON_2, Dialect.VALKEY, Dialect.UNKNOWN))
                 .map(dialect -> {
                     redis.call("JSON.SET", "k", "$", before);
@@ -63,6 +67,15 @@ class DialectTest {
                             : "nil";
                 })
                 .containsExactly(redis8, redisJson2, valkey, unknown);
+    }
+
+    @Test
+    void anEarlyRedisJsonKeepsAnEmptyRootButMayHaveClearedAString() {
+        startLoading();
+        redis.call("JSON.SET", "k", "$", "[\"a\"]");
+        assertThat(replay("JSON.CLEAR k $[0]", Dialect.EARLY_REDISJSON)).isInstanceOf(Reply.ErrorReply.class);
+        replay("JSON.DEL k $[0]", Dialect.EARLY_REDISJSON);
+        assertThat(redis.call("JSON.GET", "k")).isEqualTo(Reply.bulk("[]"));
     }
 
     @Test

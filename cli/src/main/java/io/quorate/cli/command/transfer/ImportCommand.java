@@ -135,15 +135,7 @@ public final class ImportCommand extends RemoteCommand {
 
     @Override
     protected void execute(ControllerOption cluster, Output out) throws RequestFailedException, CommandFailedException {
-        location.validate();
-        if (dryRun && resume) {
-            throw CommandFailedException.usage(
-                    "--dry-run always reads the entire input, and cannot be combined with --resume.");
-        }
-        if (location.redis().isPresent() ? resume : asJson) {
-            throw CommandFailedException.usage(
-                    "--as-json applies only to Redis servers, and --resume only to files and directories.");
-        }
+        validate();
         ImportOptions options = new ImportOptions(keyPrefix, onlyAbsent, dryRun, resume, skipMalformed);
         ImportInput input = input(cluster, out);
         String resumeHint = input.path().isEmpty() || dryRun ? "" : " Continue with --resume.";
@@ -198,6 +190,18 @@ public final class ImportCommand extends RemoteCommand {
                     Problem.KEY_NOT_FOUND.exitCode(), "The input has no keys in the databases of --db.");
         }
         checkComplete(run.isIncomplete() || hasLostLibraries || indexes.hasFailed(), run.hasWarned() || hasLostIndexes);
+    }
+
+    private void validate() throws CommandFailedException {
+        location.validate();
+        if (dryRun && resume) {
+            throw CommandFailedException.usage(
+                    "--dry-run always reads the entire input, and cannot be combined with --resume.");
+        }
+        if (location.redis().isPresent() ? resume : asJson) {
+            throw CommandFailedException.usage(
+                    "--as-json applies only to Redis servers, and --resume only to files and directories.");
+        }
     }
 
     private void checkComplete(boolean isIncomplete, boolean hasWarned) throws CommandFailedException {
