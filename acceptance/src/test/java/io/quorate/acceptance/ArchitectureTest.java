@@ -19,7 +19,9 @@ import io.quorate.client.Listing;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
 import io.quorate.client.Watch;
+import io.quorate.core.access.PatternRules;
 import io.quorate.core.access.Permissions;
+import io.quorate.core.access.RedisRules;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.log.FieldTimes;
@@ -97,7 +99,13 @@ class ArchitectureTest {
                                 "io.quorate.redis..",
                                 "io.quorate.core.redis",
                                 "io.quorate.core.collection")
-                        .or(belongToAnyOf(Permissions.class, FeatureLevel.class, SizeLimit.class, FieldTimes.class)))
+                        .or(belongToAnyOf(
+                                Permissions.class,
+                                RedisRules.class,
+                                PatternRules.class,
+                                FeatureLevel.class,
+                                SizeLimit.class,
+                                FieldTimes.class)))
                 .because("a command sees only its Keyspace; the leader logs and replicates its changes")
                 .check(PRODUCT);
     }

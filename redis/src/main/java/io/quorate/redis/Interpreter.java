@@ -324,7 +324,11 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
         public Reply call(List<Bytes> argv) {
             Arguments command = new Arguments(argv);
             long touchedBefore = keyspace.budget().touchedBytes();
-            Reply reply = checkAndExecute(command);
+            Reply reply = keyspace.context()
+                    .environment()
+                    .rewritten(command)
+                    .map(this::checkAndExecute)
+                    .orElseGet(() -> Errors.failure("ERR Unknown Redis command called from script"));
             long bytes = keyspace.budget().touchedBytes() - touchedBefore + command.bytes();
             budget().charge((long) CALL_WORK * Math.ceilDiv(argv.size(), 3) + bytes / BYTES_PER_WORK);
             return reply;

@@ -35,7 +35,28 @@ class SocketOnlyIT {
             printf 'set old 1\\nshutdown save\\n' | redis-cli -s redis.sock
             wait
             """);
-        try (ServedNode node = start("--port", "0")) {
+        try (ServedNode node = start(
+                "--port",
+                "0",
+                "--rename-command",
+                "FLUSHALL",
+                "",
+                "--rename-command",
+                "STRLEN",
+                "size",
+                "--search-default-dialect",
+                "2")) {
+            assertThat(cli("flushall")).startsWith("ERR unknown command");
+            assertThat(cli("eval \"return redis.call('strlen', 'old')\" 0")).contains("Unknown Redis command");
+            assertThat(cli("eval \"return redis.call('size', 'old')\" 0")).isEqualTo("1");
+            assertThat(cli("size old")).isEqualTo("1");
+            assertThat(cli("ft.create i prefix 1 d: schema n numeric")).isEqualTo("OK");
+            assertThat(cli("ft.search i '@n==1'")).isEqualTo("0");
+            assertThat(cli("ft.aggregate i '@n==1' groupby 0 reduce count 0"))
+                    .doesNotContainIgnoringCase("error")
+                    .doesNotContain("ERR");
+            assertThat(cli("ft.search i '@n==1' dialect 1")).containsIgnoringCase("syntax error");
+            assertThat(cli("save")).isEqualTo("OK");
             assertThat(cli("incr old")).isEqualTo("2");
             assertThat(tcpSockets(node)).isEmpty();
             assertThat(Files.getPosixFilePermissions(directory.resolve("quorate/sockets")))

@@ -8,6 +8,7 @@ import io.quorate.server.config.Role;
 import io.quorate.server.config.Setting;
 import io.quorate.server.config.Settings;
 import io.quorate.server.tls.TlsOptions;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,9 @@ public final class NodeSettings {
         limits();
         logging();
         copy(Directive.AVAILABILITY_ZONE, Setting.ZONE);
+        copy(Directive.SEARCH_DEFAULT_DIALECT, Setting.SEARCH_DIALECT);
         own();
+        renames();
         this.settings = Settings.of(Role.NODE, Map.of(), Map.of(), new PropertiesFile("the configuration", values));
     }
 
@@ -145,6 +148,29 @@ public final class NodeSettings {
                 put(own.getValue(), line.get().value(), line.get());
             }
         }
+    }
+
+    /** The HTTP API can do much of what the commands did, so it stays on this machine unless the user asks for more. */
+    private void renames() throws InvalidSettingsException {
+        List<String> renames = new ArrayList<>();
+        for (Line line : config.renames()) {
+            String rename = String.join("=", line.values());
+            if (line.values().size() != 2 || !rename.matches("[^\\s=]+=\\S*")) {
+                throw line.error("needs a command, and a new name without spaces or \"\".");
+            }
+            renames.add(rename);
+        }
+        if (!renames.isEmpty()) {
+            values.put(Setting.RENAMED_COMMANDS, String.join(" ", renames));
+            if (isAlone()) {
+                values.putIfAbsent(Setting.HOST, "127.0.0.1");
+            }
+        }
+    }
+
+    private boolean isAlone() {
+        return !values.containsKey(Setting.ADDRESS)
+                && !values.getOrDefault(Setting.JOIN, "").contains("://");
     }
 
     private void copy(Directive directive, Setting setting) throws InvalidSettingsException {

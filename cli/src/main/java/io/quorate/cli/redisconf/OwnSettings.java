@@ -33,6 +33,8 @@ public final class OwnSettings {
             Setting.MAXMEMORY,
             Setting.MAXMEMORY_POLICY,
             Setting.NOTIFY_KEYSPACE_EVENTS,
+            Setting.RENAMED_COMMANDS,
+            Setting.SEARCH_DIALECT,
             Setting.PROTECTED_MODE,
             Setting.TLS_CERT_FILE,
             Setting.TLS_KEY_FILE,

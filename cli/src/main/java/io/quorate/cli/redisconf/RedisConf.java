@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -59,6 +60,7 @@ public final class RedisConf {
     private final Map<String, Line> last = new HashMap<>();
     private final Map<Refusal, Line> refusable = new HashMap<>();
     private final List<Line> users = new ArrayList<>();
+    private final List<Line> renames = new ArrayList<>();
     private final Set<String> ignored = new LinkedHashSet<>();
     private final Path workingDirectory;
     private final List<Bytes> standardInput;
@@ -104,6 +106,16 @@ public final class RedisConf {
             // Every line counts, not only the last.
             Refusal.LOADMODULE.check(new Line(
                     given.origin(), name, given.values().stream().limit(1).toList()));
+            int dialect = given.values().stream()
+                    .map(word -> word.toUpperCase(Locale.ROOT))
+                    .toList()
+                    .indexOf("DEFAULT_DIALECT");
+            if (dialect > 0 && dialect + 1 < given.values().size()) {
+                add(new Line(
+                        given.origin(),
+                        Directive.SEARCH_DEFAULT_DIALECT.text(),
+                        List.of(given.values().get(dialect + 1))));
+            }
             if (!given.values().getFirst().matches("(?i).*(json|search|lua)[^/]*")) {
                 ignored.add(name + " " + Printable.of(given.values().getFirst()));
             }
@@ -111,6 +123,8 @@ public final class RedisConf {
             refusable.put(refusal.get(), given);
         } else if (name.equals(Directive.USER.text()) || name.equals(Directive.ROLE.text())) {
             users.add(given);
+        } else if (name.equals(Directive.RENAME_COMMAND.text())) {
+            renames.add(given);
         } else if (name.equals(Directive.SAVE.text())) {
             String points = String.join(" ", checked(given).values());
             savePoints = Optional.of(points.isEmpty() ? "" : (savePoints.orElse("") + " " + points).strip());
@@ -177,6 +191,11 @@ public final class RedisConf {
         return savePoints.orElse("3600 1 300 100 60 10000");
     }
 
+    List<Line> renames() {
+        return renames;
+    }
+
+    /** The lines of users and roles. */
     List<Line> users() {
         return users;
     }

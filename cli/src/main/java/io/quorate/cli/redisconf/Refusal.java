@@ -28,11 +28,6 @@ enum Refusal {
             "is not needed, because every node answers Sentinel clients on its Redis port plus 20000. Remove the"
                     + " Sentinel processes, and set the masters' names with --sentinel-masters.",
             "sentinel"),
-    RENAME_COMMAND(
-            Refusal.NEVER,
-            "is not supported, so the command would remain available. Remove it. To disable FLUSHALL and FLUSHDB, add"
-                    + " 'allow-flush no'. For other commands, use an ACL rule such as -config.",
-            "rename-command"),
     LOADMODULE(
             "(.*/)?(lib)?(re|redis|valkey)?[-_]?(json|search|redisearch|bloom|timeseries|gears|graph|compat|cell|ai|lua|luajit"
                     + "|ldap|rdma|tls|vset|vectorset|roaring)\\b[-.\\w]*",

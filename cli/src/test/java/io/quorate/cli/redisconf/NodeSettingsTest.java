@@ -50,6 +50,10 @@ class NodeSettingsTest {
         logfile r.log                        | LOG_FILE               | /r.log
         loglevel WARNING                     | LOG_LEVEL              | warn
         loglevel warning; log-level trace    | LOG_LEVEL              | trace
+        rename-command KEYS ""; rename-command a b= | RENAMED_COMMANDS | KEYS= a=b=
+        rename-command KEYS ""; requirepass x | HOST                  | 127.0.0.1
+        search-default-dialect 2             | SEARCH_DIALECT         | 2
+        loadmodule redisearch.so default_dialect 3 | SEARCH_DIALECT   | 3
         log-format json                      | LOG_FORMAT             | json
         availability-zone a                  | ZONE                   | a
         cluster-port 7000                    | CLUSTER_PORT           | off
@@ -72,6 +76,7 @@ class NodeSettingsTest {
                 "maxmemory-policy lru",
                 "protected-mode true",
                 "databases 0",
+                "rename-command KEYS",
                 "notify-keyspace-events Q",
                 "password \" \"",
                 "tls-port 6380",

@@ -172,7 +172,6 @@ class RedisConfTest {
             strings = {
                 "replicaof a 1",
                 "slaveof a 1",
-                "rename-command FLUSHALL \"\"",
                 "loadmodule a.so;loadmodule /modules/rejson.so",
                 "loadmodule a.so /modules/rejson.so",
                 "cluster-enabled yes",

@@ -247,6 +247,12 @@ public enum Setting {
             "Whether Redis clients may delete all keys with FLUSHALL and FLUSHDB. Overrides the cluster's setting.",
             WORKER,
             CLUSTER),
+    RENAMED_COMMANDS(
+            text(),
+            "",
+            "Redis commands that have another name on this node, or none, such as 'CONFIG=other KEYS='.",
+            Role.NODE),
+    SEARCH_DIALECT(range(1, 4), "1", "Dialect of the Redis search queries that name none.", Role.NODE),
     ADVERTISE_PEER(
             hostAndPort(),
             "",

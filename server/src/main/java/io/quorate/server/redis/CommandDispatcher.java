@@ -85,8 +85,13 @@ final class CommandDispatcher {
         return blocked == null ? Optional.empty() : blocked.repeatable();
     }
 
-    void dispatch(Arguments arguments, int bytes) {
-        CommandSpec<Preparation> spec = CommandTable.find(mode, arguments.at(0)).orElse(null);
+    void dispatch(Arguments given, int bytes) {
+        Arguments rewritten =
+                client.shared().rewrites().apply(given, client.isLoader()).orElse(null);
+        Arguments arguments = rewritten == null ? given : rewritten;
+        CommandSpec<Preparation> spec = rewritten == null
+                ? null
+                : CommandTable.find(mode, arguments.at(0)).orElse(null);
         String name = spec != null
                 ? spec.name()
                 : arguments.at(0).length() > RedisLimits.SMALL_BYTES ? "" : arguments.keyword(0);
@@ -121,16 +126,7 @@ final class CommandDispatcher {
                 pipeline.addReply(spec, forSubscriber.get());
                 return;
             }
-            if (client.hasInvalidDatabase() && spec.family().accessesKeys()) {
-                ended = true;
-                throw new CommandException(
-                        "ERR the last SELECT failed; nothing was done, and the connection is closed");
-            }
-            if (!spec.isAllowed(arguments, client.database(), permissions)) {
-                throw notAllowed(
-                        name,
-                        spec.family() == CommandFamily.PUBSUB ? Errors.channelNotAllowed() : Errors.keyNotAllowed());
-            }
+            checkKeys(spec, arguments, permissions);
             if (spec.family() == CommandFamily.SCRIPT || spec.family() == CommandFamily.PUBSUB) {
                 // These involve the other workers, which only the map names.
                 gateway.requirePartitioning();
@@ -145,6 +141,18 @@ final class CommandDispatcher {
             run(spec, arguments, bytes + arguments.count() * CommandDecoder.ARGUMENT_BYTES);
         } catch (CommandException refused) {
             refuse(spec, refused.reply());
+        }
+    }
+
+    private void checkKeys(CommandSpec<?> spec, Arguments arguments, Permissions permissions) throws CommandException {
+        if (client.hasInvalidDatabase() && spec.family().accessesKeys()) {
+            ended = true;
+            throw new CommandException("ERR the last SELECT failed; nothing was done, and the connection is closed");
+        }
+        if (!spec.isAllowed(arguments, client.database(), permissions)) {
+            throw notAllowed(
+                    spec.name(),
+                    spec.family() == CommandFamily.PUBSUB ? Errors.channelNotAllowed() : Errors.keyNotAllowed());
         }
     }
 

@@ -26,6 +26,7 @@ import io.quorate.server.config.Setting;
 import io.quorate.server.http.outgoing.HeartbeatClient;
 import io.quorate.server.net.HostPort;
 import io.quorate.server.net.HttpAddress;
+import io.quorate.server.net.LocalSockets;
 import io.quorate.server.peer.PeerIdentity;
 import io.quorate.server.peer.PeerLinks;
 import io.quorate.server.peer.PeerRole;
@@ -33,6 +34,7 @@ import io.quorate.server.peer.PeerSettings;
 import io.quorate.server.peer.link.TcpPeerNetwork;
 import io.quorate.server.peer.message.MessageBatcher;
 import io.quorate.server.redis.LoaderConnection;
+import io.quorate.server.redis.execution.CommandRewrites;
 import io.quorate.server.redis.execution.SharedState;
 import io.quorate.server.tls.Subject;
 import io.quorate.server.wiring.BoundedWait;
@@ -253,7 +255,11 @@ public final class WorkerNode {
                 loop, store, disk::identity, health, secure, authenticator, activity, monitor, Caller.ANONYMOUS);
         clientService = service;
         long unsentBytes = ClientServers.clientMemoryBytes(options) / 2;
-        SharedState shared = new RedisPeers(context, loop, opened).createState(id(), scripts, unsentBytes);
+        SharedState shared = new RedisPeers(context, loop, opened)
+                .createState(id(), scripts, unsentBytes)
+                .with(new CommandRewrites(
+                        options.settings().text(Setting.RENAMED_COMMANDS),
+                        options.settings().number(Setting.SEARCH_DIALECT)));
         events.attach(shared.peers());
         var environment = new WorkerRedisEnvironment(
                 disk.store(),
@@ -323,7 +329,11 @@ public final class WorkerNode {
         monitor.start(this::mapChanged, activity::tick);
         sender.start();
         redisAddress = ports.redis().map(port -> options.redisHost(host) + ":" + port);
-        LOG.info("Worker {} is listening on {} (Redis: {})", id(), httpAddress, redisAddress.orElse("disabled"));
+        LOG.info(
+                "Worker {} is listening on {} (Redis: {})",
+                id(),
+                LocalSockets.PROCESS.isEnabled() ? "no port" : httpAddress,
+                redisAddress.orElse("disabled"));
     }
 
     private void sendHeartbeat() {
