@@ -5,7 +5,6 @@ import io.quorate.api.Lifetime;
 import io.quorate.api.Limits;
 import io.quorate.api.Value;
 import io.quorate.core.cluster.FeatureLevel;
-import io.quorate.core.port.SearchEngine;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Databases;
@@ -164,8 +163,9 @@ public final class IndexCommands {
     }
 
     private static void deleteKeys(IndexDefinition index, Keyspace keyspace) throws CommandException {
-        Reply members = keyspace.partition()
-                .search(new Arguments(List.of(Bytes.utf8(SearchEngine.MEMBERS), index.name())), keyspace);
+        // As a query, the command returns the keys of the index.
+        Reply members =
+                keyspace.partition().search(new Arguments(List.of(Bytes.utf8("FT.DROPINDEX"), index.name())), keyspace);
         if (members instanceof Reply.ErrorReply(String text)) {
             throw CommandException.limit(text);
         }
