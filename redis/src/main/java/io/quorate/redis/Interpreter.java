@@ -3,7 +3,6 @@ package io.quorate.redis;
 import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
 import io.quorate.core.access.Permissions;
-import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.collection.PageUnavailable;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
@@ -334,10 +333,6 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
             return reply;
         }
 
-        private int stored(int number) {
-            return RedisConfig.swapped(number, scope.firstDatabase().orElse(0));
-        }
-
         private Reply refuse(String error) {
             budget().refused(error);
             return Errors.failure(error);
@@ -355,7 +350,7 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
                         : reply;
             }
             if (CopyCommands.namesDatabase(spec) && spec.acceptsArity(command.count())) {
-                return checkAndExecute(spec, CopyCommands.renumbered(command, this::stored), true);
+                return checkAndExecute(spec, CopyCommands.renumbered(command, scope::storedDatabase), true);
             }
             if (spec.name().equals("SCAN")) {
                 scan = scan == null ? spec.withHandler(new ScanCursors(spec.handler())) : scan;

@@ -3,6 +3,7 @@ package io.quorate.core.redis;
 import io.quorate.api.Bytes;
 import io.quorate.api.Element;
 import io.quorate.core.access.Permissions;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.collection.StoredCollection;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +73,11 @@ public interface CommandEngine {
                 Map<Bytes, ScriptEngine.Program> programs,
                 Predicate<Bytes> isInPartition) {
             this(user, permissions, programs, isInPartition, OptionalInt.empty());
+        }
+
+        /** Translates the number of a database in a script. */
+        public int storedDatabase(int number) {
+            return RedisConfig.swapped(number, firstDatabase.orElse(0));
         }
     }
 
