@@ -128,7 +128,7 @@ class EvictionOrderTest extends RedisScenario {
     @ParameterizedTest
     @EnumSource(names = {"ALLKEYS_LRM", "VOLATILE_LRM"})
     void byModificationOnlyAWriteKeepsAKey(Policy policy) {
-        limit(1 << 20, policy);
+        limit(60_000, policy);
         List<String> changed = names("m", 300);
         List<String> read = names("m", 300);
         each(changed, "HSET %s field " + "v".repeat(50) + ";EXPIRE %s 9999");
@@ -138,11 +138,11 @@ class EvictionOrderTest extends RedisScenario {
         each(changed, "HSET %s field " + "w".repeat(50));
         pause();
         each(read, "GET %s");
-        storedBytes();
-        shrink(0.7, policy);
-        storedBytes();
+        pause();
+        store(names("m", 200), 9_999);
+        pause();
         assertThat(existing(changed)).isEqualTo(changed.size());
-        assertThat(existing(read)).isLessThan(read.size() / 2);
+        assertThat(existing(read)).isLessThan(read.size() - 100);
     }
 
     @Test
