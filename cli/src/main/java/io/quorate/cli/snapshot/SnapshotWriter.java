@@ -29,6 +29,9 @@ import org.slf4j.LoggerFactory;
 final class SnapshotWriter {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotWriter.class);
 
+    /** Leaders move many times after a node has joined, and a job does not try again. */
+    private static final int MAX_EXPORTS = 8;
+
     /** The warnings that are logged only once. */
     private static final int MAX_NOTES = 100;
 
@@ -85,7 +88,7 @@ final class SnapshotWriter {
                     target.open("", false);
                     target.finish();
                 } else {
-                    new Exporter(reads, "", target, progress, this::note).run("", false);
+                    export(reads, target, progress);
                 }
             }
             limits.checkCancellation();
@@ -93,6 +96,20 @@ final class SnapshotWriter {
             return cluster;
         } catch (RequestFailedException | CommandFailedException failure) {
             throw new IOException(failure.getMessage(), failure);
+        }
+    }
+
+    private void export(ClusterReads reads, RdbTarget target, LongConsumer progress)
+            throws RequestFailedException, IOException, CommandFailedException {
+        for (int exports = 1; ; exports++) {
+            try {
+                new Exporter(reads, "", target, progress, this::note).run("", false);
+                return;
+            } catch (RequestFailedException failure) {
+                if (exports == MAX_EXPORTS || !failure.is(Problem.POSITION_GONE)) {
+                    throw failure;
+                }
+            }
         }
     }
 

@@ -180,6 +180,7 @@ class NodeSnapshotsTest {
         problem = Optional.of(Problem.POSITION_GONE);
 
         assertThat(snapshots.save().join().orElseThrow()).contains("lost its snapshot");
+        assertThat(hadFile).as("attempts").hasSizeGreaterThan(16);
         assertThat(snapshots.status().hasFailed()).isTrue();
         assertThat(snapshots.status().lastSave()).isEqualTo(saved);
         assertThat(directory.toFile().list()).containsExactlyInAnyOrder("dump.rdb.outdated", "quorate");
