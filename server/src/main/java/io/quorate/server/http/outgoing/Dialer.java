@@ -42,12 +42,18 @@ public interface Dialer {
             return Future.failedFuture("network partitioned");
         }
         String host = options.getHost();
+        options.setHost(bracketed(host));
         serverName().ifPresent(name -> options.setHost(name).putHeader("Host", address.replaceFirst("^\\w+://", "")));
         return HostResolver.SYSTEM.connect(context, host, options.getPort(), timeoutMillis, ip -> {
-            options.setServer(LocalSockets.PROCESS.address(ip, options.getPort()));
+            options.setServer(LocalSockets.PROCESS.address(bracketed(ip), options.getPort()));
             return dial(
                     address,
                     tls -> client.request(options.setSsl(tls.isPresent()).setSslOptions(tls.orElse(null))));
         });
+    }
+
+    /** Vert.x rejects an IPv6 address without brackets. */
+    private static String bracketed(String host) {
+        return host.contains(":") ? "[" + host + "]" : host;
     }
 }
