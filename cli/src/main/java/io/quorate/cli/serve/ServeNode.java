@@ -347,15 +347,8 @@ public final class ServeNode implements Node {
         snapshots.beforeStop(worker.isRunning());
         prepared.security().stop();
         worker.stop();
-        boolean isCurrent = snapshots.afterStop();
+        snapshots.afterStop();
         controller.stop();
-        try {
-            if (isCurrent) {
-                prepared.snapshot().record(true);
-            }
-        } catch (IOException e) {
-            LoggerFactory.getLogger(ServeNode.class).warn("Cannot record the shutdown: {}", e.toString());
-        }
     }
 
     @Override

@@ -76,6 +76,9 @@ public final class NodeSnapshots implements Snapshots {
 
     private String lastFailure = "";
 
+    /** Whether the shutdown has been recorded. Others may change the directory from then on. */
+    private boolean hasLeft;
+
     /** The save that has been requested and has not begun. Further requests share it. */
     private @Nullable CompletableFuture<Optional<String>> next;
 
@@ -319,10 +322,14 @@ public final class NodeSnapshots implements Snapshots {
         }
     }
 
-    /** Call it before the worker stops. If the node keeps a file, it stops the clients and saves their last writes. */
+    /**
+     * Call it before the worker stops. If the node keeps a file, it stops the clients and saves their last writes. The
+     * directory is then ready for a Redis or a restore, because the sender of SHUTDOWN continues when its connection closes.
+     */
     public void beforeStop(boolean isWorkerRunning) {
         if (isStopping.compareAndSet(false, true) && isOpen && isWorkerRunning) {
             CompletableFuture.runAsync(this::saveAtShutdown, thread).join();
+            CompletableFuture.runAsync(this::leaveDirectory, thread).join();
         }
     }
 
@@ -339,7 +346,6 @@ public final class NodeSnapshots implements Snapshots {
             outlastsShutdown = false;
         }
         if (!outlastsShutdown || atShutdown == AtShutdown.NOSAVE) {
-            retireIfOutdated();
             return;
         }
         link.stopClients();
@@ -352,28 +358,34 @@ public final class NodeSnapshots implements Snapshots {
         }
     }
 
-    /** Call it once the worker has stopped. Returns whether the file is now known to be current or absent. */
-    public boolean afterStop() {
+    /** Call it once the worker has stopped, because a write may have completed since {@link #beforeStop}. */
+    public void afterStop() {
         if (isOpen) {
             CompletableFuture.runAsync(this::leaveDirectory, thread).join();
         }
-        return isOpen && (history.isCurrent() || !history.hasFile());
     }
 
     private void leaveDirectory() {
-        retireIfOutdated();
+        if (hasLeft && (history.isCurrent() || !history.hasFile())) {
+            return;
+        }
+        if (!outlastsShutdown || !history.isCurrent()) {
+            retire();
+        }
         try {
             if (history.isCurrent() && file.origin() == SnapshotFile.Origin.NODE) {
                 directory.admitRedis(file.path());
+            } else if (hasLeft) {
+                directory.refuseRedis();
             }
         } catch (IOException failure) {
-            LOG.warn("A Redis will refuse to start in this directory: {}", FileFailure.reason(failure));
+            LOG.warn("Cannot prepare this directory for a Redis: {}", FileFailure.reason(failure));
         }
-    }
-
-    private void retireIfOutdated() {
-        if (!outlastsShutdown || !history.isCurrent()) {
-            retire();
+        hasLeft = true;
+        try {
+            file.record(history.isCurrent() || !history.hasFile());
+        } catch (IOException failure) {
+            LOG.warn("Cannot record the shutdown: {}", FileFailure.reason(failure));
         }
     }
 }

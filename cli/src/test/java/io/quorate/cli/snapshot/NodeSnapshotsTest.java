@@ -11,6 +11,7 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.Value;
+import io.quorate.cli.load.FoundFiles;
 import io.quorate.cli.load.RedisFiles;
 import io.quorate.cli.load.SnapshotFile;
 import io.quorate.core.cluster.ClusterMap;
@@ -119,7 +120,7 @@ class NodeSnapshotsTest {
 
     private void stop() {
         snapshots.beforeStop(true);
-        assertThat(snapshots.afterStop()).isTrue();
+        snapshots.afterStop();
     }
 
     private String content() throws IOException {
@@ -155,13 +156,36 @@ class NodeSnapshotsTest {
     }
 
     @Test
-    void aWriteAfterTheLastSaveTakesItsNameAway() {
+    void aWriteAfterTheLastSaveTakesItsNameAway() throws IOException {
+        Path manifest = takeOver();
         saveAndWrite();
         snapshots.beforeStop(true);
         changes.incrementAndGet();
         snapshots.afterStop();
 
         assertThat(dump).doesNotExist();
+        assertThat(manifest).content().doesNotContain(FoundFiles.GUARD_BASE);
+    }
+
+    /** {@code redis-cli shutdown} returns when the worker closes its connections. */
+    @Test
+    void theDirectoryIsReadyForRedisOrARestoreBeforeTheWorkerStops() throws IOException {
+        Path manifest = takeOver();
+        saveAndWrite();
+        snapshots.beforeStop(true);
+        assertThat(manifest).content().contains(FoundFiles.GUARD_BASE);
+
+        Files.writeString(dump, "restored");
+        snapshots.afterStop();
+        assertThat(new SnapshotFile(RedisFiles.in(directory), directory.resolve("quorate")).wasCurrent())
+                .isTrue();
+    }
+
+    /** Returns the manifest that keeps a Redis from starting. */
+    private Path takeOver() throws IOException {
+        Files.createFile(Files.createDirectory(directory.resolve("redis-files-1")).resolve("dump.rdb"));
+        snapshots = open(0);
+        return directory.resolve("appendonlydir/appendonly.aof.manifest");
     }
 
     @Test
