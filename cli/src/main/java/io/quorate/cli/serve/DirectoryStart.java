@@ -81,6 +81,10 @@ record DirectoryStart(NodeFile file, SnapshotFile snapshot, Optional<Load> load)
     private static DirectoryStart loading(ServePlan plan, NodeFile file, SnapshotFile snapshot, FoundFiles files)
             throws StartupException {
         Load load = Load.prepare(files, plan.directory(), () -> {
+            if (!files.paths().contains(snapshot.path())) {
+                // It has the data that append-only files have replaced.
+                snapshot.retire();
+            }
             Replacement.commit(plan.directory());
             snapshot.record(false);
         });

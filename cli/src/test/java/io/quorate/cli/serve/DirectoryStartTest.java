@@ -179,6 +179,7 @@ class DirectoryStartTest {
         redis; write a; save; cp -p d/dump.rdb c; write b; cp -p c d/dump.rdb; redis; follow; redis | serves a.
         cp old.rdb d/dump.rdb; serve; write new; cp -p d/redis-files-*/* d; serve; follow; serve | serves old.
         redis; write new; save; stop; cp log.aof d/appendonly.aof; redis; follow; redis       | serves log.
+        redis; save; cp log.aof d/appendonly.aof; redis; follow; redis; test ! -e d/dump.rdb  | serves log.
         redis; write new; save; stop; cp old.rdb d/dump.rdb; redis dies; redis                | serves old.
         redis; write new; save; stop; cp old.rdb d/dump.rdb; redis dies; rm d/dump.rdb; redis | serves new.
         redis; write new; touch d/quorate/restore.signal; redis; follow; redis                | serves new.
