@@ -104,13 +104,14 @@ final class Founding {
         String bound = plan.settings().text(Setting.HOST);
         Optional<PeerCalls.Call> call = PeerCalls.await(
                 bound, plan.workerPeerPort(), Authenticator.isExposed(bound) ? REMOTE_WAIT : LOCAL_WAIT);
-        if (call.isEmpty() && Files.exists(MemberMarker.of(plan))) {
+        List<String> markers = MemberMarker.found(plan);
+        if (call.isEmpty() && !markers.isEmpty()) {
             throw new StartupException(
                     "The data directory " + plan.directory() + " is empty, but had a node of a larger"
                             + " cluster, whose other nodes are not running. They may have the only copy of the data, so this node"
                             + " creates no cluster. Start them, and then this node with --join. If they have no majority of"
                             + " the votes, see docs/growth.md#recovery. For a new, empty cluster, remove "
-                            + MemberMarker.of(plan) + ".");
+                            + String.join(" and ", markers) + ".");
         }
         return call.map(caller -> called(plan, id, caller)).orElseGet(() -> NodeFile.create(id, true));
     }

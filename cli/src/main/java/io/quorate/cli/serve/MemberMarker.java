@@ -6,6 +6,7 @@ import io.quorate.server.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -18,23 +19,38 @@ final class MemberMarker {
 
     private MemberMarker() {}
 
-    static Path of(ServePlan plan) {
-        return plan.directory().resolveSibling("." + plan.directory().getFileName() + ".member");
+    /** Returns the markers that exist. */
+    static List<String> found(ServePlan plan) {
+        return places(plan).stream().filter(Files::exists).map(Path::toString).toList();
+    }
+
+    /** Whoever empties a node of {@code redis-server} may well empty all of Redis's directory. */
+    private static List<Path> places(ServePlan plan) {
+        String name = "." + plan.directory().getFileName() + ".member";
+        Path beside = plan.directory().resolveSibling(name);
+        Path home = plan.redisFiles().directory().toAbsolutePath().normalize();
+        return home.equals(beside.getParent()) && home.getParent() != null
+                ? List.of(beside, home.resolveSibling("." + home.getFileName() + name))
+                : List.of(beside);
     }
 
     static void write(ServePlan plan) {
-        Path file = of(plan);
-        try {
-            if (plan.seeds().stream().allMatch(plan::isOwn) && Files.notExists(file)) {
-                DurableFiles.write(file, Bytes.utf8(TEXT + plan.directory() + "\n"));
-                Directories.sync(file.resolveSibling("."));
+        if (!plan.seeds().stream().allMatch(plan::isOwn)) {
+            return;
+        }
+        for (Path file : places(plan)) {
+            try {
+                if (Files.notExists(file)) {
+                    DurableFiles.write(file, Bytes.utf8(TEXT + plan.directory() + "\n"));
+                    Directories.sync(file.resolveSibling("."));
+                }
+            } catch (IOException e) {
+                LoggerFactory.getLogger(MemberMarker.class)
+                        .warn(
+                                "Cannot write {}. Restart this node with the URLs of all nodes in --join, its own first, or it"
+                                        + " may create a second cluster if it loses its data while the others are stopped.",
+                                file);
             }
-        } catch (IOException e) {
-            LoggerFactory.getLogger(MemberMarker.class)
-                    .warn(
-                            "Cannot write {}. Restart this node with the URLs of all nodes in --join, its own first, or it"
-                                    + " may create a second cluster if it loses its data while the others are stopped.",
-                            file);
         }
     }
 }

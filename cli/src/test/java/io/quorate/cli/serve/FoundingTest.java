@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import io.quorate.cli.load.RedisFiles;
 import io.quorate.server.config.PropertiesFile;
 import io.quorate.server.config.Role;
 import io.quorate.server.config.Settings;
@@ -122,8 +123,17 @@ class FoundingTest {
         assertThatThrownBy(() -> Founding.identify(plan)).hasMessageContaining("creates no cluster");
         assertThat(emptied).isEmptyDirectory();
 
-        Files.delete(MemberMarker.of(plan));
+        Files.delete(directory.resolve(".first.member"));
         assertThat(Founding.identify(plan).isFounder()).isTrue();
+
+        RedisFiles files = RedisFiles.in(directory.resolve("redis"));
+        ServePlan nested = ServePlan.of(plan.settings(), Files.createDirectories(files.dataDirectory()))
+                .with(files);
+        MemberMarker.write(nested);
+        Files.delete(files.directory().resolve(".quorate.member"));
+        assertThatThrownBy(() -> Founding.identify(nested))
+                .as("all of Redis's directory was emptied")
+                .hasMessageContaining(".redis.quorate.member");
     }
 
     @Test

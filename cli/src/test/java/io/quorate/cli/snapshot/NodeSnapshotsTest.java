@@ -183,7 +183,8 @@ class NodeSnapshotsTest {
 
     /** Returns the manifest that keeps a Redis from starting. */
     private Path takeOver() throws IOException {
-        Files.createFile(Files.createDirectory(directory.resolve("redis-files-1")).resolve("dump.rdb"));
+        Files.createFile(
+                Files.createDirectory(directory.resolve("redis-files-1")).resolve("dump.rdb"));
         snapshots = open(0);
         return directory.resolve("appendonlydir/appendonly.aof.manifest");
     }
