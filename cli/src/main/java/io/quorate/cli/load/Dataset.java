@@ -4,14 +4,20 @@ import io.quorate.api.Bytes;
 import io.quorate.cli.rdb.AppendOnlyFiles;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
@@ -23,6 +29,9 @@ import java.util.zip.CRC32C;
 record Dataset(List<Path> files, boolean isAppendOnly) {
     /** A snapshot ends with its checksum, and an append-only file with its latest writes. */
     private static final int DIGESTED_BYTES = 4 << 10;
+
+    /** The auxiliary field {@code ctime}, which follows those that name the server, as a 32-bit integer. */
+    private static final Pattern CREATION_TIME = Pattern.compile("(?s)^.{9,128}?\\xfa\\x05ctime\\xc2(.{4})");
 
     Dataset {
         files = List.copyOf(files);
@@ -40,6 +49,19 @@ record Dataset(List<Path> files, boolean isAppendOnly) {
     static Dataset ofAppendOnlyFiles(RedisFiles config, Consumer<String> warnings) throws IOException {
         List<Path> files = appendOnlyFiles(config, warnings);
         return files.isEmpty() ? ofSnapshot(config, warnings) : new Dataset(files, true);
+    }
+
+    /** Returns when the server began this snapshot. Unlike the times of the file, that survives a copy. */
+    static Optional<Instant> begun(Path snapshot) throws IOException {
+        try (InputStream in = Files.newInputStream(snapshot)) {
+            byte[] header = in.readNBytes(DIGESTED_BYTES);
+            Matcher field = CREATION_TIME.matcher(new String(header, StandardCharsets.ISO_8859_1));
+            return field.find()
+                    ? Optional.of(Instant.ofEpochSecond(ByteBuffer.wrap(header)
+                            .order(ByteOrder.LITTLE_ENDIAN)
+                            .getInt(field.start(1))))
+                    : Optional.empty();
+        }
     }
 
     /** Whether this file or directory has the data. */

@@ -98,8 +98,26 @@ public record FoundFiles(RedisFiles config, List<Path> paths) {
         return paths.equals(List.of(config.directory().resolve(config.dbFilename())));
     }
 
-    /** Returns what Redis would load, or the other kind of file if only that is there. */
+    /**
+     * Returns what to load. Without Redis's configuration, append-only files may be left from a time when they were in use.
+     * If they still were, a snapshot that was begun after their last write has the same data.
+     */
     Dataset dataset(Consumer<String> warnings) throws IOException {
+        Dataset configured = configured(warnings);
+        Path dump = config.directory().resolve(config.dbFilename());
+        if (config.appendOnly().isPresent() || !configured.isAppendOnly() || !paths.contains(dump)) {
+            return configured;
+        }
+        long writtenMillis = configured.files().getLast().toFile().lastModified();
+        Instant written = Instant.ofEpochMilli(writtenMillis).plus(COPY_TIME);
+        return writtenMillis > 0
+                        && Dataset.begun(dump).filter(written::isBefore).isPresent()
+                ? Dataset.ofSnapshot(config, warnings)
+                : configured;
+    }
+
+    /** Returns what Redis would load, or the other kind of file if only that is there. */
+    private Dataset configured(Consumer<String> warnings) throws IOException {
         Path dump = config.directory().resolve(config.dbFilename());
         return isOnlySnapshot() || (paths.contains(dump) && !config.appendOnly().orElse(true))
                 ? Dataset.ofSnapshot(config, warnings)
@@ -111,24 +129,29 @@ public record FoundFiles(RedisFiles config, List<Path> paths) {
      * because they cannot be moved, or because it ran release 0.6.0.
      */
     public boolean wereLoaded(Path dataDirectory) throws IOException {
+        return loaded(dataDirectory).isPresent();
+    }
+
+    private Optional<Dataset> loaded(Path dataDirectory) throws IOException {
         Optional<LoadStateV1> state = LoadStateV1.read(dataDirectory);
         if (state.isEmpty() || !state.get().isComplete()) {
-            return false;
+            return Optional.empty();
         }
         try {
-            Dataset dataset = dataset(_ -> {});
+            Dataset configured = configured(_ -> {});
+            Dataset dataset = configured.digest() == state.get().digest() ? configured : dataset(_ -> {});
             Instant loaded = Files.getLastModifiedTime(dataDirectory.resolve(LoadStateV1.NAME))
                     .toInstant();
             for (Path path : paths) {
                 if (!dataset.isIn(path)
                         && Files.getLastModifiedTime(path).toInstant().isAfter(loaded.plus(COPY_TIME))) {
-                    return false;
+                    return Optional.empty();
                 }
             }
-            return dataset.digest() == state.get().digest();
+            return dataset.digest() == state.get().digest() ? Optional.of(dataset) : Optional.empty();
         } catch (IOException unusable) {
             LOG.debug("The files are unusable, so they have changed", unusable);
-            return false;
+            return Optional.empty();
         }
     }
 
@@ -156,7 +179,7 @@ public record FoundFiles(RedisFiles config, List<Path> paths) {
      */
     public void moveAside(Path dataDirectory) throws IOException {
         Path aside = config.directory().resolve(timestamped("redis-files-"));
-        Optional<Dataset> loaded = wereLoaded(dataDirectory) ? Optional.of(dataset(_ -> {})) : Optional.empty();
+        Optional<Dataset> loaded = loaded(dataDirectory);
         try {
             for (Path path : paths.stream()
                     .sorted(Comparator.comparing(

@@ -116,7 +116,8 @@ record ReplayPlan(List<Part> parts, List<Integer> databases, boolean hasCommands
 
         private static long snapshotBytes(Path file) throws IOException {
             try (InputStream in = Files.newInputStream(file)) {
-                if (!List.of("REDIS", "VALKE").contains(new String(in.readNBytes(5), StandardCharsets.ISO_8859_1))) {
+                // Valkey's compressed files begin with VCS, and must not pass for commands that a repair could cut off.
+                if (!new String(in.readNBytes(5), StandardCharsets.ISO_8859_1).matches("(?s)REDIS|VALKE|VCS.*")) {
                     return 0;
                 }
             }

@@ -49,6 +49,10 @@ class DirectoryStartTest {
         for (String word : List.of("old", "other")) {
             Files.write(root.resolve(word + ".rdb"), snapshot(word));
         }
+        // It was begun in September 2017.
+        String dated = new String(snapshot("dated"), StandardCharsets.ISO_8859_1)
+                .replace("REDIS0009", "REDIS0009\u00fa\5ctime\u00c2\0\0\u00b0Y");
+        Files.writeString(root.resolve("dated.rdb"), dated, StandardCharsets.ISO_8859_1);
         Files.writeString(root.resolve("log.aof"), "*3\r\n$3\r\nSET\r\n$3\r\nlog\r\n$1\r\nv\r\n");
     }
 
@@ -168,6 +172,10 @@ class DirectoryStartTest {
         cp old.rdb d/dump.rdb; redis; write new; test ! -e d/dump.rdb; redis                  | serves new.
         cp old.rdb d/dump.rdb; cp log.aof d/appendonly.aof; redis aof; redis aof              | serves log.
         cp old.rdb d/dump.rdb; cp log.aof d/appendonly.aof; redis; redis aof                  | serves old.
+        cp log.aof d/appendonly.aof; touch -d 2016-01-01 d/*; cp dated.rdb d/dump.rdb; serve  | serves dated.
+        cp log.aof d/appendonly.aof; touch -d 2018-01-01 d/*; cp dated.rdb d/dump.rdb; serve  | serves log.
+        cp log.aof d/appendonly.aof; touch -d 2016-01-01 d/*; cp dated.rdb d/dump.rdb; redis aof | serves log.
+        printf 'VCS\\1' > d/appendonly.aof; redis aof                                          | Valkey has compressed it
         cp log.aof d/appendonly.aof; redis x.rdb; test -e d/appendonly.aof                    | serves empty.
         redis aof; write new; echo Quorate has the data > d/appendonly.aof; redis aof         | serves new.
         redis; write new; save; stop; cp other.rdb d/dump.rdb; redis                          | serves other.
