@@ -116,7 +116,7 @@ public record ServePlan(
     public boolean hasNoPorts() {
         return !otherPorts.isEmpty()
                 && Stream.of(Setting.REDIS_PORT, Setting.REDIS_TLS_PORT)
-                        .allMatch(each -> Settings.port(settings.text(each)).isEmpty())
+                        .allMatch(each -> settings.text(each).equalsIgnoreCase("off"))
                 && seeds().isEmpty()
                 && !settings.isGiven(Setting.ADDRESS)
                 && !Authenticator.isExposed(settings.text(Setting.HOST));

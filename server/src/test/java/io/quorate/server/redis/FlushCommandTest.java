@@ -120,7 +120,8 @@ class FlushCommandTest {
         assertThat(connection.call("FLUSHALL ASYNC SYNC")).isEqualTo("-ERR syntax error");
         assertThat(cluster.records).hasSize(20);
         assertThat(connection.call("COMMAND INFO flushall"))
-                .isEqualTo("*1 *10 $8 flushall :-1 *1 +write :0 :0 :0 *3 +@keyspace +@write +@dangerous *0 *0 *0");
+                .isEqualTo(
+                        "*1 *10 $8 flushall :-1 *1 +write :0 :0 :0 *4 +@keyspace +@write +@dangerous +@slow *0 *0 *0");
     }
 
     @Test

@@ -34,7 +34,7 @@ class ProbesTest {
             STANDALONE; LATENCY GRAPH command; -ERR No samples available for event 'command'
             STANDALONE; OBJECT REFCOUNT a; :1
             STANDALONE; COMMAND GETKEYSANDFLAGS BITOP NOT b a; b \\+RW \\+access \\+update a \\+RO \\+access
-            STANDALONE; COMMAND INFO config|get config|nosuch; config\\|get :-2 .* :0 :0 :0 \\$-1
+            STANDALONE; COMMAND INFO config|get config|nosuch; config\\|get :-2 .* :0 :0 :0 \\+@slow \\$-1
             STANDALONE; COMMAND INFO object|encoding; object\\|encoding :-2 \\+readonly :2 :2 :1 .*
             CLUSTER; CONFIG GET cluster-enabled; cluster-enabled yes
             CLUSTER; CLUSTER LINKS; ''
