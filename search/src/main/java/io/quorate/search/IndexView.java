@@ -145,7 +145,7 @@ record IndexView(
     /** The reply counts keys, so it needs the permission to read all of them. */
     private Reply info(DerivedIndex.State state, SearchEngine.Query query) throws IOException, CommandException {
         if (!mayReadAll(state.index(), query)) {
-            throw Errors.notAllowed("FT.INFO");
+            throw Errors.keyNotAllowed();
         }
         IndexReader reader = state.reader();
         long terms = 0;

@@ -332,7 +332,7 @@ class SearchIT {
                             ada.call("FT.INFO", "items"),
                             ada.call("FT.DROPINDEX", "items"),
                             ada.call("FT.CREATE all SCHEMA a TAG".split(" "))))
-                    .allMatch(reply -> reply.startsWith("-NOPERM"));
+                    .containsOnly("-NOPERM No permissions to access a key");
             assertThat(ada.call("FT.CREATE own PREFIX 1 item:ada: SCHEMA color TAG".split(" ")))
                     .isEqualTo("+OK");
         }
