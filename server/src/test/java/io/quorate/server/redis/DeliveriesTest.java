@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioner;
+import io.quorate.core.access.Caller;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.Reply;
+import io.quorate.server.redis.execution.Call;
 import io.quorate.server.redis.execution.Deliveries;
+import io.quorate.server.redis.execution.PartitionQueues;
 import io.quorate.server.redis.execution.Redelivery;
+import io.quorate.server.redis.protocol.InlineParser;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -174,6 +178,17 @@ class DeliveriesTest {
         assertThat(confirmed()).hasSize(confirmed);
     }
 
+    /** Sidekiq shuffles its queues, and other consumers wait until a deadline. */
+    @ParameterizedTest
+    @CsvSource({"BRPOP high low 1.5, 1", "BRPOP low high 2, 1", "BRPOP high other 2, 0"})
+    void aConsumerIsKnownByItsKeysInAnyOrderAndWithAnyTimeout(String secondPop, int confirmed) {
+        popAndReset("", "BRPOP high low 2", "a");
+        run(1_000);
+        popAndReset("", secondPop, "a");
+
+        assertThat(confirmed()).hasSize(confirmed);
+    }
+
     @Test
     void theOldConnectionsOfARestartedMachineConfirmNothing() {
         Deliveries.Delivery blocked = deliveries.begin(9, true);
@@ -190,9 +205,33 @@ class DeliveriesTest {
                 .isEmpty();
     }
 
+    private static Call call(String line) {
+        FakeConnection connection = new FakeConnection(new FakeKeyspace());
+        var shared = new PartitionQueues.Shared((_, step) -> step.run(), 0);
+        var memory = FakeConnection.SETTINGS.memory().open(connection);
+        var mode = new Call.Mode(9, Caller.ANONYMOUS, Call.Kind.WRITE, List.of(), false, Call.NEVER_CANCELLED);
+        return new PartitionQueues(connection.client.gateway(), shared, memory, 1, () -> {})
+                .newCall(
+                        0,
+                        mode,
+                        new Arguments(InlineParser.split(Bytes.utf8(line)).orElseThrow()));
+    }
+
     private void popAndReset(String library, String element) {
         Deliveries connection = new Deliveries(redelivery);
-        connection.buffered(connection.begin(9, false).replied(Reply.bulk(element)));
+        replyAndReset(connection, connection.begin(9, false), library, element);
+    }
+
+    private void popAndReset(String library, String pop, String element) {
+        Deliveries connection = new Deliveries(redelivery);
+        Deliveries.Delivery delivery = connection.begin(9, false);
+        delivery.wrap(call(pop));
+        replyAndReset(connection, delivery, library, element);
+    }
+
+    private static void replyAndReset(
+            Deliveries connection, Deliveries.Delivery delivery, String library, String element) {
+        connection.buffered(delivery.replied(Reply.bulk(element)));
         connection.writing();
         connection.written();
         connection.reset(Bytes.utf8(library));

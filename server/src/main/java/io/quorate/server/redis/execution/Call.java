@@ -106,7 +106,7 @@ public final class Call {
                         || intersect(earlier.sortedKeys(), sortedKeys()));
     }
 
-    private List<Bytes> sortedKeys() {
+    List<Bytes> sortedKeys() {
         if (sortedKeys == null) {
             sortedKeys = DeclaredKeys.of(LeaderCommands.ENGINE, atomicCommand, mode.database()).stream()
                     .sorted()

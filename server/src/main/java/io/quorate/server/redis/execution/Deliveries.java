@@ -50,7 +50,7 @@ public final class Deliveries {
         private final long number;
         private final long beganMillis = redelivery.nowMillis();
         private Stage stage = Stage.RUNNING;
-        private int commandHash;
+        private int keysHash;
         private int replyHash;
         private long lateAtMillis;
         private long writtenMillis;
@@ -65,7 +65,7 @@ public final class Deliveries {
         }
 
         public Call wrap(Call pop) {
-            commandHash = pop.atomicCommand().hashCode();
+            keysHash = pop.sortedKeys().hashCode();
             return pop.set(pop.partition, pop.mode, tracker.wrap(number, (Arguments) pop.atomicCommand()));
         }
 
@@ -198,14 +198,13 @@ public final class Deliveries {
         }
         long now = redelivery.nowMillis();
         if (emptyPop != null && now - emptyPop.beganMillis < READ_MILLIS) {
-            redelivery.resets.afterEmptyPop(
-                    new Resets.Consumer(library, emptyPop.commandHash), emptyPop.beganMillis, now);
+            redelivery.resets.afterEmptyPop(new Resets.Consumer(library, emptyPop.keysHash), emptyPop.beganMillis, now);
         }
         for (Delivery each : List.copyOf(open)) {
             if (each.stage == Stage.WRITTEN && !each.isLate && !each.mayHaveTimedOut()) {
                 open.remove(each);
                 redelivery.resets.afterElement(
-                        new Resets.Consumer(library, each.commandHash),
+                        new Resets.Consumer(library, each.keysHash),
                         new Resets.Pop(each.tracker, each.number, each.beganMillis, each.replyHash),
                         now);
             }

@@ -29,8 +29,8 @@ final class Resets {
     /** Every sweep names the held pops. */
     private static final int MAX_HELD = 8_192;
 
-    /** The connections of one program, on any machine: those with the same library and the same pop. */
-    record Consumer(Bytes library, int commandHash) {}
+    /** The connections of one program, on any machine: those with the same library that pop from the same keys. */
+    record Consumer(Bytes library, int keysHash) {}
 
     /** A pop whose connection was reset after its reply. */
     record Pop(DeliveryTracker tracker, long number, long beganMillis, int replyHash) {}
