@@ -31,8 +31,8 @@ public record FoundFiles(RedisFiles config, List<Path> paths) {
     /** Begins the append-only files that a node writes, possibly as a comment. */
     public static final String GUARD = "Quorate has the data";
 
-    /** The copy of the snapshot that such a manifest lists after a shutdown. */
-    public static final String GUARD_BASE = "quorate-snapshot.rdb";
+    /** Begins the name of the copy of the snapshot that such a manifest lists after a shutdown. */
+    public static final String GUARD_BASE = "quorate-snapshot.";
 
     /** A copy of a directory gives its files new times, in any order. */
     private static final Duration COPY_TIME = Duration.ofSeconds(5);

@@ -26,6 +26,20 @@ public record RedisFiles(
         return new RedisFiles(other, dbFilename, appendOnly, appendFilename, appendDirname, loadsTruncated);
     }
 
+    public Path manifest() {
+        return directory.resolve(appendDirname).resolve(appendFilename + ".manifest");
+    }
+
+    /** See {@link FoundFiles#GUARD_BASE}. Instances with different manifests may share its directory. */
+    public Path guardBase() {
+        return manifest().resolveSibling(FoundFiles.GUARD_BASE + appendFilename.replaceAll("[^\\w.-]", "_") + ".rdb");
+    }
+
+    /** Returns the line of a manifest that lists {@link #guardBase}. */
+    public String guardBaseLine() {
+        return "file " + guardBase().getFileName() + " seq 1 type b\n";
+    }
+
     /** The default data directory of {@code redis-server}. Instances that share a directory have different file names. */
     public Path dataDirectory() {
         String instance = dbFilename.replaceFirst("\\.rdb$", "");

@@ -1,5 +1,6 @@
 package io.quorate.cli.load;
 
+import io.quorate.api.Bytes;
 import io.quorate.cli.load.SnapshotStateV1.Written;
 import io.quorate.server.files.Directories;
 import io.quorate.server.files.DurableFiles;
@@ -129,6 +130,27 @@ public final class SnapshotFile {
         return SnapshotStateV1.read(directory)
                 .filter(state -> state.isStopped() && !state.snapshots().isEmpty())
                 .isPresent();
+    }
+
+    /**
+     * A shutdown leaves append-only files that are a copy of the snapshot, and that a start overlooks. If they are from another
+     * shutdown, somebody has put them back, so this removes the comment that marks them. Another snapshot takes precedence.
+     */
+    public synchronized void revealRestoredBase() throws IOException {
+        if (!Files.isRegularFile(files.guardBase())
+                || Files.notExists(files.manifest())
+                || !FoundFiles.isGuard(files.manifest())
+                || !Files.readString(files.manifest()).endsWith(files.guardBaseLine())
+                || (!files.appendOnly().orElse(true) && FoundFiles.isShared(files))
+                || origin() == Origin.OTHER) {
+            return;
+        }
+        long digest = digest(files.guardBase());
+        if (SnapshotStateV1.read(directory).stream()
+                .flatMap(state -> state.snapshots().stream())
+                .noneMatch(written -> written.digest() == digest)) {
+            DurableFiles.replace(files.manifest(), Bytes.utf8(files.guardBaseLine()));
+        }
     }
 
     /** Whether an earlier copy of the data directory has been written over it, so that it has files of both. */

@@ -50,6 +50,7 @@ record DirectoryStart(NodeFile file, SnapshotFile snapshot, Optional<Load> load)
 
     private static DirectoryState inspect(ServePlan plan, SnapshotFile snapshot) throws StartupException {
         try {
+            snapshot.revealRestoredBase();
             return DirectoryState.of(plan, snapshot);
         } catch (IOException unreadable) {
             throw Load.stopped(unreadable, plan.redisFiles());

@@ -66,10 +66,10 @@ record RedisDirectory(RedisFiles files) {
     void refuseRedis() throws IOException {
         if (hasGuard() || usedAppendOnlyFiles() || (wasTakenOver() && !isShared())) {
             guard(files.directory().resolve(files.appendFilename()), REFUSAL);
-            guard(manifest(), REFUSAL);
+            guard(files.manifest(), REFUSAL);
         }
         if (hasGuard()) {
-            Files.deleteIfExists(manifest().resolveSibling(FoundFiles.GUARD_BASE));
+            Files.deleteIfExists(files.guardBase());
         }
     }
 
@@ -79,19 +79,18 @@ record RedisDirectory(RedisFiles files) {
             return;
         }
         if (Files.size(snapshot) <= MAX_COPY_BYTES) {
-            Path base = Files.copy(
-                    snapshot, manifest().resolveSibling(FoundFiles.GUARD_BASE), StandardCopyOption.REPLACE_EXISTING);
+            Path base = Files.copy(snapshot, files.guardBase(), StandardCopyOption.REPLACE_EXISTING);
             try (FileChannel copy = FileChannel.open(base)) {
                 copy.force(true);
             }
-            guard(manifest(), "# " + FoundFiles.GUARD + "\nfile " + FoundFiles.GUARD_BASE + " seq 1 type b\n");
+            guard(files.manifest(), "# " + FoundFiles.GUARD + "\n" + files.guardBaseLine());
         } else if (usedAppendOnlyFiles()) {
             guard(
-                    manifest(),
+                    files.manifest(),
                     FoundFiles.GUARD + " in " + files.dbFilename()
                             + ". Delete this file, and start Redis with --appendonly no (docs/redis-snapshots.md).\n");
         } else {
-            Files.delete(manifest());
+            Files.delete(files.manifest());
         }
     }
 
@@ -110,11 +109,7 @@ record RedisDirectory(RedisFiles files) {
     }
 
     private boolean hasGuard() throws IOException {
-        return Files.exists(manifest()) && FoundFiles.isGuard(manifest());
-    }
-
-    private Path manifest() {
-        return files.directory().resolve(files.appendDirname()).resolve(files.appendFilename() + ".manifest");
+        return Files.exists(files.manifest()) && FoundFiles.isGuard(files.manifest());
     }
 
     /** Never replaces a file of Redis. */

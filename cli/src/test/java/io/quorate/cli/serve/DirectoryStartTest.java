@@ -53,6 +53,12 @@ class DirectoryStartTest {
         String dated = new String(snapshot("dated"), StandardCharsets.ISO_8859_1)
                 .replace("REDIS0009", "REDIS0009\u00fa\5ctime\u00c2\0\0\u00b0Y");
         Files.writeString(root.resolve("dated.rdb"), dated, StandardCharsets.ISO_8859_1);
+        // What a graceful shutdown leaves for a Redis with appendonly yes.
+        Path left = Files.createDirectory(root.resolve("appendonlydir"));
+        Files.write(left.resolve("quorate-snapshot.appendonly.aof.rdb"), snapshot("left"));
+        Files.writeString(
+                left.resolve("appendonly.aof.manifest"),
+                "# Quorate has the data\nfile quorate-snapshot.appendonly.aof.rdb seq 1 type b\n");
         Files.writeString(root.resolve("log.aof"), "*3\r\n$3\r\nSET\r\n$3\r\nlog\r\n$1\r\nv\r\n");
     }
 
@@ -176,6 +182,10 @@ class DirectoryStartTest {
         cp log.aof d/appendonly.aof; touch -d 2018-01-01 d/*; cp dated.rdb d/dump.rdb; serve  | serves log.
         cp log.aof d/appendonly.aof; touch -d 2016-01-01 d/*; cp dated.rdb d/dump.rdb; redis aof | serves log.
         printf 'VCS\\1' > d/appendonly.aof; redis aof                                          | Valkey has compressed it
+        cp -r appendonlydir d; redis aof                                                      | serves left.
+        redis aof; write new; save; stop; cp -r appendonlydir d; redis aof; follow; redis aof | serves left.
+        redis aof; write left; save; stop; cp -r appendonlydir d; redis aof; write b; redis   | serves b.
+        redis aof; save; stop; cp -r appendonlydir d; cp old.rdb d/dump.rdb; redis aof        | serves old.
         cp log.aof d/appendonly.aof; redis x.rdb; test -e d/appendonly.aof                    | serves empty.
         redis aof; write new; echo Quorate has the data > d/appendonly.aof; redis aof         | serves new.
         redis; write new; save; stop; cp other.rdb d/dump.rdb; redis                          | serves other.

@@ -181,6 +181,20 @@ class NodeSnapshotsTest {
                 .isTrue();
     }
 
+    @Test
+    void instancesThatShareADirectoryLeaveDifferentBaseFiles() throws IOException {
+        for (String name : List.of("a", "b")) {
+            RedisDirectory instance = new RedisDirectory(
+                    new RedisFiles(directory, name + ".rdb", Optional.of(true), name + ".aof", "appendonlydir", true));
+            instance.refuseRedis();
+            instance.admitRedis(Files.writeString(directory.resolve(name + ".rdb"), name));
+        }
+
+        Path manifest = directory.resolve("appendonlydir/a.aof.manifest");
+        String base = Files.readAllLines(manifest).getLast().split(" ", -1)[1];
+        assertThat(manifest.resolveSibling(base)).hasContent("a");
+    }
+
     /** Returns the manifest that keeps a Redis from starting. */
     private Path takeOver() throws IOException {
         Files.createFile(
