@@ -33,7 +33,10 @@ class PureCoreTest {
             "io.quorate.core.replica.table.ReadCache",
             "io.quorate.core.worker.Checkpoint",
             "io.quorate.core.replica.follow.ConsistencyCheck",
-            "io.quorate.core.replica.table.UncommittedTail");
+            "io.quorate.core.replica.table.UncommittedTail",
+            "io.quorate.redis.command.AclCategories",
+            "io.quorate.redis.json.JsonCommands",
+            "io.quorate.redis.json.Regex");
 
     /** A factory that is called with one entry has no order that could differ. */
     private static final int PARAMETERS_OF_ONE_ENTRY_MAP = 2;

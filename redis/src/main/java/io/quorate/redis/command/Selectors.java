@@ -9,6 +9,7 @@ import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Glob;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -18,12 +19,12 @@ import java.util.stream.IntStream;
  */
 public final class Selectors {
     /** The writes that return no stored data, so that Redis requires no permission to read. */
-    private static final Set<String> BLIND_WRITES = Set.of("""
+    private static final Set<String> BLIND_WRITES = new TreeSet<>(List.of("""
         APPEND DEL EXPIRE EXPIREAT GEOADD HDEL HEXPIRE HEXPIREAT HMSET HPERSIST HPEXPIRE HPEXPIREAT HSET HSETEX HSETNX \
         LINSERT LPUSH LPUSHX LREM LSET LTRIM MSET MSETEX MSETNX PERSIST PEXPIRE PEXPIREAT PFADD PSETEX RESTORE RPUSH \
         RPUSHX SADD SETEX SETNX SETRANGE SREM UNLINK XACK XADD XDEL XGROUP XSETID XTRIM ZADD ZREM ZREMRANGEBYLEX \
         ZREMRANGEBYRANK ZREMRANGEBYSCORE\
-        """.split(" "));
+        """.split(" ")));
 
     private Selectors() {}
 

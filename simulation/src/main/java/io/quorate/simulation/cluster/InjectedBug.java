@@ -217,9 +217,9 @@ public enum InjectedBug {
                 List.of(Feature.LONG_REQUESTS, Feature.BACKUPS);
             case DELIVERY_LEASE_NEVER_ENDS -> List.of(Feature.REDELIVERY);
             case EVICTION_IN_KEY_ORDER, EVICTION_IGNORES_SIZES -> List.of(Feature.SIZE_LIMITS);
-            case EXPORT_READS_CURRENT_STATE, CHANGED_KEYS_HIDE_GAP -> List.of(Feature.EXPORT_SNAPSHOTS);
+            case EXPORT_READS_CURRENT_STATE -> List.of(Feature.EXPORT_SNAPSHOTS);
             case EXPORT_DIVIDES_WRITE -> List.of(Feature.EXPORT_SNAPSHOTS, Feature.LONG_REQUESTS);
-            case FAILOVER_FORGETS_READ_ONLY -> List.of(Feature.READ_ONLY_DATABASES);
+            case FAILOVER_FORGETS_READ_ONLY, CHANGED_KEYS_HIDE_GAP -> List.of(Feature.READ_ONLY_DATABASES);
             case SEARCH_IGNORES_CHANGES, SEARCH_IGNORES_EXPIRY -> List.of(Feature.SEARCH);
             case SEARCH_DIVIDES_WRITE -> List.of(Feature.SEARCH, Feature.LONG_REQUESTS);
             case LEVEL_IGNORES_THE_SILENT -> List.of(Feature.UPGRADE);

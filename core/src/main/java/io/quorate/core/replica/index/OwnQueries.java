@@ -15,7 +15,7 @@ import io.quorate.core.redis.PartitionView;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.UsedKey;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +29,7 @@ public final class OwnQueries {
     private static final int LISTED_KEYS = 1_000;
 
     /** The last values of the written keys that the engine knows of; empty for a deletion. */
-    private final Map<Bytes, Optional<Value>> written = new HashMap<>();
+    private final Map<Bytes, Optional<Value>> written = new LinkedHashMap<>();
 
     private SearchEngine.@Nullable View view;
     private SearchEngine.@Nullable Session session;
