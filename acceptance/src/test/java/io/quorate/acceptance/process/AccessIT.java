@@ -192,6 +192,10 @@ class AccessIT {
         if (command.name().matches("FLUSH.*|SHUTDOWN")) {
             return user.equals("runner");
         }
+        if (command.name().matches("SAVE|BGSAVE|SYNC")) {
+            return user.equals("allreader")
+                    || (user.equals("runner") && !command.name().equals("SYNC"));
+        }
         if (command.name().matches("LATENCY|MONITOR")) {
             // MONITOR also needs read permission for all keys, and no user has both.
             return user.equals("monitor") && command.name().equals("LATENCY");
