@@ -22,7 +22,11 @@ final class NodeTraining {
     private NodeTraining() {}
 
     /** Returns whether the node has acknowledged a write. It shuts down when the process exits. */
-    static boolean run(int clusterPort, Path directory) {
+    static boolean run(int clusterPort, Path clusterDirectory) {
+        Path directory = clusterDirectory.resolve("redis");
+        if (!directory.toFile().mkdir()) {
+            return false;
+        }
         int httpPort = clusterPort + PORT_OFFSET;
         int redisPort = httpPort + 2;
         String password = UUID.randomUUID().toString();
