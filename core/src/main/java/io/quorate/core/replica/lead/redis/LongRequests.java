@@ -262,6 +262,8 @@ public final class LongRequests implements LeaderComponent {
     private void resume(Run run) {
         if (run.hasSnapshot && run.indexes != null) {
             run.task.queries().attach(run.indexes.view().orElseThrow(), searches.mayAwaitBuild());
+            // The task reads the view until it ends, which can be after its request was released.
+            searches.indexes().pin(run.indexes, run.task);
             replica.store().submit(new Effect.RunTask(replica.partition, run.task));
         }
     }
