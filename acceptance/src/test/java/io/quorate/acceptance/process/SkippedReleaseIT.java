@@ -66,7 +66,7 @@ class SkippedReleaseIT {
                     .untilAsserted(() -> assertThat(cluster.get("w2", "/map").findValues("standalone"))
                             .hasSize(3)
                             .allMatch(JsonNode::isString));
-            assertThat(cluster.endOfStart("w1", earlier)).contains("has format 5");
+            assertThat(cluster.endOfStart("w1", earlier)).contains("has format 6");
         }
     }
 
