@@ -96,12 +96,12 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
     @Override
     public Integer call() throws CommandFailedException, InvalidSettingsException {
         Settings settings = SettingFlags.settings(spec.commandLine().getParseResult(), Role.CLUSTER, System.getenv());
+        SettingFlags.configureLogging(settings, data.directory().logFile());
         if (!secure
                 && !settings.isGiven(Setting.TLS_DIR)
                 && data.directory().plan().filter(ClusterPlan::secure).isEmpty()) {
             ProtectedMode.check(settings, "Add --secure.");
         }
-        SettingFlags.configureLogging(settings, data.directory().logFile());
         ClusterRequest request = new ClusterRequest(
                 Optional.ofNullable(controllers),
                 Optional.ofNullable(workers),
