@@ -207,6 +207,13 @@ class DirectoryStartTest {
         redis aof; write a; save; tar cf t d; write b; stop; tar xf t; redis aof; follow; redis aof | serves a.
         redis; write a; tar cf t d; stop; tar xf t; redis                                     | files of two states
         redis; write a; save; tar cf t d; write b; rm -r d; tar xf t; redis                   | serves a.
+        """)
+    void aStartServesTheNewestDataOrGivesTheReason(String steps, String outcome) throws Exception {
+        assertThat(run(steps)).contains(outcome);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
         redis fails; cp old.rdb d/dump.rdb; redis                                             | serves old.
         redis fails; redis join                                                               | serves empty.
         redis fails; cp old.rdb d/dump.rdb; serve                                             | serves old.
@@ -228,7 +235,7 @@ class DirectoryStartTest {
         mkdir d/.quorate; redis                                                               | 'quorate up'
         mkdir d/worker; serve                                                                 | no file 'node'
         """)
-    void aStartServesTheNewestDataOrGivesTheReason(String steps, String outcome) throws Exception {
+    void aStartAfterAFailedOrDifferentOneServesTheDataOrGivesTheReason(String steps, String outcome) throws Exception {
         assertThat(run(steps)).contains(outcome);
     }
 
