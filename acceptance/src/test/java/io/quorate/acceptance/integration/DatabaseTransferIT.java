@@ -58,11 +58,6 @@ class DatabaseTransferIT {
                 programs.directory.resolve("in"), String.join("\n", lines).replace('\'', '"'));
     }
 
-    private void deleteDatabase(int database) {
-        cluster.client().deletePrefix(Databases.prefix(database), Optional.empty());
-        cluster.client().delete(Databases.prefix(database));
-    }
-
     @Test
     void aPrefixOfTheShardedDatabaseReachesNoOtherDatabase() throws IOException {
         redis.select(7);
@@ -81,7 +76,7 @@ class DatabaseTransferIT {
             assertThat(quorate(command, ExitCode.USAGE)).contains("Redis database");
         }
         assertSurvivesAFlushOfDatabase0(7, "kept");
-        deleteDatabase(7);
+        redis.flushAll();
     }
 
     private void assertSurvivesAFlushOfDatabase0(int database, String... keys) {
@@ -107,7 +102,7 @@ class DatabaseTransferIT {
         redis.select(2);
         redis.mset("jobs:1", "v", "other", "v");
         quorate("export out --prefix {redis:2}jobs:");
-        deleteDatabase(2);
+        redis.flushAll();
 
         assertThat(quorate("import out --if-absent")).contains("0 skipped").doesNotContain("Warning");
 
@@ -123,8 +118,7 @@ class DatabaseTransferIT {
         quorate("backup start " + target);
         Programs.eventually(() -> quorate("backup status --check"));
         quorate("backup stop");
-        deleteDatabase(3);
-        deleteDatabase(4);
+        redis.flushAll();
 
         String restored = quorate("restore " + target + " --prefix {redis:3}jobs:");
         String unmarked = quorate("restore " + target + " --prefix {redis:4}jobs:");

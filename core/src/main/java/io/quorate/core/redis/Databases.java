@@ -47,7 +47,18 @@ public final class Databases {
 
     /** Whether a stored key and its value are a marker. An ordinary value can have the same key. */
     public static boolean isMarker(Bytes storedKey, Value value) {
-        return value.contentType().equals(MARKER.contentType()) && storedKey.equals(prefix(of(storedKey)));
+        return value.contentType().equals(MARKER.contentType()) && isPrefix(storedKey);
+    }
+
+    /** Whether a stored key is in the place of a marker. */
+    public static boolean isPrefix(Bytes storedKey) {
+        return storedKey.equals(prefix(of(storedKey)));
+    }
+
+    /** The reason why a client cannot remove a marker: a flush of database 0 would then reach its database. */
+    public static String markerStays(Bytes storedKey) {
+        return "the key " + storedKey + " marks a Redis database, and must stay; to delete its keys, run FLUSHDB in that"
+                + " database";
     }
 
     /** Whether one of the databases has a marker among these records. */

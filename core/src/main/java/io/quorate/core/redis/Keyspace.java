@@ -356,6 +356,9 @@ public final class Keyspace {
                 && !ReservedKeys.matches(Databases.stored(context.database(), key))) {
             notifyKeyspaceEvent(KeyspaceEvents.NEW, "new", key);
         }
+        if (!value.equals(Databases.MARKER) || !lifetime.equals(Lifetime.FOREVER)) {
+            keepMarker(key);
+        }
         markDatabase();
         if (lifetime instanceof Lifetime.Keep) {
             UsedKey used = current(key);
@@ -381,6 +384,7 @@ public final class Keyspace {
         UsedKey used = current(key);
         boolean existed = used.value != null;
         if (existed) {
+            keepMarker(key);
             keys.change(used, null, Lifetime.FOREVER);
         }
         return existed;
@@ -422,6 +426,13 @@ public final class Keyspace {
             context.events()
                     .messages(type, event, context.database(), key.compact())
                     .forEach(message -> changes.add(message, budget));
+        }
+    }
+
+    private void keepMarker(Bytes key) {
+        Value value = context.database() == 0 && Databases.isPrefix(key) ? current(key).value : null;
+        if (value != null && Databases.isMarker(key, value)) {
+            budget.stop("ERR " + Databases.markerStays(key));
         }
     }
 

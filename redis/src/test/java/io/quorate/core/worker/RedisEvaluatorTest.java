@@ -38,7 +38,6 @@ class RedisEvaluatorTest {
     private final ScenarioScript script = new ScenarioScript(cluster);
     private int scriptRuns;
     private long requestId = 1_000;
-    private int database;
 
     /** A script that uses its whole budget. */
     private final class Endless implements ScriptEngine.Program, RedisEnvironment {
@@ -340,19 +339,6 @@ class RedisEvaluatorTest {
     }
 
     @Test
-    void aDatabaseIsMarkedAgainAfterItsMarkerWasDeleted() {
-        database = 1;
-        call("SET a 1", "SET b 1", "SET c 1");
-        database = 0;
-        assertThat(call("DEL {redis:1}")).containsExactly("1");
-        database = 1;
-        call("SET d 1");
-
-        database = 0;
-        assertThat(call("EXISTS {redis:1}")).containsExactly("1");
-    }
-
-    @Test
     void theNextLeaderAnnouncesAnExpiredKey() {
         send(List.of(new KeyspaceEvents("xE", 1).toAtomicCommand()));
         run("settle");
@@ -425,7 +411,7 @@ class RedisEvaluatorTest {
         var request = new RedisBatch(
                 0,
                 1,
-                database,
+                0,
                 1 << 20,
                 !first.endsWith("GET"),
                 atomicCommands,

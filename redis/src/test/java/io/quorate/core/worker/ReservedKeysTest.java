@@ -1,5 +1,6 @@
 package io.quorate.core.worker;
 
+import io.quorate.core.redis.Databases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
@@ -74,6 +75,45 @@ class ReservedKeysTest extends RedisScenario {
         assertThat(write(put(ReservedKeys.FUNCTIONS, dump, Lifetime.FOREVER)))
                 .contains("Applied[")
                 .doesNotContain("NotApplied");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"DEL %s", "GETDEL %s", "SET %s x", "PEXPIRE %s 9000", "RENAME %s x%<s", "SORT l%s STORE %<s"})
+    void database0CannotRemoveTheMarkerOfAnother(String command) {
+        call(2, "SET a 1");
+
+        assertThat(call(0, command.formatted("{redis:2}"))).contains("FLUSHDB in that database");
+        assertThat(call(0, "GET {redis:2}", "TTL {redis:2}")).isEqualTo("Redis database -1");
+        assertThat(call(0, "SET {redis:3} ordinary", "DEL {redis:3}")).isEqualTo("OK 1");
+    }
+
+    @Test
+    void httpCannotRemoveAMarker() {
+        Bytes key = Databases.prefix(2);
+        call(2, "SET a 1");
+
+        assertThat(Stream.of(
+                        write(new Command.Delete(key)),
+                        write(put(key, TEXT, Lifetime.FOREVER)),
+                        write(put(key, Databases.MARKER, new Lifetime.For(9_000))),
+                        write(new Command.Retime(key, new Lifetime.For(9_000), Condition.ALWAYS))))
+                .allMatch(response -> response.contains("FLUSHDB in that database"));
+        assertThat(Stream.of(
+                        write(put(key, Databases.MARKER, Lifetime.FOREVER)),
+                        write(put(Databases.prefix(3), TEXT, Lifetime.FOREVER)),
+                        write(new Command.Delete(Databases.prefix(3)))))
+                .noneMatch(response -> response.contains("NotApplied"));
+    }
+
+    @Test
+    void aDatabaseIsMarkedAgainAfterEverythingWasCleared() {
+        call(1, "SET a 1", "SET b 1");
+        write(new Command.Clear(Bytes.utf8("k")));
+        assertThat(call(0, "EXISTS {redis:1}")).isEqualTo("0");
+
+        call(1, "SET c 1");
+
+        assertThat(call(0, "EXISTS {redis:1}")).isEqualTo("1");
     }
 
     private static Command put(Bytes key, Value value, Lifetime lifetime) {

@@ -251,6 +251,7 @@ final class WriteEvaluator {
                 && !request.isAtomic()
                 && !openEntry.mayHavePages()
                 && Evaluation.isBlind(request.command())
+                && !Databases.isPrefix(request.key())
                 && !leader.loads().isInFlight(Space.KEYS, request.key())) {
             return appendBlind(attempt);
         }
@@ -331,10 +332,26 @@ final class WriteEvaluator {
                 yield rejected(attempt, outcome);
             }
             case AtomicEvaluation.Accepted(List<Change> changes, List<ItemResult> items) -> {
-                Optional<Outcome> tooLarge = AtomicLimit.rejection(request, changes, items);
-                yield tooLarge.isPresent() ? attempt.refuse(tooLarge.get()) : append(attempt, before, changes, items);
+                Optional<Outcome> refusal =
+                        AtomicLimit.rejection(request, changes, items).or(() -> removesMarker(before, changes));
+                yield refusal.isPresent() ? attempt.refuse(refusal.get()) : append(attempt, before, changes, items);
             }
         };
+    }
+
+    private static Optional<Outcome> removesMarker(Map<Bytes, Record> before, List<Change> changes) {
+        for (Change change : changes) {
+            Bytes key = change.clientKey().orElse(Bytes.EMPTY);
+            if (isLastingMarker(key, before.get(key))
+                    && !(change instanceof Change.Put put && isLastingMarker(key, put.record()))) {
+                return Optional.of(new Outcome.NotApplied(Problem.BAD_REQUEST, Databases.markerStays(key)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isLastingMarker(Bytes key, @Nullable Record record) {
+        return record != null && record.expiresMillis() == Record.NEVER && Databases.isMarker(key, record.value());
     }
 
     private Next append(Attempt attempt, Map<Bytes, Record> before, List<Change> changes, List<ItemResult> items) {
