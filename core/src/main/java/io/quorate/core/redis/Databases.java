@@ -57,8 +57,8 @@ public final class Databases {
 
     /** The reason why a client cannot remove a marker: a flush of database 0 would then reach its database. */
     public static String markerStays(Bytes storedKey) {
-        return "the key " + storedKey + " marks a Redis database, and must stay; to delete its keys, run FLUSHDB in that"
-                + " database";
+        return "the key " + storedKey
+                + " marks a Redis database, and must stay; to delete its keys, run FLUSHDB in that" + " database";
     }
 
     /** Whether one of the databases has a marker among these records. */

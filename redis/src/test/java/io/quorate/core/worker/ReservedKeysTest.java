@@ -1,6 +1,5 @@
 package io.quorate.core.worker;
 
-import io.quorate.core.redis.Databases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
@@ -10,6 +9,7 @@ import io.quorate.api.Lifetime;
 import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.message.ClientRequest;
+import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.ReservedKeys;
 import io.quorate.redis.rdb.Payload;
 import io.quorate.redis.rdb.RdbFormat;
@@ -78,7 +78,8 @@ class ReservedKeysTest extends RedisScenario {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"DEL %s", "GETDEL %s", "SET %s x", "PEXPIRE %s 9000", "RENAME %s x%<s", "SORT l%s STORE %<s"})
+    @ValueSource(
+            strings = {"DEL %s", "GETDEL %s", "SET %s x", "PEXPIRE %s 9000", "RENAME %s x%<s", "SORT l%s STORE %<s"})
     void database0CannotRemoveTheMarkerOfAnother(String command) {
         call(2, "SET a 1");
 

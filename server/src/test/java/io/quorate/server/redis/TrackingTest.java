@@ -158,7 +158,7 @@ class TrackingTest {
     }
 
     @Test
-    void aScriptWatchesOnlyTheKeysThatItCanRead() {
+    void aScriptWatchesTheReadableKeysOfEveryDatabaseThatItCanSelect() {
         FakeConnection sharded = tracking("");
         FakeConnection optedOut = tracking("OPTIN");
         FakeConnection limited =
@@ -167,11 +167,10 @@ class TrackingTest {
         optedOut.call("EVAL return 0");
         limited.call("EVAL_RO return 0");
         change("{t}u");
-        change("other");
-        change("{redis:1}a", "{redis:1}secret", "{redis:2}a");
+        change("{redis:1}a", "{redis:1}secret", "{redis:2}b");
         assertThat(Stream.of(sharded, optedOut, limited))
                 .map(TrackingTest::invalidated)
-                .containsExactly("{t}u", "", "a");
+                .containsExactly("{t}u a secret b", "", "a");
         assertThat(sharded.call("SET {t}u 1")).isEqualTo(INVALIDATE + "*1 $4 {t}u +OK");
     }
 

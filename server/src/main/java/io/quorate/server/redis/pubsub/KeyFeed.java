@@ -21,7 +21,7 @@ final class KeyFeed {
     private static final long UNKNOWN = -1;
 
     interface Listener {
-        void changed(int partition, Bytes storedKey);
+        void changed(Bytes storedKey);
 
         /** Any key may have changed. */
         void missed();
@@ -76,8 +76,7 @@ final class KeyFeed {
     private void received(int partition, long afterIndex, FeedOutcome outcome) {
         switch (outcome) {
             case FeedOutcome.Messages(var entries, long upToIndex) -> {
-                entries.forEach(
-                        entry -> entry.publications().forEach(key -> listener.changed(partition, key.channel())));
+                entries.forEach(entry -> entry.publications().forEach(key -> listener.changed(key.channel())));
                 follow(partition, upToIndex);
             }
             case FeedOutcome.End end -> {

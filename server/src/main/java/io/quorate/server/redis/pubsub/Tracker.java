@@ -1,7 +1,6 @@
 package io.quorate.server.redis.pubsub;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Partitioning;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Databases;
@@ -12,7 +11,6 @@ import io.quorate.redis.command.CommandSpec;
 import io.quorate.redis.command.Selectors;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +58,6 @@ public final class Tracker {
 
     public final Mode mode;
     public final NavigableSet<Bytes> prefixes = new TreeSet<>();
-    final Partitioning partitioning;
     public long redirect;
     public boolean hasNoLoop;
 
@@ -71,7 +68,7 @@ public final class Tracker {
     @Nullable Target target;
 
     private final Map<Bytes, ReadsInFlight> inFlight = new HashMap<>();
-    private final UndeclaredReads undeclared;
+    private final UndeclaredReads undeclared = new UndeclaredReads();
     private final LongAdder flushes;
     private long prefixBytes;
 
@@ -79,16 +76,14 @@ public final class Tracker {
     private final Set<Bytes> sorted = new LinkedHashSet<>();
 
     // What has been declared for the next use.
-    private final Set<UndeclaredReads.Scope> reached = new HashSet<>();
+    private boolean readsUndeclared;
     private final List<Bytes> sorting = new ArrayList<>();
     private final List<Bytes> read = new ArrayList<>();
     private final List<Bytes> written = new ArrayList<>();
 
-    Tracker(Mode mode, Target target, Partitioning partitioning, LongAdder flushes) {
+    Tracker(Mode mode, Target target, LongAdder flushes) {
         this.mode = mode;
         this.target = target;
-        this.partitioning = partitioning;
-        this.undeclared = new UndeclaredReads(partitioning);
         this.flushes = flushes;
     }
 
@@ -114,7 +109,7 @@ public final class Tracker {
         keys.forEach(key ->
                 (reads ? read : written).add(Databases.stored(database, key).compact()));
         if (isScript || (sorts && arguments.from(2).stream().anyMatch(Tracker::isPattern))) {
-            reached.add(undeclared.scope(database, keys));
+            readsUndeclared = true;
             if (sorts && mode != Mode.BCAST) {
                 sorting.add(read.getLast());
             }
@@ -126,10 +121,10 @@ public final class Tracker {
     }
 
     Use begin() {
-        Use use = new Use(this, List.copyOf(read), List.copyOf(written), !reached.isEmpty());
+        Use use = new Use(this, List.copyOf(read), List.copyOf(written), readsUndeclared);
         read.forEach(key -> inFlight.computeIfAbsent(key, _ -> new ReadsInFlight()).count++);
         if (use.readsUndeclared()) {
-            undeclared.begin(mode == Mode.BCAST ? Set.of() : reached);
+            undeclared.begin();
         }
         sorted.addAll(sorting);
         if (sorted.size() > MAX_SORTED) {
@@ -137,7 +132,7 @@ public final class Tracker {
         }
         read.clear();
         written.clear();
-        reached.clear();
+        readsUndeclared = false;
         sorting.clear();
         isReversed = false;
         return use;
@@ -167,10 +162,8 @@ public final class Tracker {
      *
      * @param isNamed whether the client has just received this invalidation
      */
-    void changed(int partition, Bytes storedKey, boolean isNamed) {
-        boolean isCovered = mode == Mode.BCAST
-                ? hasPrefixOf(storedKey)
-                : !undeclared.isEmpty() && undeclared.covers(partition, storedKey);
+    void changed(Bytes storedKey, boolean isNamed) {
+        boolean isCovered = mode == Mode.BCAST ? hasPrefixOf(storedKey) : undeclared.isActive();
         if (!isCovered || !mayName(storedKey)) {
             return;
         }

@@ -57,7 +57,7 @@ public final class Tracking {
         starts++;
         feed = feed == null ? new KeyFeed(leaders, scheduler, partitioning.partitions(), new Invalidation()) : feed;
         feed.whenStarted(() -> {
-            Tracker tracker = new Tracker(mode, target, partitioning, flushes);
+            Tracker tracker = new Tracker(mode, target, flushes);
             trackers.add(tracker);
             if (mode == Tracker.Mode.BCAST) {
                 broadcasting.add(tracker);
@@ -111,7 +111,7 @@ public final class Tracking {
                 invalidate(key);
             }
             if (broadcasting.contains(tracker)) {
-                tracker.changed(tracker.partitioning.of(key), key, isNamed);
+                tracker.changed(key, isNamed);
             }
         }
         write.run();
@@ -147,10 +147,10 @@ public final class Tracking {
 
     private final class Invalidation implements KeyFeed.Listener {
         @Override
-        public void changed(int partition, Bytes key) {
+        public void changed(Bytes key) {
             Set<Tracker> named = readers.getOrDefault(key, Set.of());
             invalidate(key);
-            broadcasting.forEach(tracker -> tracker.changed(partition, key, named.contains(tracker)));
+            broadcasting.forEach(tracker -> tracker.changed(key, named.contains(tracker)));
         }
 
         /** The keys are named too, because the cache of Lettuce ignores a flush. */
