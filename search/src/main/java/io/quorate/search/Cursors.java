@@ -1,5 +1,6 @@
 package io.quorate.search;
 
+import io.quorate.redis.search.IndexInfo;
 import io.quorate.core.port.SearchEngine;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
@@ -103,11 +104,12 @@ final class Cursors {
         return Reply.array(result.reply(cursor.position(), count), new Reply.Int(continues ? id : 0));
     }
 
-    synchronized long count(DerivedIndex index) {
+    synchronized IndexInfo.CursorCounts count(DerivedIndex index) {
         expire();
-        return open.values().stream()
+        long own = open.values().stream()
                 .filter(cursor -> cursor.index().equals(index))
                 .count();
+        return new IndexInfo.CursorCounts(own, open.size(), MAX_CURSORS);
     }
 
     synchronized void expire() {

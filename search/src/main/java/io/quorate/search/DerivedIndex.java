@@ -1,5 +1,6 @@
 package io.quorate.search;
 
+import io.quorate.redis.search.IndexInfo.Failures;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.port.CorruptionException;
@@ -66,11 +67,6 @@ final class DerivedIndex {
 
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(4);
 
-    /** @param key the last one that could not be indexed */
-    record Failures(long count, Optional<String> reason, Optional<Bytes> key) {
-        static final Failures NONE = new Failures(0, Optional.empty(), Optional.empty());
-    }
-
     /**
      * The index at one snapshot.
      *
@@ -122,6 +118,7 @@ final class DerivedIndex {
     final int database;
     final Layout layout;
     final Path path;
+    final IndexStatistics statistics = new IndexStatistics();
 
     /** Ascending, and none is a prefix of another. */
     final List<Bytes> prefixes = new ArrayList<>();
@@ -198,7 +195,9 @@ final class DerivedIndex {
                 if (absent.takeOverflow(snapshot.timeMillis()) || changes.isIncomplete()) {
                     startRepair();
                 }
+                long startNanos = System.nanoTime();
                 new Update(snapshot).run(changes, deadlineNanos);
+                statistics.countUpdate(System.nanoTime() - startNanos);
             }
         } catch (CorruptionException ofStore) {
             close();
@@ -453,8 +452,9 @@ final class DerivedIndex {
                 throws IOException, CommandException {
             return switch (layout.extract(key, stored.content())) {
                 case Indexed.Skipped _ -> false;
-                case Indexed.Failed(String reason) -> {
-                    failures = new Failures(failures.count() + 1, Optional.of(reason), Optional.of(key));
+                case Indexed.Failed(Bytes field, String reason) -> {
+                    failures = failures.with(reason, key);
+                    statistics.countFailure(field, reason, key);
                     yield false;
                 }
                 case Indexed.Fields(long fingerprint, List<IndexableField> fields) -> {

@@ -22,16 +22,12 @@ import io.quorate.search.query.SearchCommand;
 import io.quorate.search.query.TagValues;
 import java.io.IOException;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import org.apache.lucene.index.IndexReader;
-import org.apache.lucene.index.LeafReaderContext;
-import org.apache.lucene.index.Terms;
 import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.util.IOUtils;
 import org.slf4j.Logger;
@@ -147,25 +143,16 @@ record IndexView(
         if (!mayReadAll(state.index(), query)) {
             throw Errors.keyNotAllowed();
         }
-        IndexReader reader = state.reader();
-        long terms = 0;
-        for (LeafReaderContext leaf : reader == null ? List.<LeafReaderContext>of() : reader.leaves()) {
-            terms = Math.max(terms, Terms.getTerms(leaf.reader(), Layout.WORDS).size());
-        }
+        DerivedIndex index = state.index();
+        IndexInfo.Failures failures = state.failures();
         return IndexInfo.reply(
-                state.index().layout.definition(),
+                index.layout.definition(),
                 new IndexInfo.Statistics(
-                        state.documents(),
-                        reader == null ? 0 : reader.maxDoc(),
-                        terms,
-                        reader == null ? 0 : reader.getSumDocFreq(Layout.WORDS),
-                        state.sizeBytes(),
-                        !state.isComplete(),
+                        IndexStatistics.sizes(state.reader(), index.layout, state.sizeBytes()),
+                        index.statistics.activity(),
+                        new IndexInfo.Failures(failures.count(), state.problem().or(failures::reason), failures.key()),
+                        cursors.count(index),
                         state.fraction(),
-                        state.failures().count(),
-                        state.problem().or(state.failures()::reason),
-                        state.failures().key(),
-                        cursors.count(state.index()),
                         state.pendingKeys()));
     }
 
@@ -226,6 +213,11 @@ record IndexView(
             return mayReadAll(index, query)
                     ? Optional.empty()
                     : Optional.of(key -> query.scope().permissions().canRead(Databases.stored(index.database, key)));
+        }
+
+        @Override
+        public void countQuery(int dialect) {
+            index.statistics.countQuery(dialect);
         }
 
         @Override

@@ -442,6 +442,26 @@ class LuceneSearchTest {
     }
 
     @Test
+    void infoMeasuresTheIndex() {
+        define("$.t AS t TEXT NOSTEM $.n AS n NUMERIC $.v AS v VECTOR FLAT 6 TYPE FLOAT32 DIM 3 DISTANCE_METRIC L2");
+        put(Bytes.utf8("a:1"), Value.document("{\"t\":\"red red\",\"v\":[1,2,3]}"), Record.NEVER);
+        build().close();
+        put(Bytes.utf8("a:2"), Value.document("{\"t\":\"blue blue\"}"), Record.NEVER);
+        put(Bytes.utf8("a:3"), Value.document("{\"n\":\"x\"}"), Record.NEVER);
+        SearchEngine.View view = build();
+        query(view, snapshot(), "FT.SEARCH index red");
+        query(view, snapshot(), "FT.AGGREGATE index red DIALECT 2");
+
+        assertThat(Recordings.plain(query(view, snapshot(), "FT.INFO index").orElseThrow())
+                        .toString())
+                .contains("num_terms, 2,", "offsets_per_term_avg, 2,", "number_of_uses, 2,")
+                .contains("dialect_1, 1, dialect_2, 1, dialect_3, 0", "index_capacity, 4096")
+                .contains("attribute, n, Index Errors, [indexing failures, 1,")
+                .contains("attribute, t, Index Errors, [indexing failures, 0,")
+                .doesNotContain("vector_index_sz_mb, 0,", "total_indexing_time, 0,");
+    }
+
+    @Test
     void uploadsAndReservedKeysAreNotIndexed() {
         defineHashes("SCHEMA t TAG");
         settle(this::snapshot).close();

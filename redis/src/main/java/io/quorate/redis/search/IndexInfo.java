@@ -11,36 +11,50 @@ import java.util.stream.Stream;
 
 /**
  * The reply of {@code FT.INFO}. Clients read it by position, so it has every entry of Redis Stack 7.4 in the same order.
- * Those that describe the internals of Redis are 0. Quorate's own entries come last.
+ * Those of structures that Quorate lacks are 0, and {@code inverted_sz_mb} has all but the vectors, so that the sizes add up.
+ * Quorate's own entries come last.
  */
 public final class IndexInfo {
 
     /**
      * @param records the number of postings
+     * @param occurrences the number of words in all documents
+     * @param vectorBytes a part of {@code bytes}
+     */
+    public record Sizes(
+            long documents, long maxDocId, long terms, long records, long occurrences, long vectorBytes, long bytes) {}
+
+    /** The number of keys that could not be indexed, and the last of them. */
+    public record Failures(long count, Optional<String> reason, Optional<Bytes> key) {
+        public static final Failures NONE = new Failures(0, Optional.empty(), Optional.empty());
+
+        public Failures with(String nextReason, Bytes nextKey) {
+            return new Failures(count + 1, Optional.of(nextReason), Optional.of(nextKey));
+        }
+    }
+
+    /** @param queries their number in each dialect, from 1 on */
+    public record Activity(List<Long> queries, long indexingNanos, Map<Bytes, Failures> failuresByField) {}
+
+    /** The open cursors of the index and of its worker, and how many a worker keeps. */
+    public record CursorCounts(long ofIndex, long ofWorker, long capacity) {}
+
+    /**
      * @param fractionIndexed from 0 to 1
-     * @param failures the number of keys that could not be indexed
      * @param pendingKeys an estimate of the keys that a build or a repair has yet to read
      */
     public record Statistics(
-            long documents,
-            long maxDocId,
-            long terms,
-            long records,
-            long sizeBytes,
-            boolean isIndexing,
+            Sizes sizes,
+            Activity activity,
+            Failures failures,
+            CursorCounts cursors,
             double fractionIndexed,
-            long failures,
-            Optional<String> lastFailure,
-            Optional<Bytes> lastFailureKey,
-            long openCursors,
             long pendingKeys) {}
 
+    private static final double NANOS_PER_MILLI = 1e6;
     private static final double MEGABYTE = 1 << 20;
     private static final Reply NONE = Reply.bulk("N/A");
     private static final Reply ZERO = decimal(0);
-
-    /** The number of cursors that Redis allows on an index. */
-    private static final int CURSOR_CAPACITY = 128;
 
     private final List<Map.Entry<Reply, Reply>> entries = new ArrayList<>();
 
@@ -51,18 +65,19 @@ public final class IndexInfo {
     }
 
     private static Reply reply(IndexDefinition index, Statistics statistics, boolean isResp3) {
-        Reply cursors = new Reply.Int(statistics.openCursors());
+        Activity activity = statistics.activity();
         IndexInfo info = new IndexInfo()
                 .put("index_name", new Reply.Bulk(index.name()))
                 .put("index_options", Reply.array(index.hints(), hint -> Reply.bulk(hint.name())))
                 .put("index_definition", definition(index))
                 .put("attributes", Reply.array(index.fields(), field -> attribute(field, isResp3)))
-                .putSizes(statistics)
-                .put("hash_indexing_failures", new Reply.Int(statistics.failures()))
-                .put("total_indexing_time", ZERO)
-                .put("indexing", Reply.flag(statistics.isIndexing()))
+                .putSizes(statistics.sizes())
+                .put("hash_indexing_failures", new Reply.Int(statistics.failures().count()))
+                .put("total_indexing_time", decimal(activity.indexingNanos() / NANOS_PER_MILLI))
+                .put("indexing", Reply.flag(statistics.pendingKeys() > 0))
                 .put("percent_indexed", decimal(statistics.fractionIndexed()))
-                .putAll("number_of_uses cleaning", Reply.ZERO)
+                .put("number_of_uses", new Reply.Int(activity.queries().stream().mapToLong(Long::longValue).sum()))
+                .put("cleaning", Reply.ZERO)
                 .put(
                         "gc_stats",
                         new IndexInfo()
@@ -71,55 +86,54 @@ public final class IndexInfo {
                                         ZERO)
                                 .putAll("gc_numeric_trees_missed gc_blocks_denied", ZERO)
                                 .toMap())
-                .put(
-                        "cursor_stats",
-                        Reply.map(
-                                "global_idle global_total index_capacity index_total",
-                                cursors,
-                                cursors,
-                                new Reply.Int(CURSOR_CAPACITY),
-                                cursors));
+                .put("cursor_stats", cursors(statistics.cursors()));
         index.stopWords().ifPresent(words -> info.put("stopwords_list", Reply.array(words, Reply.Bulk::new)));
-        return info.put(
-                        "dialect_stats",
-                        new IndexInfo()
-                                .putAll("dialect_1 dialect_2 dialect_3 dialect_4", Reply.ZERO)
-                                .toMap())
-                .put(
-                        "Index Errors",
-                        errors(statistics.failures(), statistics.lastFailure(), statistics.lastFailureKey()))
+        IndexInfo dialects = new IndexInfo();
+        activity.queries().forEach(count -> dialects.put("dialect_" + (dialects.entries.size() + 1), new Reply.Int(count)));
+        return info.put("dialect_stats", dialects.toMap())
+                .put("Index Errors", errors(statistics.failures()))
                 .put(
                         "field statistics",
                         Reply.array(
                                 index.fields(),
                                 field -> names(field)
-                                        .put("Index Errors", errors(0, Optional.empty(), Optional.empty()))
+                                        .put("Index Errors", errors(activity.failuresByField().getOrDefault(field.name(), Failures.NONE)))
                                         .toMap()))
                 .put("pending_keys", new Reply.Int(statistics.pendingKeys()))
-                .put("size_bytes", new Reply.Int(statistics.sizeBytes()))
+                .put("size_bytes", new Reply.Int(statistics.sizes().bytes()))
                 .toMap();
     }
 
-    private IndexInfo putSizes(Statistics statistics) {
-        Reply megabytes = decimal(statistics.sizeBytes() / MEGABYTE);
-        return put("num_docs", new Reply.Int(statistics.documents()))
-                .put("max_doc_id", new Reply.Int(statistics.maxDocId()))
-                .put("num_terms", new Reply.Int(statistics.terms()))
-                .put("num_records", new Reply.Int(statistics.records()))
-                .put("inverted_sz_mb", megabytes)
-                .put("vector_index_sz_mb", ZERO)
+    private static Reply cursors(CursorCounts counts) {
+        return Reply.map(
+                "global_idle global_total index_capacity index_total",
+                new Reply.Int(counts.ofWorker()),
+                new Reply.Int(counts.ofWorker()),
+                new Reply.Int(counts.capacity()),
+                new Reply.Int(counts.ofIndex()));
+    }
+
+    private IndexInfo putSizes(Sizes sizes) {
+        long invertedBytes = sizes.bytes() - sizes.vectorBytes();
+        return put("num_docs", new Reply.Int(sizes.documents()))
+                .put("max_doc_id", new Reply.Int(sizes.maxDocId()))
+                .put("num_terms", new Reply.Int(sizes.terms()))
+                .put("num_records", new Reply.Int(sizes.records()))
+                .put("inverted_sz_mb", decimal(invertedBytes / MEGABYTE))
+                .put("vector_index_sz_mb", decimal(sizes.vectorBytes() / MEGABYTE))
                 .put("total_inverted_index_blocks", Reply.ZERO)
                 .putAll("offset_vectors_sz_mb doc_table_size_mb sortable_values_size_mb key_table_size_mb", ZERO)
                 .putAll("tag_overhead_sz_mb text_overhead_sz_mb", ZERO)
-                .put("total_index_memory_sz_mb", megabytes)
+                .put("total_index_memory_sz_mb", decimal(sizes.bytes() / MEGABYTE))
                 .put("geoshapes_sz_mb", ZERO)
-                .put(
-                        "records_per_doc_avg",
-                        decimal(statistics.records() / Math.max(1.0, (double) statistics.documents())))
-                .put(
-                        "bytes_per_record_avg",
-                        decimal(statistics.sizeBytes() / Math.max(1.0, (double) statistics.records())))
-                .putAll("offsets_per_term_avg offset_bits_per_record_avg", ZERO);
+                .put("records_per_doc_avg", average(sizes.records(), sizes.documents()))
+                .put("bytes_per_record_avg", average(invertedBytes, sizes.records()))
+                .put("offsets_per_term_avg", average(sizes.occurrences(), sizes.records()))
+                .put("offset_bits_per_record_avg", ZERO);
+    }
+
+    private static Reply average(long sum, long count) {
+        return decimal(count == 0 ? 0 : sum / (double) count);
     }
 
     private static Reply definition(IndexDefinition index) {
@@ -167,11 +181,11 @@ public final class IndexInfo {
                         .toList());
     }
 
-    private static Reply errors(long failures, Optional<String> last, Optional<Bytes> key) {
+    private static Reply errors(Failures failures) {
         return new IndexInfo()
-                .put("indexing failures", new Reply.Int(failures))
-                .put("last indexing error", last.map(Reply::bulk).orElse(NONE))
-                .put("last indexing error key", key.<Reply>map(Reply.Bulk::new).orElse(NONE))
+                .put("indexing failures", new Reply.Int(failures.count()))
+                .put("last indexing error", failures.reason().map(Reply::bulk).orElse(NONE))
+                .put("last indexing error key", failures.key().<Reply>map(Reply.Bulk::new).orElse(NONE))
                 .toMap();
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.redis.search;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -113,7 +114,7 @@ class IndexDefinitionTest {
     void infoHasThePositionsThatClientsRead() throws CommandException {
         IndexDefinition definition = IndexDefinition.parse(command("FT.CREATE idx SCHEMA a TAG SORTABLE"));
         var statistics =
-                new IndexInfo.Statistics(7, 8, 9, 10, 11, true, 0.5, 2, Optional.empty(), Optional.empty(), 0, 3);
+                new IndexInfo.Statistics(new IndexInfo.Sizes(7, 8, 9, 10, 10, 0, 11), new IndexInfo.Activity(List.of(0L), 0, Map.of()), IndexInfo.Failures.NONE, new IndexInfo.CursorCounts(0, 0, 1), 0.5, 3);
         Reply.Versioned info = (Reply.Versioned) IndexInfo.reply(definition, statistics);
         List<Reply> flat = Reply.flattened(((Reply.MapReply) info.resp2()).items());
         assertThat(flat.get(1)).isEqualTo(Reply.bulk("idx"));

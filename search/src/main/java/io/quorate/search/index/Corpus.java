@@ -26,6 +26,9 @@ public interface Corpus {
     /** Returns the keys that the user may find and count; empty if the user may read all. */
     Optional<Predicate<Bytes>> readable();
 
+    /** Counts the query for {@code FT.INFO}. */
+    default void countQuery(int dialect) {}
+
     /** Whether the deadline has passed or the query was cancelled. Cheap. */
     boolean isExpired();
 

@@ -1,5 +1,6 @@
 package io.quorate.search.index;
 
+import io.quorate.api.Bytes;
 import java.util.List;
 import org.apache.lucene.index.IndexableField;
 
@@ -13,5 +14,5 @@ public sealed interface Indexed {
     record Skipped() implements Indexed {}
 
     /** A value does not fit its field. As in Redis, no query finds the key. */
-    record Failed(String reason) implements Indexed {}
+    record Failed(Bytes field, String reason) implements Indexed {}
 }

@@ -184,25 +184,23 @@ public final class Layout {
                 || (filter.isPresent() && !filter.get().passes(key, content))) {
             return new Indexed.Skipped();
         }
-        try {
-            DocumentBuilder document = new DocumentBuilder(key);
-            for (Column column : columns.values()) {
+        DocumentBuilder document = new DocumentBuilder(key);
+        for (Column column : columns.values()) {
+            try {
                 document.add(column, column.values(content));
+            } catch (CommandException invalid) {
+                if (invalid.isLimit()) {
+                    throw invalid;
+                }
+                return new Indexed.Failed(column.field().name(), invalid.reply().text());
             }
-            Bytes score = scoreSource.isEmpty() ? null : scoreSource.get().first(content);
-            Bytes language =
-                    languageSource.isEmpty() ? null : languageSource.get().first(content);
-            if (score != null) {
-                document.addScore(OptionReader.number(score));
-            }
-            return document.build(
-                    words,
-                    Optional.ofNullable(language).flatMap(Language::named).orElse(definition.language()));
-        } catch (CommandException invalid) {
-            if (invalid.isLimit()) {
-                throw invalid;
-            }
-            return new Indexed.Failed(invalid.reply().text());
         }
+        Bytes score = scoreSource.isEmpty() ? null : scoreSource.get().first(content);
+        Bytes language = languageSource.isEmpty() ? null : languageSource.get().first(content);
+        if (score != null) {
+            document.addScore(OptionReader.number(score));
+        }
+        return document.build(
+                words, Optional.ofNullable(language).flatMap(Language::named).orElse(definition.language()));
     }
 }

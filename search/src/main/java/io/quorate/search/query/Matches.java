@@ -55,6 +55,7 @@ public final class Matches {
         layout = corpus.layout();
         searcher = corpus.searcher();
         scoring = options.scoring;
+        corpus.countQuery(options.dialect());
         limits = new Limits(corpus, options.timeoutMillis);
         compiler = new Compiler(searcher, layout, options, limits);
         keys = perDocument(segment -> PerDocument.bytes(segment, Layout.KEY));

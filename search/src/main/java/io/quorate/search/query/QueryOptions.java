@@ -14,7 +14,7 @@ import java.util.Optional;
 /** The options that {@code FT.SEARCH} and {@code FT.AGGREGATE} share, and that say how a query string is read and scored. */
 public final class QueryOptions {
 
-    private static final int MAX_DIALECT = 4;
+    public static final int MAX_DIALECT = 4;
 
     final Map<Bytes, Bytes> parameters = new HashMap<>();
 
