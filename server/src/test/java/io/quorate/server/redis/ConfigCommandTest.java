@@ -94,7 +94,8 @@ class ConfigCommandTest {
         1; timeout 5 maxclients 0;              between 1 and
         1; timeout 5 port 1;                    cannot change
         1; timeout 5 requirepass secret;        cannot change
-        1; timeout 5 appendonly maybe;          cannot change
+        1; timeout 5 appendonly yes;            no append-only file
+        1; timeout 5 appendfsync maybe;         cannot change
         1; timeout 5 min-replicas-to-write 2;   cannot change
         1; timeout 5 save 60;                   Invalid save parameters
         1; timeout 5 save '60 1';               writes snapshots
@@ -111,10 +112,14 @@ class ConfigCommandTest {
     }
 
     @Test
-    void parametersWithoutMeaningAreAcceptedAndStillDescribeQuorate() {
-        assertThat(connection.call("CONFIG SET save '' appendonly yes hz 50 list-max-ziplist-size -2 maxmemory 0"))
+    void parametersThatOnlyTuneRedisKeepTheirValues() {
+        assertThat(connection.call("CONFIG SET save '' appendonly no hz 50 list-max-ziplist-size -2 maxmemory 0"
+                        + " appendfsync EverySec auto-aof-rewrite-min-size 1kb"))
                 .isEqualTo("+OK");
-        assertThat(connection.call("CONFIG GET save appendonly")).isEqualTo("*4 $10 appendonly $2 no $4 save $0");
+        assertThat(connection.call("CONFIG GET save hz append* auto-aof-*"))
+                .isEqualTo("*10 $11 appendfsync $8 everysec $10 appendonly $2 no"
+                        + " $25 auto-aof-rewrite-min-size $4 1024 $2 hz $2 50 $4 save $0");
+        assertThat(connection.call("CONFIG REWRITE")).isEqualTo("+OK");
     }
 
     @Test

@@ -55,7 +55,7 @@ class SentinelPortTest {
                 .containsOnly("h2 1");
         assertThat(FakeWorkers.IDS)
                 .map(id -> workers.call(workers.connect(id, ServerMode.REPLICA), "ROLE"))
-                .containsExactly("slave h2 :1 connected :0", "master :0 h1 4 0", "slave h2 :1 connected :0");
+                .containsExactly("slave h2 :1 connected :0", "master :0 h1 4 0 h3 4 0", "slave h2 :1 connected :0");
         assertThat(workers.call(sentinel, "SENTINEL masters"))
                 .contains("name mymaster ip h2 port 1", "flags master", "num-other-sentinels 2");
         assertThat(workers.call(sentinel, "SENTINEL sentinels mymaster"))
@@ -78,7 +78,7 @@ class SentinelPortTest {
         elect("w2", 1);
         for (String id : FakeWorkers.IDS) {
             FakeConnection client = workers.connect(id, ServerMode.STANDALONE);
-            assertThat(workers.call(client, "INFO")).contains("role:master connected_slaves:1");
+            assertThat(workers.call(client, "INFO")).contains("role:master connected_slaves:" + (id.equals("w2") ? 2 : 1));
             assertThat(workers.call(client, "ROLE")).startsWith("master");
             assertThat(workers.call(client, "HELLO 2")).contains("role master");
         }
@@ -148,7 +148,7 @@ class SentinelPortTest {
                 .contains("ip=h2,port=4,state=online,offset=37,lag=0 ", "master_repl_offset:43 ");
         assertThat(replication("w2", ServerMode.REPLICA)).contains("slave_repl_offset:37 ", "master_link_status:up");
         assertThat(workers.call(workers.connect("w1", ServerMode.STANDALONE), "ROLE"))
-                .isEqualTo("master :43 h2 4 37");
+                .isEqualTo("master :43 h2 4 37 h3 4 43");
         assertThat(workers.call(sentinel, "SENTINEL replicas mymaster"))
                 .contains("slave-repl-offset 37", "slave-repl-offset 43");
         assertThat(workers.call(workers.connect("w1", ServerMode.CLUSTER), "CLUSTER SHARDS"))
@@ -166,6 +166,15 @@ class SentinelPortTest {
     }
 
     @Test
+    void aFollowerThatHasMissedAQueryIsNoConnectedReplica() {
+        workers.lead(_ -> "w1");
+        workers.peers.frozen.add("w2");
+        workers.connect("w1", ServerMode.STANDALONE).send("ROLE");
+        workers.peers.run(1_500);
+        assertThat(replication("w1", ServerMode.STANDALONE)).contains("connected_slaves:1 slave0:ip=h3,");
+    }
+
+    @Test
     void silentWorkersAreReportedAsFailed() {
         elect("w2", 1);
         workers.peers.frozen.addAll(List.of("w2", "w3"));
@@ -177,11 +186,10 @@ class SentinelPortTest {
     }
 
     @Test
-    void aMasterListsAsManyLiveReplicasAsEveryWriteReaches() {
+    void aMasterListsItsLiveReplicas() {
         elect("w1", 1);
         assertThat(replication("w1", ServerMode.STANDALONE))
-                .contains("role:master connected_slaves:1 slave0:ip=h2,port=4,state=online,offset=0,lag=0 ")
-                .doesNotContain("slave1");
+                .contains("role:master connected_slaves:2 slave0:ip=h2,port=4,state=online,offset=0,lag=0 slave1:ip=h3,");
         assertThat(List.of(replication("w2", ServerMode.REPLICA), replication("w1", ServerMode.CLUSTER)))
                 .allMatch(text -> text.contains("connected_slaves:0") && !text.contains("slave0"));
 

@@ -42,17 +42,21 @@ class SnapshotCommandsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
-        read:;                              SYNC;   true
-        write:app;                          SYNC;   false
-        write:app,redis:+@all;              SYNC;   false
-        write:,redis:+@all -@dangerous;     SYNC;   false
-        write:,redis:+@all -@admin;         BGSAVE; false
-        redis:-@all +sync;                  SYNC;   true
-        redis:+sync -@all;                  SYNC;   false
-        redis:-@all +bgsave;                BGSAVE; true
-        write:app;                          SAVE;   false
+        read:;                              SYNC;   -ERR only a node
+        write:app;                          SYNC;   -NOPERM No permissions to access a key
+        write:app,redis:+@all;              SYNC;   -NOPERM No permissions to access a key
+        write:,redis:+@all -@dangerous;     SYNC;   -NOPERM User ann has no permissions to run
+        write:,redis:+@all -@admin;         BGSAVE; -NOPERM User ann has no permissions to run
+        redis:-@all +sync;                  SYNC;   -ERR only a node
+        redis:+sync -@all;                  SYNC;   -NOPERM User ann has no permissions to run
+        redis:-@all +bgsave;                BGSAVE; -ERR only a node
+        write:app;                          SAVE;   -NOPERM User ann has no permissions to run
+        write:app,redis:+@all;              FUNCTION DUMP;  -NOPERM No permissions to access a key
+        write:app,redis:+@all;              FUNCTION FLUSH; -NOPERM No permissions to access a key
+        write:app,monitor;                  MONITOR;        -NOPERM No permissions to access a key
+        read:;                              MONITOR;        -NOPERM User ann has no permissions to run
         """)
-    void aSnapshotNeedsAllKeysOrARuleForTheCommand(String grants, String command, boolean isAllowed) {
+    void aRefusalSaysWhetherTheKeysOrTheCommandAreTheCause(String grants, String command, String reply) {
         AccessRules rules = AccessRules.NONE
                 .withRole(
                         "role",
@@ -62,7 +66,7 @@ class SnapshotCommandsTest {
                 .withUser("ann", new AccessRules.User("hash", List.of("role")))
                 .with(Security.REQUIRED);
 
-        assertThat(AclCommandsTest.connect(rules, "ann").call(command)).startsWith(isAllowed ? NO_NODE : "-NOPERM");
+        assertThat(AclCommandsTest.connect(rules, "ann").call(command)).startsWith(reply);
     }
 
     @Test

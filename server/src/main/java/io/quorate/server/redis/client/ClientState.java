@@ -272,6 +272,14 @@ public final class ClientState {
         }
     }
 
+    /** Like {@link #require}, for a command that the user may run, but that reaches keys which it does not name. */
+    public void requireKeys(boolean areAllowed, String command) throws CommandException {
+        if (!areAllowed) {
+            deny(command);
+            throw Errors.keyNotAllowed();
+        }
+    }
+
     /** Returns the time at which a command starts, and records it as the client's latest activity. */
     public long startCommand() {
         activeNanos = registry.nanos();

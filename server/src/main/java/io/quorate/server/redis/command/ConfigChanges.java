@@ -31,22 +31,22 @@ final class ConfigChanges {
     private static final Pattern MEMORY = Pattern.compile("(\\d{1,20})([kmg]?)(b?)");
 
     /**
-     * The parameters that tune Redis's files, encodings and allocator, with the form of their values. They are accepted without
-     * effect, because no value promises more than Quorate does anyway.
+     * The parameters that tune Redis's files, encodings and allocator, with the form of their values. No value promises more
+     * than Quorate does anyway, so a process only keeps them for CONFIG GET.
      */
     private static final Pattern WITHOUT_EFFECT = Pattern.compile("""
         appendfsync=(always|everysec|no)
-        | ( appendonly | activerehashing | dynamic-hz | lazyfree-lazy-(eviction|expire|server-del|user-(del|flush))
+        | ( activerehashing | dynamic-hz | lazyfree-lazy-(eviction|expire|server-del|user-(del|flush))
           | no-appendfsync-on-rewrite | rdbcompression | aof-use-rdb-preamble )=(yes|no)
         | ( hz | maxmemory-samples | auto-aof-rewrite-(percentage|min-size) | list-compress-depth | set-max-intset-entries
-          | (hash|set|zset)-max-(listpack|ziplist)-(entries|value) | list-max-(listpack|ziplist)-size )=-?\\d{1,18}[kmg]?b?
+          | (hash|set|zset)-max-(listpack|ziplist)-(entries|value) | list-max-(listpack|ziplist)-size )=(-\\d|\\d{1,9}[kmg]?b?|\\d{10,18})
         """, Pattern.COMMENTS);
 
     private static final Pattern SAVE_POINTS = Pattern.compile("(\\d{1,18} \\d{1,18}( |$)){0,100}");
 
     private final ClientState client;
     private final Map<String, String> current;
-    private final Map<String, Integer> ofProcess = new HashMap<>();
+    private final Map<String, String> ofProcess = new HashMap<>();
     private Optional<Long> maxBytes = Optional.empty();
     private Optional<SizeLimit.Policy> policy = Optional.empty();
     private Optional<String> eventFlags = Optional.empty();
@@ -105,19 +105,23 @@ final class ConfigChanges {
                 }
                 savePoints = Optional.of(value);
                 if (!value.strip().equals(current.get(name))) {
-                    // Only CONFIG REWRITE reads it.
-                    ofProcess.put(name, 1);
+                    ofProcess.put(name, value);
                 }
             }
             case ServerOptions.TIMEOUT -> ofProcess.put(name, integer(name, value, 0, Integer.MAX_VALUE));
             case ServerOptions.MAX_CLIENTS ->
                 ofProcess.put(name, integer(name, value, 1, DescriptorBudget.PROCESS.maxClients()));
             default -> {
-                if (value.equalsIgnoreCase(current.get(name))
-                        || WITHOUT_EFFECT
-                                .matcher(name + "=" + value.toLowerCase(Locale.ROOT))
-                                .matches()) {
+                String text = value.toLowerCase(Locale.ROOT);
+                if (isWithoutEffect(name, text)) {
+                    ofProcess.put(name, MEMORY.matcher(text).matches() ? Long.toString(bytes(text)) : text);
                     return true;
+                }
+                if (value.equalsIgnoreCase(current.get(name))) {
+                    return true;
+                }
+                if (name.equals("appendonly") && text.equals("yes")) {
+                    throw failed(name, SnapshotCommands.NO_APPEND_ONLY_FILE);
                 }
                 if (current.containsKey(name) || name.equals("requirepass")) {
                     throw failed(name, "Quorate cannot change this parameter to that value while it runs");
@@ -126,6 +130,10 @@ final class ConfigChanges {
             }
         }
         return true;
+    }
+
+    static boolean isWithoutEffect(String name, String value) {
+        return WITHOUT_EFFECT.matcher(name + "=" + value).matches();
     }
 
     private static long bytes(String value) throws CommandException {
@@ -141,7 +149,7 @@ final class ConfigChanges {
                 .longValue();
     }
 
-    private static int integer(String name, String value, int min, int max) throws CommandException {
+    private static String integer(String name, String value, int min, int max) throws CommandException {
         if (!value.matches("-?\\d{1,18}")) {
             throw failed(name, "argument couldn't be parsed into an integer");
         }
@@ -149,7 +157,7 @@ final class ConfigChanges {
         if (number < min || number > max) {
             throw failed(name, "argument must be between " + min + " and " + max + " inclusive");
         }
-        return (int) number;
+        return Long.toString(number);
     }
 
     /** Where the default limit cannot be changed, or CONFIG GET would not show it, only the current value is accepted. */

@@ -61,15 +61,15 @@ final class ConfigCommand {
         };
     }
 
-    /** Succeeds if every change would survive a restart, as those that the cluster stores do. */
+    /** Succeeds if every change with an effect would survive a restart, as those that the cluster stores do. */
     private static Prepared rewrite(Arguments arguments, ClientState client) throws CommandException {
         Subcommands.requireArity(arguments, arguments.count() == 2);
         client.require(client.permissions().admin(), "CONFIG REWRITE");
         ServerOptions server = client.settings().server();
         return new Prepared.Immediate(() -> new TreeMap<>(server.changed())
                 .entrySet().stream()
-                        .filter(each ->
-                                !each.getValue().equals(server.configured().get(each.getKey())))
+                        .filter(each -> !ConfigChanges.isWithoutEffect(each.getKey(), each.getValue())
+                                && !each.getValue().equals(String.valueOf(server.configured().get(each.getKey()))))
                         .findFirst()
                         .<Reply>map(each -> Errors.failure("ERR Rewriting config file: Quorate does not write it. Set "
                                 + each.getKey() + " there, or a restart undoes that change"))
@@ -79,6 +79,7 @@ final class ConfigCommand {
     /** All but {@code notify-keyspace-events}, which a partition must be asked for. */
     private static Map<String, String> values(ClientState client) {
         Map<String, String> values = new HashMap<>(CONSTANTS);
+        values.putAll(client.settings().server().changed());
         addConnections(client, values);
         values.put("daemonize", Boolean.getBoolean("quorate.daemon") ? "yes" : "no");
         values.put("databases", Integer.toString(Databases.COUNT));

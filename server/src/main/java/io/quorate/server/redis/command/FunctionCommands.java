@@ -102,7 +102,7 @@ final class FunctionCommands {
         };
         Subcommands.requireArity(arguments, hasArity);
         if (List.of("LOAD", "RESTORE", "DELETE", "FLUSH").contains(subcommand)) {
-            client.require(client.permissions().canWrite(ReservedKeys.FUNCTIONS), "FUNCTION " + subcommand);
+            client.requireKeys(client.permissions().canWrite(ReservedKeys.FUNCTIONS), "FUNCTION " + subcommand);
         }
         return switch (subcommand) {
             case "LOAD" -> load(arguments, client);
@@ -122,7 +122,7 @@ final class FunctionCommands {
             }
             case "LIST" -> list(arguments, client);
             case "DUMP" -> {
-                client.require(client.permissions().canRead(ReservedKeys.FUNCTIONS), "FUNCTION DUMP");
+                client.requireKeys(client.permissions().canRead(ReservedKeys.FUNCTIONS), "FUNCTION DUMP");
                 yield withLibraries(client, libraries -> Prepared.ofReply(new Reply.Bulk(libraries.dump())));
             }
             case "STATS" -> withLibraries(client, FunctionCommands::statistics);
@@ -200,7 +200,7 @@ final class FunctionCommands {
             options.put(option, arguments.keyword(index));
         }
         boolean withCode = options.containsKey("WITHCODE");
-        client.require(!withCode || client.permissions().canRead(ReservedKeys.FUNCTIONS), "FUNCTION LIST");
+        client.requireKeys(!withCode || client.permissions().canRead(ReservedKeys.FUNCTIONS), "FUNCTION LIST");
         Glob pattern = new Glob(Bytes.utf8(options.getOrDefault("LIBRARYNAME", "*")));
         return withLibraries(
                 client,

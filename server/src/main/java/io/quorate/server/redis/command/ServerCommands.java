@@ -122,7 +122,8 @@ final class ServerCommands {
     }
 
     private static Prepared monitor(Arguments arguments, ClientState client) throws CommandException {
-        client.require(Monitors.isAllowed(client.permissions()), "MONITOR");
+        client.require(client.permissions().monitor(), "MONITOR");
+        client.requireKeys(Monitors.isAllowed(client.permissions()), "MONITOR");
         client.gateway().requireUpgrade("MONITOR");
         return new Prepared.Exclusive(callback -> client.shared().monitors().add(client.subscriber(), () -> {
             client.subscriber().push(Reply.OK);

@@ -34,6 +34,9 @@ final class SnapshotCommands {
             "ERR Quorate has no stream of commands for a replica. Copy the data with 'redis-cli --rdb', or keep Redis"
                     + " current with 'quorate migrate cutover --reverse'";
 
+    static final String NO_APPEND_ONLY_FILE = "Quorate has no append-only file: every acknowledged write is in its own"
+            + " log. For a copy of the data, use BGSAVE or 'quorate backup'";
+
     private SnapshotCommands() {}
 
     static List<CommandSpec<Preparation>> all() {
@@ -46,8 +49,7 @@ final class SnapshotCommands {
                         "Returns when the RDB file was written.",
                         client -> new Reply.Int(status(client).lastSave().getEpochSecond())),
                 SERVER.keyless("BGREWRITEAOF", 1, "Is refused.", (_, _) -> {
-                    throw new CommandException("ERR Quorate has no append-only file: every acknowledged write is in its"
-                            + " own log. For a copy of the data, use BGSAVE or 'quorate backup'");
+                    throw new CommandException("ERR " + NO_APPEND_ONLY_FILE);
                 }),
                 SERVER.keyless("SYNC", 1, "Sends a snapshot, and closes the connection.", SnapshotCommands::sync),
                 SERVER.keyless("REPLCONF", -1, "Chooses what SYNC sends.", SnapshotCommands::replconf),
@@ -192,7 +194,7 @@ final class SnapshotCommands {
     private static Prepared sync(Arguments arguments, ClientState client) throws CommandException {
         refuseInTransaction(client);
         Permissions permissions = client.permissions();
-        client.require(permissions.canRead(Bytes.EMPTY) || permissions.isGrantedByName("SYNC"), "SYNC");
+        client.requireKeys(permissions.canRead(Bytes.EMPTY) || permissions.isGrantedByName("SYNC"), "SYNC");
         if (client.isReplica) {
             throw new CommandException(NO_REPLICAS);
         }

@@ -231,27 +231,34 @@ public final class Discovery {
     }
 
     /**
-     * Returns the workers that a master names as its replicas. Clients pass their number to WAIT, which must not stall while a
-     * worker is down, so there are only as many as every write reaches. Leaders come first, because they are evidently alive.
+     * Returns the live workers that a master names as its replicas. Clients pass their number to WAIT, so there are at most as
+     * many as every partition has live followers. Leaders come first, because they are evidently alive.
      */
     public List<Node> connectedReplicas(ServerMode mode) {
         if (!mode.isStandalone()) {
             return List.of();
         }
         Topology topology = topology(ServerMode.STANDALONE);
-        if (map.writeQuorum() <= 1) {
-            return List.of();
-        }
         Set<ProcessId> leaders = topology.owners().stream().map(Node::process).collect(Collectors.toSet());
+        Set<ProcessId> live = topology.nodes().values().stream()
+                .filter(node -> !isDown(node))
+                .map(Node::process)
+                .filter(process -> leaders.contains(process) || peers.isResponsive(process.id()))
+                .collect(Collectors.toSet());
+        long members = map.routes().values().stream()
+                .mapToLong(route -> route.configuration().members().stream()
+                        .map(Member::process)
+                        .filter(process -> process.equals(self) || live.contains(process))
+                        .count())
+                .min()
+                .orElse(0);
         Collection<Node> candidates = settings.ports().containsKey(ServerMode.SENTINEL)
                 ? replicas()
                 : topology.nodes().values();
         return candidates.stream()
-                .filter(node -> !isSelf(node) && !isDown(node))
-                .filter(node -> leaders.contains(node.process())
-                        || peers.isConnected(node.process().id()))
+                .filter(node -> !isSelf(node) && live.contains(node.process()))
                 .sorted(Comparator.comparing(node -> !leaders.contains(node.process())))
-                .limit(Math.max(0, map.writeQuorum() - 1))
+                .limit(Math.max(0, Math.max(members, map.writeQuorum()) - 1))
                 .toList();
     }
 

@@ -12,14 +12,14 @@ import java.util.function.Consumer;
  *
  * @param described parameters that only CONFIG GET uses, such as {@code dir}
  * @param configured {@link #TIMEOUT} and {@link #MAX_CLIENTS} as the process was started
- * @param changed their values from CONFIG SET, which the loops of the process share
+ * @param changed the values from CONFIG SET, which the loops of the process share
  * @param shutdown stops the process; empty if clients may not
  */
 public record ServerOptions(
         Listeners listeners,
         Map<String, String> described,
         Map<String, Integer> configured,
-        ConcurrentMap<String, Integer> changed,
+        ConcurrentMap<String, String> changed,
         DefaultLimit defaultLimit,
         Optional<Runnable> shutdown,
         SnapshotLink link) {
@@ -47,6 +47,7 @@ public record ServerOptions(
     }
 
     private int current(String name) {
-        return changed.getOrDefault(name, configured.getOrDefault(name, 0));
+        String value = changed.get(name);
+        return value == null ? configured.getOrDefault(name, 0) : Integer.parseInt(value);
     }
 }

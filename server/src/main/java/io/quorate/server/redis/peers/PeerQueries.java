@@ -116,6 +116,11 @@ public final class PeerQueries {
         return connected.contains(worker);
     }
 
+    /** Whether the worker is connected, and has not left a query unanswered. */
+    public boolean isResponsive(String worker) {
+        return connected.contains(worker) && !unresponsive.contains(worker);
+    }
+
     public boolean hasConnections() {
         return !connected.isEmpty();
     }

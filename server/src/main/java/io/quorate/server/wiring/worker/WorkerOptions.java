@@ -88,7 +88,7 @@ public record WorkerOptions(
             StartupGate gate,
             AtomicReference<Consumer<List<String>>> controllersListener,
             NodeLink node,
-            ConcurrentMap<String, Integer> redisParameters,
+            ConcurrentMap<String, String> redisParameters,
             CompletableFuture<Boolean> shutdownRequested,
             SnapshotLink snapshots) {
         public Shared(Path dataDir, int loops) {
