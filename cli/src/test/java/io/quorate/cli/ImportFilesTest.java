@@ -89,6 +89,12 @@ class ImportFilesTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"", "[]", "key,value\n", "{'key':'x','value':'red','expiresMillis':1000000000000}"})
+    void anImportOfNothingFails(String text) throws IOException {
+        assertThat(imported(text)).as(command.errors::toString).isEqualTo(4);
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {
                 "key,value,expiresMillis\nx,red, 9999999999999.0\n",

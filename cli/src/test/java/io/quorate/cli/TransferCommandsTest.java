@@ -75,6 +75,24 @@ class TransferCommandsTest {
         return command.run(words, "--controller", address);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"json", "rdb"})
+    void anExportThatLacksIndexesOrLibrariesFails(String format) {
+        page = "{\"items\":[]}";
+        server.removeContext("/batch");
+        server.createContext("/batch", exchange -> StoringWorker.reject(exchange, 403, "forbidden", "No."));
+        String file = directory.resolve("f").toString();
+        String prefix = format.equals("json") ? "{redis:1}a" : "";
+
+        assertThat(run("export", file, "--format", format, "--prefix", prefix))
+                .as(errors::toString)
+                .isEqualTo(ExitCode.USAGE);
+        assertThat(errors.toString())
+                .contains(format.equals("json") ? "indexes are left out" : "libraries are not exported");
+        assertThat(run("export", file, "--format", format, "--prefix", prefix, "--accept-loss"))
+                .isZero();
+    }
+
     @Test
     void exportFetchesPagesAndPrintsTheKeyCount() throws IOException {
         Path file = directory.resolve("f");

@@ -1,11 +1,11 @@
 package io.quorate.search;
 
-import io.quorate.redis.search.IndexInfo;
 import io.quorate.core.port.SearchEngine;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
+import io.quorate.redis.search.IndexInfo;
 import io.quorate.search.aggregate.Aggregation;
 import java.util.HashMap;
 import java.util.Map;

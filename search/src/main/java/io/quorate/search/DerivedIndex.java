@@ -1,6 +1,5 @@
 package io.quorate.search;
 
-import io.quorate.redis.search.IndexInfo.Failures;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.port.CorruptionException;
@@ -13,6 +12,7 @@ import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.redis.StagingKeys;
 import io.quorate.redis.search.FieldType;
 import io.quorate.redis.search.IndexDefinition;
+import io.quorate.redis.search.IndexInfo.Failures;
 import io.quorate.search.index.Indexed;
 import io.quorate.search.index.Layout;
 import java.io.IOException;

@@ -74,7 +74,8 @@ final class IndexStatistics {
     private static long distinctWords(IndexReader reader) throws IOException {
         long largest = 0;
         for (LeafReaderContext leaf : reader.leaves()) {
-            largest = Math.max(largest, Terms.getTerms(leaf.reader(), Layout.WORDS).size());
+            largest = Math.max(
+                    largest, Terms.getTerms(leaf.reader(), Layout.WORDS).size());
         }
         Terms all = largest >= MAX_MERGED_WORDS ? null : MultiTerms.getTerms(reader, Layout.WORDS);
         TermsEnum words = all == null ? TermsEnum.EMPTY : all.iterator();

@@ -106,6 +106,26 @@ class ExampleRoleIT {
     }
 
     @Test
+    void aUserOfSomeKeysExportsTheirIndex() throws Exception {
+        Path credentials = Files.writeString(
+                Files.createTempFile(DIRECTORY, "shop", ""), "user=shop\npassword=" + PASSWORD + "\n");
+        Path file = DIRECTORY.resolve("shop.ndjson");
+        succeed("role set shop write:{redis:1}book:");
+        succeed("user set shop --role shop", "--password-file=" + DIRECTORY.resolve("password"));
+        String create =
+                "redis-cli --tls --cacert %s/ca.crt -p %d --user shop -a %s -n 1 FT.CREATE books PREFIX 1 book: SCHEMA t TAG"
+                        .formatted(DATA, PORT - 999, PASSWORD);
+        await().atMost(TIMEOUT)
+                .untilAsserted(
+                        () -> assertThat(ExternalPrograms.execute(new ProcessBuilder(create.split(" ")), TIMEOUT))
+                                .contains("OK"));
+
+        succeed("export --prefix {redis:1}book:", file.toString(), "--credentials=" + credentials);
+
+        assertThat(file).content().contains(".quorate-search-indexes");
+    }
+
+    @Test
     void celeryRunsItsTasks() throws Exception {
         ExternalPrograms.run("celery_tasks.py", List.of(url(1), url(2)));
     }

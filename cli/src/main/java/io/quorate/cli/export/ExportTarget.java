@@ -36,6 +36,11 @@ public interface ExportTarget extends Closeable {
         write(StoredIndexes.toKey(database, indexes));
     }
 
+    /** Whether the format holds function libraries, and they could not be read. */
+    default boolean lacksLibraries() {
+        return false;
+    }
+
     /** Syncs the data written so far, and returns its length. */
     long sync() throws IOException;
 

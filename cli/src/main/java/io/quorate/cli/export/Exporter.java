@@ -18,6 +18,7 @@ import io.quorate.cli.collection.DatabaseMarkers;
 import io.quorate.cli.collection.ElementSpool;
 import io.quorate.cli.collection.WholeKey;
 import io.quorate.cli.index.StoredIndexes;
+import io.quorate.cli.rdb.PayloadPipeline;
 import io.quorate.cli.transfer.ProgressFile;
 import io.quorate.client.ListOptions;
 import io.quorate.client.ListedKey;
@@ -62,6 +63,8 @@ public final class Exporter {
     private volatile Optional<String> snapshot = Optional.empty();
     private ExportProgress done;
     private Bytes lastKey = Bytes.EMPTY;
+    private Optional<PayloadPipeline.Connector> redisPort = Optional.empty();
+    private boolean lacksIndexes;
     private long omitted;
     private long keys;
 
@@ -74,6 +77,17 @@ public final class Exporter {
         this.notes = notes;
         this.listing = ListOptions.of(Bytes.utf8(prefix)).withValues().pageSize(PAGE_KEYS);
         this.done = ExportProgress.start(prefix, "");
+    }
+
+    /** Lets the export list search indexes through a Redis port, if the user may not read their key. */
+    public Exporter with(PayloadPipeline.Connector port) {
+        redisPort = Optional.of(port);
+        return this;
+    }
+
+    /** Whether the finished export lacks search indexes or function libraries, which a warning has named. */
+    public boolean isIncomplete() {
+        return lacksIndexes || target.lacksLibraries();
     }
 
     /** @param cluster the ID of the cluster; empty if unknown */
@@ -97,7 +111,9 @@ public final class Exporter {
                             ? "a directory holds only strings of up to 64 MiB. Export to a file."
                             : "they kept changing while they were read. Pause their writers, or use a backup."));
         }
-        for (var indexes : StoredIndexes.read(reads, listing.prefix(), notes).entrySet()) {
+        Consumer<String> warnings = notes.andThen(_ -> lacksIndexes = true);
+        for (var indexes :
+                StoredIndexes.read(reads, redisPort, listing.prefix(), warnings).entrySet()) {
             target.write(indexes.getKey(), indexes.getValue());
         }
         target.sync();

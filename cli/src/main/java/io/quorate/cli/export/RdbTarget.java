@@ -33,6 +33,7 @@ public final class RdbTarget extends PartialExport {
     private final Map<Integer, DatabaseMarkers.State> markers = new HashMap<>();
     private final Consumer<String> notes;
     private @Nullable RdbWriter writer;
+    private boolean lacksLibraries;
     private boolean hasHighDatabase;
     private boolean hasDisputedEntry;
 
@@ -59,11 +60,17 @@ public final class RdbTarget extends PartialExport {
                     writer().writeLibrary(source);
                 }
             } catch (CommandException | RequestFailedException unreadable) {
+                lacksLibraries = true;
                 notes.accept(
                         "Warning: function libraries are not exported: " + StoredLibraries.reason(unreadable) + ".");
             }
         }
         return start;
+    }
+
+    @Override
+    public boolean lacksLibraries() {
+        return lacksLibraries;
     }
 
     @Override

@@ -5,10 +5,14 @@ import io.quorate.api.KeyedRecord;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.WriteRequest;
+import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Printable;
+import io.quorate.cli.Sentence;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.collection.ClusterReads;
 import io.quorate.cli.collection.WholeKey;
+import io.quorate.cli.rdb.PayloadPipeline;
+import io.quorate.cli.redis.RespClient;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Databases;
@@ -16,6 +20,7 @@ import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.ReservedKeys;
 import io.quorate.redis.search.IndexCatalog;
 import io.quorate.redis.search.IndexDefinition;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -31,8 +36,13 @@ import java.util.stream.IntStream;
 public final class StoredIndexes {
     private StoredIndexes() {}
 
-    /** Returns the indexes that can have keys with the prefix, or none after a warning. */
-    public static SortedMap<Integer, IndexCatalog> read(ClusterReads reads, Bytes prefix, Consumer<String> warnings)
+    /**
+     * Returns the indexes that can have keys with the prefix, or none after a warning.
+     *
+     * @param port lists them for a user who may read only a part of a database, and so not their key
+     */
+    public static SortedMap<Integer, IndexCatalog> read(
+            ClusterReads reads, Optional<PayloadPipeline.Connector> port, Bytes prefix, Consumer<String> warnings)
             throws RequestFailedException {
         List<Bytes> keys = IntStream.range(1, Databases.COUNT)
                 .filter(database -> overlap(Databases.prefix(database), prefix))
@@ -50,8 +60,18 @@ public final class StoredIndexes {
             if (!failure.is(Problem.FORBIDDEN)) {
                 throw failure;
             }
-            warnings.accept("Warning: any search indexes are left out, because the user may not read the key "
-                    + keys.getFirst() + ".");
+            int database = Databases.of(keys.getFirst());
+            try (RespClient worker =
+                    port.orElseThrow(() -> new IOException("none is used here")).connect()) {
+                worker.select(database);
+                WholeKey listed = toKey(database, ServerIndexes.read(worker, warnings));
+                found.add(new KeyedRecord(listed.key(), listed.record()));
+            } catch (IOException | CommandFailedException unusable) {
+                warnings.accept(
+                        Printable.of("Warning: any search indexes are left out, because the user may not read the key "
+                                + keys.getFirst() + ", and no Redis port lists them: "
+                                + Sentence.terminated(String.valueOf(unusable.getMessage()))));
+            }
         }
         return of(found, prefix, warnings);
     }

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -52,9 +53,11 @@ public final class MirroredIndexes {
     public void update(boolean bothWays) {
         Set<String> warnings = new LinkedHashSet<>();
         try {
-            Map<Integer, IndexCatalog> ours = StoredIndexes.read(ClusterReads.of(source), prefix, warnings::add);
-            Map<Integer, IndexCatalog> theirs =
-                    bothWays ? StoredIndexes.read(ClusterReads.of(target), prefix, warnings::add) : Map.of();
+            Map<Integer, IndexCatalog> ours =
+                    StoredIndexes.read(ClusterReads.of(source), Optional.empty(), prefix, warnings::add);
+            Map<Integer, IndexCatalog> theirs = bothWays
+                    ? StoredIndexes.read(ClusterReads.of(target), Optional.of(targetPort), prefix, warnings::add)
+                    : Map.of();
             // Indexes that could not be read must not be dropped.
             for (int database = warnings.isEmpty() ? 1 : Databases.COUNT; database < Databases.COUNT; database++) {
                 IndexCatalog wanted = ours.getOrDefault(database, IndexCatalog.empty());

@@ -72,11 +72,17 @@ public final class IndexInfo {
                 .put("index_definition", definition(index))
                 .put("attributes", Reply.array(index.fields(), field -> attribute(field, isResp3)))
                 .putSizes(statistics.sizes())
-                .put("hash_indexing_failures", new Reply.Int(statistics.failures().count()))
+                .put(
+                        "hash_indexing_failures",
+                        new Reply.Int(statistics.failures().count()))
                 .put("total_indexing_time", decimal(activity.indexingNanos() / NANOS_PER_MILLI))
                 .put("indexing", Reply.flag(statistics.pendingKeys() > 0))
                 .put("percent_indexed", decimal(statistics.fractionIndexed()))
-                .put("number_of_uses", new Reply.Int(activity.queries().stream().mapToLong(Long::longValue).sum()))
+                .put(
+                        "number_of_uses",
+                        new Reply.Int(activity.queries().stream()
+                                .mapToLong(Long::longValue)
+                                .sum()))
                 .put("cleaning", Reply.ZERO)
                 .put(
                         "gc_stats",
@@ -89,7 +95,8 @@ public final class IndexInfo {
                 .put("cursor_stats", cursors(statistics.cursors()));
         index.stopWords().ifPresent(words -> info.put("stopwords_list", Reply.array(words, Reply.Bulk::new)));
         IndexInfo dialects = new IndexInfo();
-        activity.queries().forEach(count -> dialects.put("dialect_" + (dialects.entries.size() + 1), new Reply.Int(count)));
+        activity.queries()
+                .forEach(count -> dialects.put("dialect_" + (dialects.entries.size() + 1), new Reply.Int(count)));
         return info.put("dialect_stats", dialects.toMap())
                 .put("Index Errors", errors(statistics.failures()))
                 .put(
@@ -97,7 +104,10 @@ public final class IndexInfo {
                         Reply.array(
                                 index.fields(),
                                 field -> names(field)
-                                        .put("Index Errors", errors(activity.failuresByField().getOrDefault(field.name(), Failures.NONE)))
+                                        .put(
+                                                "Index Errors",
+                                                errors(activity.failuresByField()
+                                                        .getOrDefault(field.name(), Failures.NONE)))
                                         .toMap()))
                 .put("pending_keys", new Reply.Int(statistics.pendingKeys()))
                 .put("size_bytes", new Reply.Int(statistics.sizes().bytes()))
@@ -185,7 +195,9 @@ public final class IndexInfo {
         return new IndexInfo()
                 .put("indexing failures", new Reply.Int(failures.count()))
                 .put("last indexing error", failures.reason().map(Reply::bulk).orElse(NONE))
-                .put("last indexing error key", failures.key().<Reply>map(Reply.Bulk::new).orElse(NONE))
+                .put(
+                        "last indexing error key",
+                        failures.key().<Reply>map(Reply.Bulk::new).orElse(NONE))
                 .toMap();
     }
 

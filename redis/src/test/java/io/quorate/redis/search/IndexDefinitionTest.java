@@ -1,6 +1,5 @@
 package io.quorate.redis.search;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,7 +9,7 @@ import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Reply;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -113,8 +112,13 @@ class IndexDefinitionTest {
     @Test
     void infoHasThePositionsThatClientsRead() throws CommandException {
         IndexDefinition definition = IndexDefinition.parse(command("FT.CREATE idx SCHEMA a TAG SORTABLE"));
-        var statistics =
-                new IndexInfo.Statistics(new IndexInfo.Sizes(7, 8, 9, 10, 10, 0, 11), new IndexInfo.Activity(List.of(0L), 0, Map.of()), IndexInfo.Failures.NONE, new IndexInfo.CursorCounts(0, 0, 1), 0.5, 3);
+        var statistics = new IndexInfo.Statistics(
+                new IndexInfo.Sizes(7, 8, 9, 10, 10, 0, 11),
+                new IndexInfo.Activity(List.of(0L), 0, Map.of()),
+                IndexInfo.Failures.NONE,
+                new IndexInfo.CursorCounts(0, 0, 1),
+                0.5,
+                3);
         Reply.Versioned info = (Reply.Versioned) IndexInfo.reply(definition, statistics);
         List<Reply> flat = Reply.flattened(((Reply.MapReply) info.resp2()).items());
         assertThat(flat.get(1)).isEqualTo(Reply.bulk("idx"));

@@ -78,7 +78,8 @@ class SentinelPortTest {
         elect("w2", 1);
         for (String id : FakeWorkers.IDS) {
             FakeConnection client = workers.connect(id, ServerMode.STANDALONE);
-            assertThat(workers.call(client, "INFO")).contains("role:master connected_slaves:" + (id.equals("w2") ? 2 : 1));
+            assertThat(workers.call(client, "INFO"))
+                    .contains("role:master connected_slaves:" + (id.equals("w2") ? 2 : 1));
             assertThat(workers.call(client, "ROLE")).startsWith("master");
             assertThat(workers.call(client, "HELLO 2")).contains("role master");
         }
@@ -189,7 +190,8 @@ class SentinelPortTest {
     void aMasterListsItsLiveReplicas() {
         elect("w1", 1);
         assertThat(replication("w1", ServerMode.STANDALONE))
-                .contains("role:master connected_slaves:2 slave0:ip=h2,port=4,state=online,offset=0,lag=0 slave1:ip=h3,");
+                .contains(
+                        "role:master connected_slaves:2 slave0:ip=h2,port=4,state=online,offset=0,lag=0 slave1:ip=h3,");
         assertThat(List.of(replication("w2", ServerMode.REPLICA), replication("w1", ServerMode.CLUSTER)))
                 .allMatch(text -> text.contains("connected_slaves:0") && !text.contains("slave0"));
 

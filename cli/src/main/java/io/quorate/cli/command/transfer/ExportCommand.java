@@ -73,6 +73,13 @@ public final class ExportCommand extends RemoteCommand {
                     + " Default: all, under the numbers that Redis clients see.")
     private List<String> databases = new ArrayList<>();
 
+    @Option(
+            names = "--accept-loss",
+            description =
+                    "Succeeds without the search indexes or function libraries that cannot be read. Default: writes"
+                            + " the rest, and exits with code 2.")
+    private boolean acceptsLoss;
+
     @Override
     protected void execute(ControllerOption cluster, Output out) throws CommandFailedException {
         location.validate();
@@ -80,9 +87,11 @@ public final class ExportCommand extends RemoteCommand {
         String resumeHint = location.isStandardStream() ? "" : " Continue with --resume.";
         ProgressMeter meter = new ProgressMeter(out, resumeHint);
         AtomicLong keys = new AtomicLong();
+        Exporter exporter;
         try (QuorateClient client = BulkClient.open(cluster, out::note);
                 ExportTarget target = target(rdb, client, cluster, out)) {
-            new Exporter(ClusterReads.of(client), prefix, target, meter.andThen(keys::set), out::note)
+            exporter = new Exporter(ClusterReads.of(client), prefix, target, meter.andThen(keys::set), out::note);
+            exporter.with(() -> BulkClient.redis(cluster))
                     .run(BulkClient.clusterInfo(cluster).id(), resume);
         } catch (RequestFailedException | IOException e) {
             String reason = e instanceof IOException unwritable
@@ -101,6 +110,11 @@ public final class ExportCommand extends RemoteCommand {
             json.put(location.isDirectory() ? "folder" : "file", location.displayName());
             json.put("keys", keys.get());
             out.print(keys.get() + " keys written to " + location.displayName(), json);
+        }
+        if (exporter.isIncomplete() && !acceptsLoss) {
+            throw CommandFailedException.usage(
+                    "The export has all keys, but lacks what the warnings above name. Export as a"
+                            + " user who may read it, or add --accept-loss.");
         }
     }
 

@@ -26,6 +26,7 @@ import io.quorate.cli.source.DatabaseMapping;
 import io.quorate.cli.source.Quotes;
 import io.quorate.cli.source.TextOptions;
 import io.quorate.cli.transfer.ClusterInfo;
+import io.quorate.cli.transfer.ImportCounts;
 import io.quorate.cli.transfer.ImportInput;
 import io.quorate.cli.transfer.ImportOptions;
 import io.quorate.cli.transfer.Importer;
@@ -183,13 +184,20 @@ public final class ImportCommand extends RemoteCommand {
         if (!dryRun && location.redis().isEmpty()) {
             result.counts().revisionNote().ifPresent(out::note);
         }
-        if (!databases.isEmpty()
-                && result.counts().total() == 0
-                && run.indexes().isEmpty()) {
-            throw new CommandFailedException(
-                    Problem.KEY_NOT_FOUND.exitCode(), "The input has no keys in the databases of --db.");
-        }
         checkComplete(run.isIncomplete() || hasLostLibraries || indexes.hasFailed(), run.hasWarned() || hasLostIndexes);
+        checkFound(result.counts(), run);
+    }
+
+    private void checkFound(ImportCounts counts, Importer run) throws CommandFailedException {
+        if (counts.total() == counts.expired()
+                && run.indexes().isEmpty()
+                && (run.libraries().isEmpty() || !databases.isEmpty())) {
+            throw new CommandFailedException(
+                    Problem.KEY_NOT_FOUND.exitCode(),
+                    "Nothing is imported, because the input has no "
+                            + (counts.expired() > 0 ? "unexpired keys" : "keys")
+                            + (databases.isEmpty() ? "." : " in the databases of --db."));
+        }
     }
 
     private void validate() throws CommandFailedException {

@@ -69,7 +69,9 @@ final class ConfigCommand {
         return new Prepared.Immediate(() -> new TreeMap<>(server.changed())
                 .entrySet().stream()
                         .filter(each -> !ConfigChanges.isWithoutEffect(each.getKey(), each.getValue())
-                                && !each.getValue().equals(String.valueOf(server.configured().get(each.getKey()))))
+                                && !each.getValue()
+                                        .equals(String.valueOf(
+                                                server.configured().get(each.getKey()))))
                         .findFirst()
                         .<Reply>map(each -> Errors.failure("ERR Rewriting config file: Quorate does not write it. Set "
                                 + each.getKey() + " there, or a restart undoes that change"))
