@@ -32,7 +32,7 @@ class RestoredFilesIT {
                         .formatted(directory, port + 5, port));
         try (redisPort;
                 ServedNode node = new ServedNode(port, directory, List.of("redis-server", config.toString()))) {
-            assertThat(failure(node)).contains("in use");
+            assertThat(failure(node)).contains("in use", "with --port");
             free(redisPort);
             Files.writeString(
                     directory.resolve("dump.rdb"),

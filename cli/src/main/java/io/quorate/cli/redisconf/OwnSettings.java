@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The settings of {@code serve} that no directive of Redis sets, and their names beside those directives. */
@@ -21,27 +20,27 @@ public final class OwnSettings {
     private static final Map<Setting, String> RENAMED =
             Map.of(Setting.PORT, "http-port", Setting.CLUSTER_PORT, "redis-cluster-port");
 
-    private static final Set<Setting> SET_BY_DIRECTIVES = Set.of(
-            Setting.REDIS_PORT,
-            Setting.REDIS_BIND,
-            Setting.REDIS_TLS_PORT,
-            Setting.REDIS_SOCKET,
-            Setting.REDIS_SOCKET_MODE,
-            Setting.REDIS_KEEPALIVE,
-            Setting.REDIS_IDLE_TIMEOUT,
-            Setting.REDIS_MAX_CLIENTS,
-            Setting.MAXMEMORY,
-            Setting.MAXMEMORY_POLICY,
-            Setting.NOTIFY_KEYSPACE_EVENTS,
-            Setting.RENAMED_COMMANDS,
-            Setting.SEARCH_DIALECT,
-            Setting.PROTECTED_MODE,
-            Setting.TLS_CERT_FILE,
-            Setting.TLS_KEY_FILE,
-            Setting.TLS_CA_FILE,
-            Setting.TLS_AUTH_CLIENTS,
-            Setting.LOG_FILE,
-            Setting.LOG_FORMAT);
+    private static final Map<Setting, Directive> SET_BY_DIRECTIVES = Map.ofEntries(
+            Map.entry(Setting.REDIS_PORT, Directive.PORT),
+            Map.entry(Setting.REDIS_BIND, Directive.BIND),
+            Map.entry(Setting.REDIS_TLS_PORT, Directive.TLS_PORT),
+            Map.entry(Setting.REDIS_SOCKET, Directive.UNIXSOCKET),
+            Map.entry(Setting.REDIS_SOCKET_MODE, Directive.UNIXSOCKETPERM),
+            Map.entry(Setting.REDIS_KEEPALIVE, Directive.TCP_KEEPALIVE),
+            Map.entry(Setting.REDIS_IDLE_TIMEOUT, Directive.TIMEOUT),
+            Map.entry(Setting.REDIS_MAX_CLIENTS, Directive.MAXCLIENTS),
+            Map.entry(Setting.MAXMEMORY, Directive.MAXMEMORY),
+            Map.entry(Setting.MAXMEMORY_POLICY, Directive.MAXMEMORY_POLICY),
+            Map.entry(Setting.NOTIFY_KEYSPACE_EVENTS, Directive.NOTIFY_KEYSPACE_EVENTS),
+            Map.entry(Setting.RENAMED_COMMANDS, Directive.RENAME_COMMAND),
+            Map.entry(Setting.SEARCH_DIALECT, Directive.SEARCH_DEFAULT_DIALECT),
+            Map.entry(Setting.PROTECTED_MODE, Directive.PROTECTED_MODE),
+            Map.entry(Setting.TLS_CERT_FILE, Directive.TLS_CERT_FILE),
+            Map.entry(Setting.TLS_KEY_FILE, Directive.TLS_KEY_FILE),
+            Map.entry(Setting.TLS_CA_FILE, Directive.TLS_CA_CERT_FILE),
+            Map.entry(Setting.TLS_AUTH_CLIENTS, Directive.TLS_AUTH_CLIENTS),
+            Map.entry(Setting.LOG_FILE, Directive.LOGFILE),
+            Map.entry(Setting.LOG_FORMAT, Directive.LOG_FORMAT));
 
     private static final Map<String, Setting> BY_NAME = index();
 
@@ -50,7 +49,7 @@ public final class OwnSettings {
     private static Map<String, Setting> index() {
         Map<String, Setting> byName = new LinkedHashMap<>();
         for (Setting setting : Setting.of(Role.NODE)) {
-            if (!SET_BY_DIRECTIVES.contains(setting)) {
+            if (!SET_BY_DIRECTIVES.containsKey(setting)) {
                 byName.put(RENAMED.getOrDefault(setting, setting.flag().substring("--".length())), setting);
             }
         }
@@ -67,8 +66,14 @@ public final class OwnSettings {
         return VARIABLE_PREFIX + name.toUpperCase(Locale.ROOT).replace('-', '_');
     }
 
-    /** Adds the flags of the settings that a message of {@code serve} names, whose variables have no effect here. */
-    public static String withFlags(String message) {
+    /** Gives the directives of the settings that a message of {@code serve} names, whose variables have no effect here. */
+    public static String withFlags(String original) {
+        String message = original.replaceAll("\\b(REDIS_(TLS_)?PORT)=off", "$1=0");
+        for (Map.Entry<Setting, Directive> each : SET_BY_DIRECTIVES.entrySet()) {
+            String variable = "\\b" + each.getKey().variable();
+            String flag = "--" + each.getValue().text();
+            message = message.replaceAll(variable + "=", flag + " ").replaceAll(variable + "\\b", flag);
+        }
         List<String> words = List.of(message.split("\\W+", -1));
         String flags = BY_NAME.entrySet().stream()
                 .filter(own -> words.contains(own.getValue().variable()))

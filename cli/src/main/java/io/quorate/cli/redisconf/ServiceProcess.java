@@ -102,6 +102,11 @@ public final class ServiceProcess implements Lifecycle {
     }
 
     @Override
+    public String explain(String failure) {
+        return OwnSettings.withFlags(failure);
+    }
+
+    @Override
     public void ready() {
         if (hasLogFile) {
             log().info(readyLine);

@@ -12,6 +12,11 @@ public interface Lifecycle {
     /** The node serves clients. */
     default void ready() {}
 
+    /** Returns the message of a failure in the terms of this command. */
+    default String explain(String failure) {
+        return failure;
+    }
+
     /** The node has stopped, and the process is about to exit. */
     default void stopped() {}
 }

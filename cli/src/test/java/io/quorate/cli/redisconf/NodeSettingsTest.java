@@ -224,7 +224,7 @@ class NodeSettingsTest {
     void anErrorThatNamesASettingSaysHowToGiveIt() {
         assertThat(OwnSettings.withFlags("Set SECRET."))
                 .isEqualTo("Set SECRET. For redis-server, SECRET is --secret or QUORATE_SECRET.");
-        assertThat(OwnSettings.withFlags("REDIS_PORT is off.")).isEqualTo("REDIS_PORT is off.");
+        assertThat(OwnSettings.withFlags("REDIS_PORT is off.")).isEqualTo("--port is off.");
     }
 
     /** In the style of the Compose files and charts of popular applications. */

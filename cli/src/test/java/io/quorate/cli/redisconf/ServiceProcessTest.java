@@ -42,6 +42,15 @@ class ServiceProcessTest {
     }
 
     @Test
+    void aFailureNamesDirectivesInsteadOfVariablesThatHaveNoEffect() throws Exception {
+        ServiceProcess process = new ServiceProcess(Configs.ofArguments(directory), Map.of(), _ -> {});
+
+        assertThat(process.explain("Use REDIS_PORT, REDIS_TLS_PORT=off or REDIS_BIND, and START_TIMEOUT=0."))
+                .startsWith("Use --port, --tls-port 0 or --bind, and")
+                .contains("--start-timeout");
+    }
+
+    @Test
     void aSupervisedProcessStaysInTheForeground() throws Exception {
         RedisConf config = Configs.ofLines("daemonize yes; supervised auto");
 

@@ -65,7 +65,7 @@ final class NodeRunner {
             Thread.currentThread().interrupt();
         }
         hook.cancel();
-        output.note(reason.get());
+        output.note(lifecycle.explain(String.valueOf(reason.get())));
         lifecycle.stopped();
         close();
         return ExitCode.FAILED;

@@ -293,7 +293,7 @@ public final class WorkerNode {
     private void startServices(ClientServers.Bound ports) {
         PeerLinks opened = Objects.requireNonNull(links);
         int peerPort = opened.listeningAt().map(HostPort::port).orElse(options.peerPort());
-        String host = localHost();
+        String host = urlHost(options.host());
         httpAddress = options.advertisedHttp().orElse("http://" + host + ":" + ports.http());
         WorkerAddress address = new WorkerAddress(
                 httpAddress, options.advertisedPeer().orElse(host + ":" + peerPort), options.advertisedRedis());
@@ -340,8 +340,14 @@ public final class WorkerNode {
         Objects.requireNonNull(heartbeats).sendNow();
     }
 
-    private String localHost() {
-        return options.host().equals("0.0.0.0") ? "127.0.0.1" : options.host();
+    /** Returns the host at which this machine reaches a bound address, as in a URL. */
+    static String urlHost(String bound) {
+        String host = bound.matches("\\[?::]?") ? "::1" : localHost(bound);
+        return host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
+    }
+
+    private static String localHost(String bound) {
+        return bound.equals("0.0.0.0") ? "127.0.0.1" : bound;
     }
 
     private PeerIdentity peerIdentity() {
@@ -362,7 +368,7 @@ public final class WorkerNode {
             if (offset != 0) {
                 peers.replace(
                         new LoopId(loopId.process(), number).toString(),
-                        new HostPort(localHost(), options.peerPort() + offset));
+                        new HostPort(localHost(options.host()), options.peerPort() + offset));
             }
         }
         if (links != null) {
