@@ -1,5 +1,6 @@
 package io.quorate.cli.load;
 
+import io.quorate.cli.rdb.RdbReader;
 import io.quorate.server.files.Directories;
 import io.quorate.server.files.DurableFiles;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -78,7 +80,14 @@ public record FoundFiles(RedisFiles config, List<Path> paths) {
 
     private static boolean hasOtherManifest(RedisFiles config) throws IOException {
         return names(config.directory().resolve(config.appendDirname())).stream()
-                .anyMatch(name -> name.endsWith(".manifest") && !name.endsWith(config.appendFilename() + ".manifest"));
+                .anyMatch(name -> name.endsWith(".manifest") && !isOwn(config, name));
+    }
+
+    /** Whether a file in the directory of append-only files belongs to this configuration. */
+    private static boolean isOwn(RedisFiles config, String name) {
+        return name.matches("(temp-)?" + Pattern.quote(config.appendFilename())
+                        + "(\\.manifest|\\.\\d+\\.(base|incr)\\.\\w+)?")
+                || config.guardBase().endsWith(name);
     }
 
     private static List<String> names(Path directory) throws IOException {
@@ -114,6 +123,19 @@ public record FoundFiles(RedisFiles config, List<Path> paths) {
                         && Dataset.begun(dump).filter(written::isBefore).isPresent()
                 ? Dataset.ofSnapshot(config, warnings)
                 : configured;
+    }
+
+    /** Throws if the snapshot that would be loaded has no known header. Changes nothing. */
+    public void checkHeader() throws IOException {
+        Dataset dataset = dataset(_ -> {});
+        Path first = dataset.files().getFirst();
+        if (Files.size(first) > 0 && (!dataset.isAppendOnly() || ReplayPlan.hasPreamble(first))) {
+            try (InputStream in = Files.newInputStream(first)) {
+                var _ = new RdbReader(in);
+            } catch (IOException failure) {
+                throw ReplayPlan.corruptSnapshot(first, failure);
+            }
+        }
     }
 
     /** Returns what Redis would load, or the other kind of file if only that is there. */
@@ -185,12 +207,7 @@ public record FoundFiles(RedisFiles config, List<Path> paths) {
                     .sorted(Comparator.comparing(
                             each -> loaded.filter(dataset -> dataset.isIn(each)).isPresent()))
                     .toList()) {
-                if (Files.isDirectory(path) && hasOtherManifest(config)) {
-                    throw new FileSystemException(path.toString(), null, "another server has files in it");
-                }
-                DurableFiles.move(path, Directories.createPrivate(aside).resolve(path.getFileName()));
-                Directories.sync(aside);
-                Directories.sync(config.directory());
+                move(path, Directories.createPrivate(aside));
             }
         } catch (FileSystemException immovable) {
             LOG.warn("Redis's files are outdated from now on, but cannot be moved: {}", immovable.getMessage());
@@ -199,6 +216,23 @@ public record FoundFiles(RedisFiles config, List<Path> paths) {
         }
         LoadStateV1.delete(dataDirectory);
         LOG.info("Redis's files are now in {}. Delete that directory when you no longer need it.", aside);
+    }
+
+    /** The files of another server stay. Without their manifest, the rest of this one's pass for that server's. */
+    private void move(Path path, Path aside) throws IOException {
+        Path target = aside.resolve(path.getFileName());
+        if (Files.isDirectory(path) && hasOtherManifest(config)) {
+            for (String name : names(path).stream()
+                    .filter(each -> isOwn(config, each))
+                    .sorted(Comparator.comparing(each -> !each.endsWith(".manifest")))
+                    .toList()) {
+                move(path.resolve(name), Directories.createPrivate(target));
+            }
+        } else {
+            DurableFiles.move(path, target);
+            Directories.sync(aside);
+            Directories.sync(path.resolveSibling("."));
+        }
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.quorate.cli.load;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -38,6 +40,18 @@ public record RedisFiles(
     /** Returns the line of a manifest that lists {@link #guardBase}. */
     public String guardBaseLine() {
         return "file " + guardBase().getFileName() + " seq 1 type b\n";
+    }
+
+    /** Whether the manifest is one that a node has written. */
+    public boolean hasGuard() throws IOException {
+        return Files.exists(manifest()) && FoundFiles.isGuard(manifest());
+    }
+
+    /** Whether the append-only files are those of a node's shutdown, with a copy of its snapshot. */
+    public boolean hasGuardBase() throws IOException {
+        return hasGuard()
+                && Files.isRegularFile(guardBase())
+                && Files.readString(manifest()).endsWith(guardBaseLine());
     }
 
     /** The default data directory of {@code redis-server}. Instances that share a directory have different file names. */

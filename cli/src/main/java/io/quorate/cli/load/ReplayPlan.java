@@ -64,6 +64,13 @@ record ReplayPlan(List<Part> parts, List<Integer> databases, boolean hasCommands
         return parts.stream().mapToLong(Part::end).sum();
     }
 
+    /** Valkey's compressed files begin with VCS, and must not pass for commands that a repair could cut off. */
+    static boolean hasPreamble(Path appendOnlyFile) throws IOException {
+        try (InputStream in = Files.newInputStream(appendOnlyFile)) {
+            return new String(in.readNBytes(5), StandardCharsets.ISO_8859_1).matches("(?s)REDIS|VALKE|VCS.*");
+        }
+    }
+
     /** Keeps the failures of the file system, which have their own remedies. */
     static IOException corruptSnapshot(Path file, IOException failure) {
         return failure.getClass() == IOException.class
@@ -115,11 +122,8 @@ record ReplayPlan(List<Part> parts, List<Integer> databases, boolean hasCommands
         }
 
         private static long snapshotBytes(Path file) throws IOException {
-            try (InputStream in = Files.newInputStream(file)) {
-                // Valkey's compressed files begin with VCS, and must not pass for commands that a repair could cut off.
-                if (!new String(in.readNBytes(5), StandardCharsets.ISO_8859_1).matches("(?s)REDIS|VALKE|VCS.*")) {
-                    return 0;
-                }
+            if (!hasPreamble(file)) {
+                return 0;
             }
             try (InputStream in = Files.newInputStream(file)) {
                 return RdbReader.verify(in, LaterWrites.IGNORED);

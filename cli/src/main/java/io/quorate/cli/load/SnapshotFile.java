@@ -120,7 +120,17 @@ public final class SnapshotFile {
         }
     }
 
-    /** Records a start, or a graceful shutdown after which the snapshot is current or absent. */
+    /** Records the command of a start. A graceful shutdown remains the last event, because the start may fail. */
+    public synchronized void recordStart() throws IOException {
+        Optional<SnapshotStateV1> stopped = SnapshotStateV1.read(directory).filter(SnapshotStateV1::isStopped);
+        if (stopped.isPresent()) {
+            record(stopped.get().snapshots(), true);
+        } else {
+            record(false);
+        }
+    }
+
+    /** Records that the node serves, or a graceful shutdown after which the snapshot is current or absent. */
     public synchronized void record(boolean isStopped) throws IOException {
         record(origin() == Origin.NODE ? inPlace() : List.of(), isStopped);
     }
@@ -133,22 +143,23 @@ public final class SnapshotFile {
     }
 
     /**
-     * A shutdown leaves append-only files that are a copy of the snapshot, and that a start overlooks. If they are from another
-     * shutdown, somebody has put them back, so this removes the comment that marks them. Another snapshot takes precedence.
+     * A shutdown leaves append-only files that are a copy of the snapshot, and that the next start overlooks. At any other
+     * time, somebody has put them back, so this removes the comment that marks them. A snapshot that has come with them, or
+     * that a new node finds, takes precedence.
+     *
+     * @param isNew whether the node has never served
      */
-    public synchronized void revealRestoredBase() throws IOException {
-        if (!Files.isRegularFile(files.guardBase())
-                || Files.notExists(files.manifest())
-                || !FoundFiles.isGuard(files.manifest())
-                || !Files.readString(files.manifest()).endsWith(files.guardBaseLine())
-                || (!files.appendOnly().orElse(true) && FoundFiles.isShared(files))
-                || origin() == Origin.OTHER) {
+    public synchronized void revealRestoredBase(boolean isNew) throws IOException {
+        if (!files.hasGuardBase() || (!files.appendOnly().orElse(true) && FoundFiles.isShared(files))) {
             return;
         }
         long digest = digest(files.guardBase());
-        if (SnapshotStateV1.read(directory).stream()
-                .flatMap(state -> state.snapshots().stream())
-                .noneMatch(written -> written.digest() == digest)) {
+        Optional<SnapshotStateV1> state = SnapshotStateV1.read(directory);
+        boolean isOwn = state.filter(SnapshotStateV1::isStopped).stream()
+                .flatMap(stopped -> stopped.snapshots().stream())
+                .anyMatch(written -> written.digest() == digest);
+        boolean yields = origin() == Origin.OTHER && (isNew || digest(path()) == digest);
+        if (!isOwn && !yields) {
             DurableFiles.replace(files.manifest(), Bytes.utf8(files.guardBaseLine()));
         }
     }

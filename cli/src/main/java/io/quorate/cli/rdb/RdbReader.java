@@ -35,6 +35,11 @@ public final class RdbReader {
     public static final Pattern SIGNATURE = Pattern.compile("REDIS\\d{4}|VALKEY\\d{3}");
     static final int SIGNATURE_BYTES = 9;
 
+    /** The versions of Redis 8.12 and Valkey 10. A later one could give a known type another meaning. */
+    private static final int LAST_REDIS_VERSION = 17;
+
+    private static final int LAST_VALKEY_VERSION = 82;
+
     /** The module type in which RediSearch saves what FT.DICTADD has added. */
     private static final String DICTIONARIES = "scdtype00";
 
@@ -89,13 +94,18 @@ public final class RdbReader {
     }
 
     static int version(Bytes signature) throws IOException {
-        return signature
+        int version = signature
                 .asUtf8()
                 .filter(SIGNATURE.asMatchPredicate())
                 .map(text -> Integer.parseInt(text.replaceAll("\\D", "")))
                 .orElseThrow(
                         () -> new IOException("it is not an RDB file, or Valkey has compressed it as a whole, which"
                                 + " 'rdbcompression yes' prevents"));
+        if (version > (signature.at(0) == 'V' ? LAST_VALKEY_VERSION : LAST_REDIS_VERSION)) {
+            throw new IOException("it is an RDB file of a later server (RDB version " + version
+                    + "), which only a later" + " release of Quorate or an import from the running server can read");
+        }
+        return version;
     }
 
     /** Reads a whole file, and throws unless it is intact. Returns its {@link #position} at the end. */

@@ -70,6 +70,13 @@ final class Advice {
                 + " from " + plan.directory() + ".";
     }
 
+    static String loneGuard(ServePlan plan) {
+        String manifest = plan.redisFiles().manifest().toString();
+        return manifest + " is from a running node, and has none of its data, and " + plan.directory() + " is empty."
+                + " Put that directory back, or a snapshot at " + snapshot(plan) + ". "
+                + command("For an empty node", ShellLine.of("rm", manifest));
+    }
+
     static String missingNodeFile(Path directory) {
         return "The data directory " + directory + " has the data of a node, but no file 'node'. Restore that file, or"
                 + " choose another directory with --data-dir or DATA_DIR.";

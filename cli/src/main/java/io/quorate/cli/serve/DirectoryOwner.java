@@ -140,7 +140,7 @@ final class DirectoryOwner {
     }
 
     /** Whether the directory has a node that has come further than a failed first start. */
-    private static boolean hasServed(Path directory) {
+    static boolean hasServed(Path directory) {
         try {
             return Files.isRegularFile(directory.resolve("node"))
                     && (Files.exists(directory.resolve(Replacement.PENDING))

@@ -21,10 +21,10 @@ record DirectoryStart(NodeFile file, SnapshotFile snapshot, Optional<Load> load)
         Replacement.undo(directory);
         return switch (inspect(plan, snapshot)) {
             case DirectoryState.Conflict(String message) -> throw new StartupException(message);
-            case DirectoryState.Unused(FoundFiles files) -> first(plan, snapshot, files);
+            case DirectoryState.Unused(FoundFiles files) -> first(plan, snapshot, files, true);
             case DirectoryState.Unfinished(FoundFiles files) -> {
                 Replacement.discard(directory);
-                yield first(plan, snapshot, files);
+                yield first(plan, snapshot, files, false);
             }
             case DirectoryState.Current(FoundFiles outdated) -> {
                 NodeFile file = Founding.identify(plan);
@@ -36,11 +36,11 @@ record DirectoryStart(NodeFile file, SnapshotFile snapshot, Optional<Load> load)
                     // A limit that the configuration of Redis lacks has not been removed from it.
                     Files.deleteIfExists(directory.resolve(ClusterParameters.FILE));
                 }
-                snapshot.record(false);
+                snapshot.recordStart();
                 yield new DirectoryStart(file, snapshot, Optional.empty());
             }
             case DirectoryState.Restored(FoundFiles files) -> {
-                checkNoServer(plan);
+                checkLoadable(plan, files);
                 Founding.identify(plan);
                 Replacement.begin(plan);
                 yield loading(plan, NodeFile.read(directory).orElseThrow(), snapshot, files);
@@ -50,14 +50,15 @@ record DirectoryStart(NodeFile file, SnapshotFile snapshot, Optional<Load> load)
 
     private static DirectoryState inspect(ServePlan plan, SnapshotFile snapshot) throws StartupException {
         try {
-            snapshot.revealRestoredBase();
+            snapshot.revealRestoredBase(!DirectoryOwner.hasServed(plan.directory()));
             return DirectoryState.of(plan, snapshot);
         } catch (IOException unreadable) {
             throw Load.stopped(unreadable, plan.redisFiles());
         }
     }
 
-    private static DirectoryStart first(ServePlan plan, SnapshotFile snapshot, FoundFiles files)
+    /** @param isUnused false if an unfinished first start has just been discarded */
+    private static DirectoryStart first(ServePlan plan, SnapshotFile snapshot, FoundFiles files, boolean isUnused)
             throws IOException, StartupException {
         Path directory = plan.directory();
         // They describe what an earlier cluster was given, and would keep the same settings from this one.
@@ -65,6 +66,15 @@ record DirectoryStart(NodeFile file, SnapshotFile snapshot, Optional<Load> load)
         Files.deleteIfExists(directory.resolve("users"));
         Load.forget(directory);
         NodeFile file = Founding.identify(plan);
+        if (file.isFounder()
+                && files.isEmpty()
+                && isUnused
+                && plan.redisFiles().appendOnly().orElse(true)
+                && plan.redisFiles().hasGuard()) {
+            // The next start must not take this one for a first start that has written the manifest itself.
+            Replacement.discard(directory);
+            throw new StartupException(Advice.loneGuard(plan));
+        }
         if (!file.isFounder()
                 && !FoundFiles.find(plan.redisFiles(), snapshot.origin() != SnapshotFile.Origin.NODE)
                         .isEmpty()) {
@@ -75,7 +85,7 @@ record DirectoryStart(NodeFile file, SnapshotFile snapshot, Optional<Load> load)
             Files.deleteIfExists(directory.resolve(Replacement.SIGNAL));
             return new DirectoryStart(file, snapshot, Optional.empty());
         }
-        checkNoServer(plan);
+        checkLoadable(plan, files);
         return loading(plan, file, snapshot, files);
     }
 
@@ -92,12 +102,17 @@ record DirectoryStart(NodeFile file, SnapshotFile snapshot, Optional<Load> load)
         return new DirectoryStart(file, snapshot, Optional.of(load));
     }
 
-    private static void checkNoServer(ServePlan plan) throws StartupException {
+    private static void checkLoadable(ServePlan plan, FoundFiles files) throws StartupException {
         Optional<String> process = Load.runningServer(plan.redisFiles());
         if (process.isPresent()) {
             throw new StartupException(
                     "Redis is still running in " + plan.redisFiles().directory() + ", as process " + process.get()
                             + ", and its later writes would be lost. Stop it first. Its files are unchanged.");
+        }
+        try {
+            files.checkHeader();
+        } catch (IOException unusable) {
+            throw Load.stopped(unusable, plan.redisFiles());
         }
     }
 }

@@ -105,17 +105,26 @@ public final class NodeSnapshots implements Snapshots {
 
     /** Call it once the node has all its data, and before it serves a write. */
     public void open() {
+        writer.clean();
+        refuseRedis(Files.exists(file.path()));
         try {
-            writer.clean();
             if (file.origin() == SnapshotFile.Origin.NODE) {
                 history.found(Files.getLastModifiedTime(file.path()).toInstant());
             }
-            directory.refuseRedis();
+            file.record(false);
         } catch (IOException failure) {
             LOG.warn("Cannot prepare {} for snapshots: {}", directory.files().directory(), FileFailure.reason(failure));
         }
         isOpen = true;
         tickIfNeeded();
+    }
+
+    private void refuseRedis(boolean hasSnapshot) {
+        try {
+            directory.refuseRedis(hasSnapshot);
+        } catch (IOException failure) {
+            LOG.warn("Cannot keep a Redis from starting in this directory: {}", FileFailure.reason(failure));
+        }
     }
 
     private void tickIfNeeded() {
@@ -217,6 +226,9 @@ public final class NodeSnapshots implements Snapshots {
             if (cause == Cause.BGSAVE) {
                 awaitNextSecond();
             }
+            if (cause != Cause.SHUTDOWN && Files.notExists(directory.files().manifest())) {
+                refuseRedis(true);
+            }
             file.install(writer.temporary, isRequested);
             LOG.info(
                     "Saved {} keys to {} in {} ms",
@@ -278,10 +290,15 @@ public final class NodeSnapshots implements Snapshots {
                 file.retire();
                 LOG.info("{} may lack recent writes, so it now has the suffix .outdated", file.path());
             }
-            history.retired();
         } catch (IOException failure) {
-            LOG.error("{} lacks recent writes, and cannot be renamed: {}", file.path(), FileFailure.reason(failure));
+            // On a full disk, the file has its new name, and only the record is missing.
+            if (Files.exists(file.path())) {
+                LOG.error(
+                        "{} lacks recent writes, and cannot be renamed: {}", file.path(), FileFailure.reason(failure));
+                return;
+            }
         }
+        history.retired();
     }
 
     private SaveLimits limits(Supplier<Optional<String>> cancellation, boolean isPaced) {
@@ -369,23 +386,21 @@ public final class NodeSnapshots implements Snapshots {
         if (hasLeft && (history.isCurrent() || !history.hasFile())) {
             return;
         }
+        if (hasLeft) {
+            refuseRedis(true);
+        }
+        hasLeft = true;
         if (!outlastsShutdown || !history.isCurrent()) {
             retire();
         }
         try {
+            // Without the record, the next start would take the files for Redis for a restore.
+            file.record(history.isCurrent() || !history.hasFile());
             if (history.isCurrent() && file.origin() == SnapshotFile.Origin.NODE) {
                 directory.admitRedis(file.path());
-            } else if (hasLeft) {
-                directory.refuseRedis();
             }
         } catch (IOException failure) {
-            LOG.warn("Cannot prepare this directory for a Redis: {}", FileFailure.reason(failure));
-        }
-        hasLeft = true;
-        try {
-            file.record(history.isCurrent() || !history.hasFile());
-        } catch (IOException failure) {
-            LOG.warn("Cannot record the shutdown: {}", FileFailure.reason(failure));
+            LOG.warn("Cannot prepare this directory for a restore or a Redis: {}", FileFailure.reason(failure));
         }
     }
 }

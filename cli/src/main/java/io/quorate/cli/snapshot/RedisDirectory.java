@@ -62,20 +62,23 @@ record RedisDirectory(RedisFiles files) {
     /**
      * Makes a Redis refuse to start here, as its files would be outdated or missing. From release 7 on, it reads the manifest
      * whatever {@code appendonly} says. Earlier releases read their single file only with {@code yes}.
+     *
+     * @param hasSnapshot whether the node has written a snapshot, or is about to
      */
-    void refuseRedis() throws IOException {
-        if (hasGuard() || usedAppendOnlyFiles() || (wasTakenOver() && !isShared())) {
+    void refuseRedis(boolean hasSnapshot) throws IOException {
+        if (files.hasGuard() || usedAppendOnlyFiles() || ((hasSnapshot || wasTakenOver()) && !isShared())) {
             guard(files.directory().resolve(files.appendFilename()), REFUSAL);
             guard(files.manifest(), REFUSAL);
         }
-        if (hasGuard()) {
+        if (files.hasGuard()) {
             Files.deleteIfExists(files.guardBase());
         }
     }
 
     /** Lets Redis start on a snapshot that has all data. With {@code appendonly yes}, it loads only what a manifest lists. */
     void admitRedis(Path snapshot) throws IOException {
-        if (!hasGuard()) {
+        // A base file can only be one that somebody has put back while the node ran.
+        if (!files.hasGuard() || files.hasGuardBase()) {
             return;
         }
         if (Files.size(snapshot) <= MAX_COPY_BYTES) {
@@ -106,10 +109,6 @@ record RedisDirectory(RedisFiles files) {
                 || DurableFiles.list(files.directory()).stream()
                         .map(file -> String.valueOf(file.getFileName()))
                         .anyMatch(name -> name.endsWith(".rdb") && !name.equals(files.dbFilename()));
-    }
-
-    private boolean hasGuard() throws IOException {
-        return Files.exists(files.manifest()) && FoundFiles.isGuard(files.manifest());
     }
 
     /** Never replaces a file of Redis. */

@@ -78,6 +78,8 @@ final class SnapshotWriter {
         // An export is private, but a job that copies Redis's file relies on the umask.
         Set<PosixFilePermission> usual = Files.getPosixFilePermissions(Files.createFile(temporary));
         try {
+            // A worker whose disk is full may never reply.
+            limits.beforeRead(0);
             Cluster cluster = cluster(limits);
             ClusterReads reads =
                     new NodeReads(loop(), cluster.map().partitioning(), limits, temporary.resolveSibling(""));

@@ -13,6 +13,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -192,6 +193,13 @@ class RdbReaderTest {
             assertThat(rejected).hasMessageContaining("RDB file");
             return false;
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REDIS0017, true", "REDIS0018, false", "REDIS0080, false", "VALKEY082, true", "VALKEY083, false"})
+    void onlyAKnownVersionIsRead(String signature, boolean isKnown) throws IOException {
+        assertThat(isIntact((signature + "\u00ff" + "\0".repeat(8)).getBytes(StandardCharsets.ISO_8859_1)))
+                .isEqualTo(isKnown);
     }
 
     @ParameterizedTest

@@ -59,6 +59,7 @@ class DirectoryStartTest {
         Files.writeString(
                 left.resolve("appendonly.aof.manifest"),
                 "# Quorate has the data\nfile quorate-snapshot.appendonly.aof.rdb seq 1 type b\n");
+        Files.writeString(root.resolve("newer.rdb"), "REDIS0018");
         Files.writeString(root.resolve("log.aof"), "*3\r\n$3\r\nSET\r\n$3\r\nlog\r\n$1\r\nv\r\n");
     }
 
@@ -126,6 +127,9 @@ class DirectoryStartTest {
                             false);
             Files.writeString(data, Files.readString(data).replace("empty", "") + String.join("+", keys));
         }
+        if (!words.contains("fails") && !words.contains("dies")) {
+            start.snapshot().record(false);
+        }
     }
 
     private void shell(String script) throws Exception {
@@ -182,10 +186,6 @@ class DirectoryStartTest {
         cp log.aof d/appendonly.aof; touch -d 2018-01-01 d/*; cp dated.rdb d/dump.rdb; serve  | serves log.
         cp log.aof d/appendonly.aof; touch -d 2016-01-01 d/*; cp dated.rdb d/dump.rdb; redis aof | serves log.
         printf 'VCS\\1' > d/appendonly.aof; redis aof                                          | Valkey has compressed it
-        cp -r appendonlydir d; redis aof                                                      | serves left.
-        redis aof; write new; save; stop; cp -r appendonlydir d; redis aof; follow; redis aof | serves left.
-        redis aof; write left; save; stop; cp -r appendonlydir d; redis aof; write b; redis   | serves b.
-        redis aof; save; stop; cp -r appendonlydir d; cp old.rdb d/dump.rdb; redis aof        | serves old.
         cp log.aof d/appendonly.aof; redis x.rdb; test -e d/appendonly.aof                    | serves empty.
         redis aof; write new; echo Quorate has the data > d/appendonly.aof; redis aof         | serves new.
         redis; write new; save; stop; cp other.rdb d/dump.rdb; redis                          | serves other.
@@ -237,6 +237,44 @@ class DirectoryStartTest {
         """)
     void aStartAfterAFailedOrDifferentOneServesTheDataOrGivesTheReason(String steps, String outcome) throws Exception {
         assertThat(run(steps)).contains(outcome);
+    }
+
+    /** {@code leave} copies what a shutdown leaves for the data "left". */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        leave; redis aof                                                                      | serves left.
+        leave; cp old.rdb d/dump.rdb; redis aof                                               | serves old.
+        redis aof; write new; save; stop; leave; redis aof; follow; redis aof                 | serves left.
+        redis aof; write left; save; stop; leave; redis aof fails; redis aof                  | serves left.
+        redis aof; write left; save; stop; leave; cp old.rdb d/dump.rdb; redis aof            | serves old.
+        redis aof; write left; save; write b; leave; redis aof; follow; redis aof             | serves left.
+        redis aof; save; stop; leave; cp d/a*/*.rdb d/dump.rdb; redis aof                     | serves left.
+        redis aof; save; stop; leave; cp old.rdb d/dump.rdb; redis aof; follow; redis aof     | serves left.
+        leave; rm d/a*/*.rdb; sed -i '$d' d/a*/*; redis aof; refused; redis aof               | none of its data
+        leave; rm d/a*/*.rdb; sed -i '$d' d/a*/*; redis aof; follow; redis aof                | serves empty.
+        leave; rm d/a*/*.rdb; sed -i '$d' d/a*/*; redis aof join                              | serves empty.
+        leave; touch d/appendonlydir/b-appendonly.aof.manifest; redis aof; test -e d/a*/b-*   | serves left.
+        leave; touch d/appendonlydir/b.manifest; redis aof; test ! -e d/a*/appendonly.aof.*   | serves left.
+        """)
+    void appendOnlyFilesThatANodeHasLeftAreRestoredLikeThoseOfRedis(String steps, String outcome) throws Exception {
+        assertThat(run(steps.replace("leave", "cp -r appendonlydir d"))).contains(outcome);
+    }
+
+    @Test
+    void aSnapshotOfALaterReleaseStopsTheStartBeforeAnythingIsChanged() throws Exception {
+        assertThat(run("redis; write new; save; stop; cp newer.rdb d/dump.rdb; redis"))
+                .contains("RDB version 18");
+
+        assertThat(data).hasContent("new");
+    }
+
+    @Test
+    void aNewControllerOrWorkerDoesNotStartEmptyBesideFilesOfRedis() throws Exception {
+        DataDirectory.open(root.resolve("used")).close();
+        shell("cp old.rdb d/dump.rdb; cp old.rdb used/dump.rdb");
+
+        assertThatThrownBy(() -> DataDirectory.open(home)).hasMessageContainingAll("dump.rdb", "quorate serve");
+        DataDirectory.open(root.resolve("used")).close();
     }
 
     @Test

@@ -134,7 +134,7 @@ class NodeSnapshotsTest {
 
         assertThat(content()).contains("version 1");
         assertThat(hadFile).containsExactly(false, false);
-        assertThat(directory.toFile().list()).containsExactlyInAnyOrder("dump.rdb", "quorate");
+        assertThat(directory).isDirectoryNotContaining("glob:**.{outdated,tmp}*");
     }
 
     @Test
@@ -182,11 +182,42 @@ class NodeSnapshotsTest {
     }
 
     @Test
+    void theFirstSnapshotOfANewNodeKeepsRedisFromStartingUntilTheShutdown() {
+        Path manifest = RedisFiles.in(directory).manifest();
+        saveAndWrite();
+        assertThat(manifest).content().startsWith(FoundFiles.GUARD);
+
+        stop();
+        assertThat(manifest).content().contains(FoundFiles.GUARD_BASE);
+    }
+
+    @Test
+    void appendOnlyFilesThatWerePutBackSurviveASaveAndTheShutdown() throws IOException {
+        RedisFiles files = RedisFiles.in(directory);
+        Files.writeString(takeOver(), "# " + FoundFiles.GUARD + "\n" + files.guardBaseLine());
+        Files.writeString(files.guardBase(), "restored");
+        saveAndWrite();
+        stop();
+
+        assertThat(files.guardBase()).hasContent("restored");
+    }
+
+    @Test
+    void aStartEndsTheRecordedShutdownWhenItServes() throws IOException {
+        saveAndWrite();
+        stop();
+        open(0);
+
+        assertThat(new SnapshotFile(RedisFiles.in(directory), directory.resolve("quorate")).wasCurrent())
+                .isFalse();
+    }
+
+    @Test
     void instancesThatShareADirectoryLeaveDifferentBaseFiles() throws IOException {
         for (String name : List.of("a", "b")) {
             RedisDirectory instance = new RedisDirectory(
                     new RedisFiles(directory, name + ".rdb", Optional.of(true), name + ".aof", "appendonlydir", true));
-            instance.refuseRedis();
+            instance.refuseRedis(false);
             instance.admitRedis(Files.writeString(directory.resolve(name + ".rdb"), name));
         }
 
@@ -222,11 +253,14 @@ class NodeSnapshotsTest {
         assertThat(hadFile).as("attempts").hasSizeGreaterThan(16);
         assertThat(snapshots.status().hasFailed()).isTrue();
         assertThat(snapshots.status().lastSave()).isEqualTo(saved);
-        assertThat(directory.toFile().list()).containsExactlyInAnyOrder("dump.rdb.outdated", "quorate");
+        assertThat(directory.toFile().list())
+                .containsExactlyInAnyOrder("dump.rdb.outdated", "quorate", "appendonly.aof", "appendonlydir");
     }
 
     @Test
-    void aSaveLeavesTheReserveOfTheDisk() throws IOException {
+    void aSaveLeavesTheReserveOfTheDiskWithoutWaitingForTheWorker() throws IOException {
+        leader = new CompletableFuture<>();
+
         assertThat(open(directory.toFile().getTotalSpace()).save().join().orElseThrow())
                 .contains("DISK_RESERVE");
         assertThat(directory.toFile().list()).containsExactly("quorate");

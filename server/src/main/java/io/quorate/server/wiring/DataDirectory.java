@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A node's data directory, locked by one process at a time.
@@ -55,7 +56,7 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Returns why a directory is not for {@code up}, a controller or a worker, if a node has its data there. */
+    /** Returns why a directory is not for {@code up}, a controller or a worker, if a node or Redis has its data there. */
     public static Optional<String> nodeProblem(Path root) throws IOException {
         if (Files.exists(root.resolve(".quorate")) || Files.exists(root.resolve("cluster.json"))) {
             return Optional.empty();
@@ -64,7 +65,12 @@ public final class DataDirectory implements AutoCloseable {
                 ? Optional.of("The directory " + root + " has the data of 'quorate "
                         + (hasNode(root) ? "serve" : "redis-server")
                         + "', which this command would not use. Start that command, or choose another directory.")
-                : Optional.empty();
+                : Stream.of("dump.rdb", "appendonlydir", "appendonly.aof")
+                        .filter(name -> Files.exists(root.resolve(name)))
+                        .findFirst()
+                        .map(name -> "The directory " + root + " has Redis's " + name + ", which this command would"
+                                + " not load. Load it with 'quorate serve' or 'quorate redis-server', or choose another"
+                                + " directory and use 'quorate import'.");
     }
 
     /** Returns the data directories of {@code redis-server} in Redis's directory. */
