@@ -1,5 +1,7 @@
 package io.quorate.acceptance.integration;
 
+import java.util.concurrent.FutureTask;
+import java.nio.charset.StandardCharsets;
 import static io.quorate.acceptance.integration.Programs.eventually;
 import static io.quorate.acceptance.integration.SourceServers.call;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -111,10 +113,26 @@ class SnapshotIT {
                 assertThat(call(port, "AUTH secret-password; SAVE")).startsWith("+OK");
                 assertThat(loaded(file).values()).containsOnlyKeys("0 a", "0 b", "1 c", "2 d");
 
+                assertMovingKeyIsSavedOnce(port, file);
+
                 second.process().close();
                 assertThat(file).as("the other node continues to write").doesNotExist();
             }
         }
+    }
+
+    /** A move between databases is a transaction across partitions. */
+    private static void assertMovingKeyIsSavedOnce(int port, Path file) throws Exception {
+        call(port, "AUTH secret-password; SELECT 1; SET moving 1");
+        FutureTask<String> moves = new FutureTask<>(() -> call(
+                port,
+                "AUTH secret-password" + "; SELECT 1; MOVE moving 2; SELECT 2; MOVE moving 0; SELECT 0; MOVE moving 1".repeat(40)));
+        Thread.startVirtualThread(moves);
+        do {
+            assertThat(call(port, "AUTH secret-password; SAVE")).startsWith("+OK");
+            assertThat(Files.readString(file, StandardCharsets.ISO_8859_1)).containsOnlyOnce("moving");
+        } while (!moves.isDone());
+        assertThat(moves.get()).startsWith(":1");
     }
 
     private ServedNode redisServer(String directives) {

@@ -95,7 +95,7 @@ class TransactionsIT {
     }
 
     @Test
-    void noListingShowsHalfOfATransaction() throws Exception {
+    void noListingOrSnapshotShowsHalfOfATransaction() throws Exception {
         String[] keys =
                 IntStream.range(0, 12).mapToObj(number -> "four-" + number).toArray(String[]::new);
         String[] pairs = Stream.of(keys).flatMap(key -> Stream.of(key, "x")).toArray(String[]::new);
@@ -110,6 +110,15 @@ class TransactionsIT {
                 assertThat(reader.keys("four-*").size()).isIn(0, keys.length);
                 assertThat(JSON.readTree(CLUSTER.get("w3", "/kv?prefix=four-").body())
                                 .path("items")
+                                .size())
+                        .isIn(0, keys.length);
+                String listing = "/kv?prefix=four-&values=true&cursor=";
+                String snapshot = JSON.readTree(
+                                CLUSTER.get("w4", listing + "snapshot").body())
+                        .required("cursor")
+                        .asString();
+                assertThat(JSON.readTree(CLUSTER.get("w4", listing + snapshot).body())
+                                .required("items")
                                 .size())
                         .isIn(0, keys.length);
             }

@@ -1,5 +1,10 @@
 package io.quorate.cli.snapshot;
 
+import io.quorate.server.http.scan.AtomicSnapshot;
+import io.quorate.core.scan.AtomicPage;
+import java.util.function.Consumer;
+import java.util.concurrent.TimeUnit;
+import java.util.Map;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Partitioning;
@@ -84,6 +89,9 @@ final class NodeReads implements ClusterReads {
     public PageResult.Page list(ListOptions options) throws RequestFailedException {
         limits.beforeRead(0);
         Cursors.Snapshot cursor = Cursors.Snapshot.of(options.from());
+        if (cursor.isNew()) {
+            return takeSnapshot(options.prefix());
+        }
         Bytes from = Cursors.next(cursor.position());
         // Only one partition has the rest of a Redis database, and it is asked for whole pages.
         int database = options.prefix().isEmpty() ? Databases.of(from) : 0;
@@ -101,13 +109,61 @@ final class NodeReads implements ClusterReads {
                 scan.onReply(requests.get(index).partition(), Cursors.Snapshot.page(limits.await(replies.get(index))));
             }
         }
-        if (scan.failure().orElse(null) instanceof ScanOutcome.NotServed(Problem problem, String detail)) {
-            throw RequestFailedException.notApplied(problem, detail);
-        }
+        throwIfFailed(scan);
         Optional<Bytes> next = database == 0 ? scan.next() : scan.next().or(() -> Optional.of(Databases.end(database)));
         return new PageResult.Page(
                 scan.records().stream().map(NodeReads::listed).toList(),
-                (cursor.isNew() ? Optional.of("") : next.map(Cursors::ofNext)).map(cursor::at));
+                next.map(Cursors::ofNext).map(cursor::at));
+    }
+
+    private PageResult.Page takeSnapshot(Bytes prefix) throws RequestFailedException {
+        CompletableFuture<Map.Entry<Cursors.Snapshot, MergedScan>> end = new CompletableFuture<>();
+        var snapshot = new AtomicSnapshot(new Host(end), partitioning);
+        loop.executor()
+                .execute(() ->
+                        snapshot.take(prefix, TIMEOUT_MILLIS, (taken, scan) -> end.complete(Map.entry(taken, scan))));
+        try {
+            Map.Entry<Cursors.Snapshot, MergedScan> result = limits.await(end);
+            throwIfFailed(result.getValue());
+            return new PageResult.Page(List.of(), Optional.of(result.getKey().at("")));
+        } finally {
+            end.cancel(false);
+        }
+    }
+
+    private final class Host implements AtomicPage.Host {
+        private final CompletableFuture<?> end;
+
+        Host(CompletableFuture<?> end) {
+            this.end = end;
+        }
+
+        @Override
+        public void send(ClientRequest request, Consumer<ClientReply> callback) {
+            loop.service().as(Caller.SNAPSHOT).send(request, TIMEOUT_MILLIS, callback);
+        }
+
+        @Override
+        public long nanos() {
+            return System.nanoTime();
+        }
+
+        @Override
+        public void later(Runnable step) {
+            CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS, loop.executor())
+                    .execute(step);
+        }
+
+        @Override
+        public boolean isAbandoned() {
+            return end.isDone();
+        }
+    }
+
+    private static void throwIfFailed(MergedScan scan) throws RequestFailedException {
+        if (scan.failure().orElse(null) instanceof ScanOutcome.NotServed(Problem problem, String detail)) {
+            throw RequestFailedException.notApplied(problem, detail);
+        }
     }
 
     private static ListedKey listed(KeyedRecord each) {

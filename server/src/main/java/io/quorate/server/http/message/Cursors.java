@@ -96,9 +96,11 @@ public final class Cursors {
             if (named.matches()) {
                 return new Snapshot(named.group(1), false, Optional.ofNullable(named.group(2)));
             }
-            if (!text.equals(Optional.of("snapshot"))) {
-                return new Snapshot("", false, text);
-            }
+            return text.equals(Optional.of("snapshot")) ? create() : new Snapshot("", false, text);
+        }
+
+        /** Returns the cursor of a snapshot that has yet to be taken. */
+        public static Snapshot create() {
             return new Snapshot(
                     HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong()), true, Optional.empty());
         }

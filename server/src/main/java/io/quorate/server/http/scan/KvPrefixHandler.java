@@ -131,12 +131,22 @@ public final class KvPrefixHandler {
         if (settings.access().auditsAllRequests()) {
             settings.access().audit("asked", exchange.caller(), "list " + prefix, "served");
         }
-        int partitions = admitScan().partitions();
+        Partitioning partitioning = admitScan();
+        if (cursor.isNew()) {
+            long timeoutMillis = settings.requestTimeoutMillis();
+            inFlight++;
+            new AtomicSnapshot(ScanDriver.host(service, timeoutMillis, exchange), partitioning)
+                    .take(prefix, timeoutMillis, (taken, scan) -> {
+                        inFlight--;
+                        respond(exchange, query, taken, scan);
+                    });
+            return;
+        }
         MergedScan scan = scans.get();
         run(
                 exchange,
                 scan,
-                request -> cursor.request(request, partitions),
+                request -> cursor.request(request, partitioning.partitions()),
                 () -> respond(exchange, query, cursor, scan));
     }
 
