@@ -231,10 +231,10 @@ class RecipesIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"loss, 7", "signal, 143"})
+    @CsvSource({"loss, 7", "signal, 143", "kill, 137"})
     void theLockCommandStopsTheDescendantsOfItsCommand(String cause, int exitCode, @TempDir Path directory) {
         Path output = directory.resolve("output.txt");
-        String script = (cause.equals("loss") ? "trap '' TERM; " : "") + "sleep 100 & echo started; wait";
+        String script = (cause.equals("loss") ? "trap '' TERM; " : "") + "sleep 1000 & echo started; wait";
         Process process = Quorate.start(output, Map.of(), lock(cause, "--ttl=4s", "--", "sh", "-c", script));
         List<ProcessHandle> descendants = new ArrayList<>();
         try {
@@ -243,14 +243,18 @@ class RecipesIT {
             Bytes queue = Bytes.utf8("lock/{" + cause + "}/");
             if (cause.equals("loss")) {
                 client.deletePrefix(queue, Optional.empty()).orThrow();
-            } else {
+            } else if (cause.equals("signal")) {
                 process.destroy();
+            } else {
+                process.destroyForcibly();
             }
 
             assertThat(process.onExit()).succeedsWithin(TIMEOUT);
             assertThat(process.exitValue()).isEqualTo(exitCode);
-            assertThat(client.count(queue).orThrow()).isZero();
-            assertThat(descendants).hasSize(2);
+            if (!cause.equals("kill")) {
+                assertThat(client.count(queue).orThrow()).isZero();
+            }
+            assertThat(descendants).hasSizeGreaterThanOrEqualTo(2);
             // A zombie has no command.
             await().atMost(TIMEOUT)
                     .until(() -> descendants.stream()

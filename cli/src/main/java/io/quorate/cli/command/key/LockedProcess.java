@@ -1,5 +1,6 @@
 package io.quorate.cli.command.key;
 
+import java.io.PrintWriter;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.Pause;
@@ -27,6 +28,20 @@ final class LockedProcess {
 
     private static final long POLL_MILLIS = 10;
 
+    /**
+     * Reads the ID of a process, and kills its tree when the input ends: this JVM has then died, and no longer renews the
+     * lease. Each process is stopped first, so that it starts no other.
+     */
+    private static final String WATCHDOG = """
+        trap '' HUP INT TERM
+        kill_tree() {
+            kill -STOP "$1"
+            for child in $(pgrep -P "$1" || cat /proc/"$1"/task/*/children); do kill_tree "$child"; done
+            kill -KILL "$1"
+        }
+        read -r pid && ! read -r _ && kill_tree "$pid"
+        """;
+
     private final Lease lease;
     private final Duration graceAfterLoss;
 
@@ -37,8 +52,20 @@ final class LockedProcess {
 
     /** Returns the exit code of the command. A loss of the lease or an interrupt stops it. */
     int run(List<String> command) throws CommandFailedException, InterruptedException {
-        Process process = start(command);
+        Process watchdog = start(new ProcessBuilder("/bin/sh", "-c", WATCHDOG)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.DISCARD));
         try {
+            return await(start(builderOf(command)), watchdog);
+        } finally {
+            // The method of Process would also close the input.
+            watchdog.toHandle().destroyForcibly();
+        }
+    }
+
+    private int await(Process process, Process watchdog) throws CommandFailedException, InterruptedException {
+        try {
+            new PrintWriter(watchdog.outputWriter(), true).println(process.pid());
             CompletableFuture.anyOf(process.onExit(), lease.lost()).get();
         } catch (ExecutionException e) {
             throw new IllegalStateException("the lease was closed while its command was running", e);
@@ -57,7 +84,7 @@ final class LockedProcess {
         return process.exitValue();
     }
 
-    private Process start(List<String> command) throws CommandFailedException {
+    private ProcessBuilder builderOf(List<String> command) {
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
         Map<String, String> environment = builder.environment();
         environment.put("QUORATE_LOCK_TOKEN", lease.token().toString());
@@ -66,6 +93,10 @@ final class LockedProcess {
         if (locale != null) {
             environment.compute("LC_ALL", (_, _) -> locale.isEmpty() ? null : locale);
         }
+        return builder;
+    }
+
+    private static Process start(ProcessBuilder builder) throws CommandFailedException {
         try {
             return builder.start();
         } catch (IOException e) {
