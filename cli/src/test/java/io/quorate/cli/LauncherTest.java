@@ -49,6 +49,17 @@ class LauncherTest {
         assertThat(run("schl\\303\\274ssel", Map.of("LC_ALL", locale))).isEqualTo("true true\n");
     }
 
+    /** A node tells a full disk from corruption by the message, which the C library translates into LANGUAGE. */
+    @ParameterizedTest
+    @CsvSource({"serve, C", "redis-server, C", "up, C", "controller, C", "worker, C", "lock, de"})
+    void aNodeGetsUntranslatedErrors(String name, String language) throws IOException, InterruptedException {
+        install(Echo.class);
+        executable(directory.resolve("bin/java"), "#!/bin/sh\nprintf %s \"$LANGUAGE\"\n");
+
+        assertThat(run(name, Map.of("JAVA_HOME", directory.toString(), "LANGUAGE", "de")))
+                .isEqualTo(language);
+    }
+
     @Test
     void invalidUtf8IsRejected() throws IOException, InterruptedException {
         install(Main.class);
