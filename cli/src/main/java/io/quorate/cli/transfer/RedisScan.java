@@ -1,5 +1,6 @@
 package io.quorate.cli.transfer;
 
+import io.quorate.core.redis.Databases;
 import static io.quorate.cli.redis.RespClient.bytes;
 import static io.quorate.cli.redis.RespClient.list;
 import static io.quorate.cli.redis.RespClient.text;
@@ -77,12 +78,13 @@ final class RedisScan implements RedisSource.Records {
             List<String> hello = list(redis.attempt("HELLO", 2)).stream()
                     .map(RespClient::text)
                     .toList();
-            String shard = hello.isEmpty() ? "this is one shard of a Redis Cluster, or " : "";
-            warnings.add(
-                    hello.contains("cluster")
-                            ? ONE_SHARD
-                            : "Warning: the server denied INFO, so it is unknown whether " + shard
-                                    + "other databases have keys.");
+            if (hello.contains("cluster")) {
+                warnings.add(ONE_SHARD);
+            } else if (!findDatabases() || hello.isEmpty()) {
+                String shard = hello.isEmpty() ? "this is one shard of a Redis Cluster, or " : "";
+                warnings.add("Warning: the server denied INFO, so it is unknown whether " + shard
+                        + "other databases have keys.");
+            }
             return;
         }
         Map<String, String> info = redis.section("default");
@@ -91,6 +93,7 @@ final class RedisScan implements RedisSource.Records {
             unread.addAll(ServerIndexes.databases(redis));
         }
         if ("down".equals(info.get("master_link_status"))) {
+            isIncomplete = true;
             warnings.add("Warning: this replica is not connected to its primary, so its keys may be out of date.");
         }
         if (!info.getOrDefault("number_of_libraries", "0").equals("0")) {
@@ -101,6 +104,27 @@ final class RedisScan implements RedisSource.Records {
         if ("1".equals(info.get("cluster_enabled"))) {
             warnings.add(ONE_SHARD);
         }
+    }
+
+    /** Looks into each database, and returns whether the server has allowed that. */
+    private boolean findDatabases() throws IOException, CommandFailedException {
+        boolean isAllowed = true;
+        for (int database = 1; database < Databases.COUNT; database++) {
+            if (redis.attempt("SELECT", database) instanceof JedisDataException refused) {
+                isAllowed = text(refused.getMessage()).contains("out of range");
+                break;
+            }
+            selected = database;
+            List<?> first = list(redis.call("SCAN", "0", "COUNT", 1));
+            if (!text(first.getFirst()).equals("0") || !list(first.getLast()).isEmpty()) {
+                unread.add(database);
+            }
+        }
+        if (selected != 0) {
+            redis.call("SELECT", 0);
+            selected = 0;
+        }
+        return isAllowed;
     }
 
     @Override

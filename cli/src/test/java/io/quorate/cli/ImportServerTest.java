@@ -1,5 +1,8 @@
 package io.quorate.cli;
 
+import org.junit.jupiter.api.Test;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.BufferedReader;
@@ -15,14 +18,14 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Imports one hash from a fake Redis server, because Redis 7.0 has no TTLs on fields. */
-class ImportFieldTtlsTest {
+/** Imports one hash from a fake Redis server. */
+class ImportServerTest {
     @AutoClose
     private final ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
 
     private final CommandRun command = new CommandRun();
 
-    ImportFieldTtlsTest() throws IOException {}
+    ImportServerTest() throws IOException {}
 
     @ParameterizedTest
     @CsvSource({
@@ -34,24 +37,55 @@ class ImportFieldTtlsTest {
         "-ERR_unknown_command, --dry-run --strict, 0, --db 0:1"
     })
     void aLostTtlIsReported(String expiries, String options, int exitCode, String message) {
-        Thread.startVirtualThread(() -> accept(expiries));
-        String[] words = {"import", "redis://127.0.0.1:" + server.getLocalPort()};
-
-        assertThat(command.run(words, options.split(" "))).isEqualTo(exitCode);
+        assertThat(importFrom(words -> reply(words, expiries), options)).isEqualTo(exitCode);
         assertThat(command.errors.toString()).contains(message);
     }
 
-    private void accept(String expiries) {
+    @ParameterizedTest
+    @CsvSource({"--dry-run, 2", "--dry-run --accept-loss, 0"})
+    void aDisconnectedReplicaIsAnOutdatedSource(String options, int exitCode) {
+        Function<List<String>, String> replica =
+                words -> words.contains("default") ? "=master_link_status:down" : reply(words, "*1 :-1");
+
+        assertThat(importFrom(replica, options)).isEqualTo(exitCode);
+        assertThat(command.errors.toString()).contains("may be out of date");
+    }
+
+    @Test
+    void otherDatabasesAreFoundWithoutInfo() {
+        AtomicInteger selected = new AtomicInteger();
+        Function<List<String>, String> restricted = words -> switch (words.getFirst()) {
+            case "INFO" -> "-NOPERM";
+            case "HELLO" -> "*1 $10 standalone";
+            case "SELECT" -> {
+                int database = Integer.parseInt(words.get(1));
+                selected.set(database < 16 ? database : selected.get());
+                yield database < 16 ? "+OK" : "-ERR_DB_index_is_out_of_range";
+            }
+            case "SCAN" -> selected.get() == 3 ? reply(words, "") : "*2 $1 0 *0";
+            default -> reply(words, "*1 :-1");
+        };
+
+        assertThat(importFrom(restricted, "--dry-run --strict")).isZero();
+        assertThat(command.errors.toString()).contains("{redis:3}h").doesNotContain("{redis:2}");
+    }
+
+    private int importFrom(Function<List<String>, String> replies, String options) {
+        Thread.startVirtualThread(() -> accept(replies));
+        return command.run(new String[] {"import", "redis://127.0.0.1:" + server.getLocalPort()}, options.split(" "));
+    }
+
+    private void accept(Function<List<String>, String> replies) {
         try {
             while (!server.isClosed()) {
                 Socket socket = server.accept();
-                Thread.startVirtualThread(() -> serve(socket, expiries));
+                Thread.startVirtualThread(() -> serve(socket, replies));
             }
         } catch (IOException closed) { // The test has ended.
         }
     }
 
-    private static void serve(Socket socket, String expiries) {
+    private static void serve(Socket socket, Function<List<String>, String> replies) {
         try (socket) {
             var in = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
             for (String header = in.readLine(); header != null; header = in.readLine()) {
@@ -60,15 +94,17 @@ class ImportFieldTtlsTest {
                     in.readLine();
                     words.add(in.readLine());
                 }
-                String reply =
-                        (reply(words, expiries) + " ").replace(" ", "\r\n").replace('_', ' ');
+                String text = replies.apply(words);
+                String reply = text.startsWith("=")
+                        ? "$%d\r\n%s\r\n".formatted(text.length() - 1, text.substring(1))
+                        : (text + " ").replace(" ", "\r\n").replace('_', ' ');
                 socket.getOutputStream().write(reply.getBytes(StandardCharsets.UTF_8));
             }
         } catch (IOException closed) { // The import has ended.
         }
     }
 
-    /** A space represents a line break, and an underscore a space. */
+    /** A space represents a line break, and an underscore a space, except in a bulk string that follows "=". */
     private static String reply(List<String> words, String expiries) {
         return switch (words.getFirst()) {
             case "INFO" -> "$10 db0:keys=1";
