@@ -30,7 +30,11 @@ class DebianScriptsIT {
         upgrade trained
         QUORATE_AOT_TRAINING=no upgrade variable
         echo QUORATE_AOT_TRAINING=no >/etc/quorate/serve.env && upgrade file && rm /etc/quorate/serve.env
-        echo ADDRESS=http://192.0.2.1:8000 >/etc/quorate/serve.env && ! sh "$0/preinst" upgrade
+        echo 'REDIS_BIND="127.0.0.1,-::1"' >/etc/quorate/serve.env && sh "$0/preinst" upgrade
+        for open in ADDRESS=http://192.0.2.1:8000 HOST=10.127.0.1 HOST=2001:db8::1 REDIS_BIND=127.0.0.1,192.0.2.1; do
+            echo $open >/etc/quorate/serve.env
+            if sh "$0/preinst" upgrade; then echo "upgraded with $open"; exit 1; fi
+        done
         echo PROTECTED_MODE=no >>/etc/quorate/serve.env && sh "$0/preinst" upgrade
         training 'exit 1'
         upgrade failed

@@ -1,7 +1,5 @@
 package io.quorate.acceptance.integration;
 
-import java.util.concurrent.FutureTask;
-import java.nio.charset.StandardCharsets;
 import static io.quorate.acceptance.integration.Programs.eventually;
 import static io.quorate.acceptance.integration.SourceServers.call;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,10 +10,12 @@ import io.quorate.acceptance.cluster.ServedNode;
 import io.quorate.acceptance.harness.RedisConnection;
 import io.quorate.acceptance.integration.SourceServers.Release;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -126,7 +126,8 @@ class SnapshotIT {
         call(port, "AUTH secret-password; SELECT 1; SET moving 1");
         FutureTask<String> moves = new FutureTask<>(() -> call(
                 port,
-                "AUTH secret-password" + "; SELECT 1; MOVE moving 2; SELECT 2; MOVE moving 0; SELECT 0; MOVE moving 1".repeat(40)));
+                "AUTH secret-password"
+                        + "; SELECT 1; MOVE moving 2; SELECT 2; MOVE moving 0; SELECT 0; MOVE moving 1".repeat(40)));
         Thread.startVirtualThread(moves);
         do {
             assertThat(call(port, "AUTH secret-password; SAVE")).startsWith("+OK");

@@ -1,10 +1,5 @@
 package io.quorate.cli.snapshot;
 
-import io.quorate.server.http.scan.AtomicSnapshot;
-import io.quorate.core.scan.AtomicPage;
-import java.util.function.Consumer;
-import java.util.concurrent.TimeUnit;
-import java.util.Map;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Partitioning;
@@ -30,18 +25,23 @@ import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
+import io.quorate.core.scan.AtomicPage;
 import io.quorate.core.scan.MergedScan;
 import io.quorate.core.wire.CopyCommandsV1;
 import io.quorate.redis.transfer.Elements;
 import io.quorate.redis.transfer.TransferCommands;
 import io.quorate.server.http.message.Cursors;
+import io.quorate.server.http.scan.AtomicSnapshot;
 import io.quorate.server.redis.execution.SnapshotLink;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Reads the cluster through the node's own worker, without a socket or a user. All decoding stays off the event loop. */
 final class NodeReads implements ClusterReads {

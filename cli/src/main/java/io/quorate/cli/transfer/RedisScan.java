@@ -1,6 +1,5 @@
 package io.quorate.cli.transfer;
 
-import io.quorate.core.redis.Databases;
 import static io.quorate.cli.redis.RespClient.bytes;
 import static io.quorate.cli.redis.RespClient.list;
 import static io.quorate.cli.redis.RespClient.text;
@@ -18,6 +17,7 @@ import io.quorate.cli.redis.ServerKind;
 import io.quorate.cli.redis.UnavailableException;
 import io.quorate.cli.source.DatabaseMapping;
 import io.quorate.cli.source.RedisCollections;
+import io.quorate.core.redis.Databases;
 import io.quorate.redis.search.IndexCatalog;
 import java.io.IOException;
 import java.util.ArrayDeque;

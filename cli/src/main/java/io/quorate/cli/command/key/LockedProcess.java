@@ -1,12 +1,12 @@
 package io.quorate.cli.command.key;
 
-import java.io.PrintWriter;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.Pause;
 import io.quorate.cli.Sentence;
 import io.quorate.client.lock.Lease;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
