@@ -1,5 +1,6 @@
 package io.quorate.server.redis;
 
+import java.util.ArrayDeque;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.cluster.RedisConfig;
@@ -18,8 +19,9 @@ class ConfigCommandTest {
     private RedisConfig config = RedisConfig.NONE.with(new SizeLimit(2, 5_000_000, SizeLimit.Policy.NOEVICTION));
     private int failures;
     private int shutdowns;
+    private final FakeKeyspace keyspace = new FakeKeyspace();
     private final FakeConnection connection =
-            new FakeConnection(new FakeKeyspace(), settings(), FakeConnection.newRegistry());
+            new FakeConnection(keyspace, settings(), FakeConnection.newRegistry());
 
     private RedisSettings settings() {
         RedisSettings plain = FakeConnection.settings(7_001, false, false, AccessService.OPEN);
@@ -120,6 +122,18 @@ class ConfigCommandTest {
                 .isEqualTo("*10 $11 appendfsync $8 everysec $10 appendonly $2 no"
                         + " $25 auto-aof-rewrite-min-size $4 1024 $2 hz $2 50 $4 save $0");
         assertThat(connection.call("CONFIG REWRITE")).isEqualTo("+OK");
+    }
+
+    @Test
+    void infoOmitsTheSizeOfADatabaseThatCannotBeCounted() {
+        connection.call("SELECT 1");
+        connection.call("CONFIG SET maxmemory 2mb");
+        assertThat(connection.call("INFO memory")).contains("used_memory:");
+
+        keyspace.heldScans = Optional.of(new ArrayDeque<>());
+        connection.send("INFO memory");
+        connection.runTimers();
+        assertThat(connection.replies()).contains("maxmemory:2097152").doesNotContain("used_memory:");
     }
 
     @Test
