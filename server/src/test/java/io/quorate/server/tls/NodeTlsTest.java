@@ -139,8 +139,9 @@ class NodeTlsTest {
         }
     }
 
-    @Test
-    void aReplyCanFollowTheClientsCloseNotify() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"TLSv1.3", "TLSv1.2"})
+    void aReplyCanFollowTheClientsCloseNotify(String protocol) throws Exception {
         put(issued("localhost", "127.0.0.1"));
         NodeTls encryption = NodeTls.with(directory, Optional.of("localhost"));
         NetServer server = vertx.createNetServer().connectHandler(socket -> {
@@ -163,7 +164,7 @@ class NodeTlsTest {
         });
         int port = server.listen(0, "127.0.0.1").await().actualPort();
 
-        try (SSLSocket socket = secure(port, "TLSv1.3")) {
+        try (SSLSocket socket = secure(port, protocol)) {
             socket.setSoTimeout(10_000);
             socket.getOutputStream().write("hello".getBytes(StandardCharsets.US_ASCII));
             socket.shutdownOutput();
