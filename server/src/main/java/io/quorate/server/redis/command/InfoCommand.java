@@ -34,7 +34,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.function.LongFunction;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -80,7 +80,9 @@ final class InfoCommand {
 
     private final List<String> wanted;
     private final StringBuilder text = new StringBuilder();
-    private OptionalLong databaseBytes = OptionalLong.empty();
+
+    /** Maps the memory of the process to used_memory, which is empty if it is unknown. */
+    private LongFunction<Optional<Long>> usedBytes = Optional::of;
 
     /** @param wanted the sections in lower case; empty for all */
     private InfoCommand(List<String> wanted) {
@@ -142,8 +144,8 @@ final class InfoCommand {
         if (isWanted("memory")
                 && !isLoading(client)
                 && client.settings().config().get().limitOf(client.database()).maxBytes() > 0) {
-            client.registry().keyCount(client.settings().mode()).bytes(client.gateway(), client.database(), bytes -> {
-                databaseBytes = OptionalLong.of(bytes);
+            KeyCount.bytes(client.gateway(), client.database(), bytes -> {
+                usedBytes = _ -> bytes;
                 next.run();
             });
         } else {
@@ -272,7 +274,7 @@ final class InfoCommand {
         SizeLimit limit = client.settings().config().get().limitOf(client.database());
         section(
                 "Memory",
-                () -> client.registry().usage.memory(databaseBytes)
+                () -> client.registry().usage.memory(usedBytes)
                         + ProcessUsage.size("maxmemory", limit.maxBytes()) + "maxmemory_policy:"
                         + limit.policy().label() + "\nmem_clients_normal:"
                         + client.settings().memory().usage().bytes() + "\n"

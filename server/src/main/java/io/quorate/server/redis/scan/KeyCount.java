@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -37,9 +37,6 @@ public final class KeyCount {
     public static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final int IDLE_FACTOR = 10;
-
-    /** INFO is a health check, and must not wait long for a partition without a leader. */
-    private static final long SIZE_TIMEOUT_MILLIS = 500;
 
     /** @param expiring the number of keys with a TTL */
     public record Count(int database, long keys, long expiring) {
@@ -58,7 +55,6 @@ public final class KeyCount {
     /** Those who wait for the next count. */
     private final Set<Waiter> waiting = new LinkedHashSet<>();
 
-    private final long[] knownBytes = new long[Databases.COUNT];
     private boolean isCounting;
     private long tookNanos;
     private long endedNanos;
@@ -208,25 +204,21 @@ public final class KeyCount {
         });
     }
 
-    /** Returns the size that counts toward a database's limit, or the last known one if its leader does not answer. */
-    public void bytes(GatewayClient gateway, int database, LongConsumer callback) {
-        boolean[] isAnswered = {false};
-        Runnable answer = () -> {
-            if (!isAnswered[0]) {
-                isAnswered[0] = true;
-                callback.accept(knownBytes[database]);
+    /** Returns the size that counts toward a database's limit; empty if its leader has none within {@link #WAIT_NANOS}. */
+    public static void bytes(GatewayClient gateway, int database, Consumer<Optional<Long>> callback) {
+        AtomicBoolean isAnswered = new AtomicBoolean();
+        Consumer<Optional<Long>> answer = bytes -> {
+            if (!isAnswered.getAndSet(true)) {
+                callback.accept(bytes);
             }
         };
-        gateway.after(SIZE_TIMEOUT_MILLIS, answer);
+        gateway.after(TimeUnit.NANOSECONDS.toMillis(WAIT_NANOS), () -> answer.accept(Optional.empty()));
         requests(gateway, List.of(database), false)
-                .ifPresent(requests -> CountRequests.send(requests, gateway::send, replies -> {
-                    replies.counts()
-                            .ifPresent(counts -> knownBytes[database] = counts.stream()
+                .ifPresent(requests -> CountRequests.send(requests, gateway::send, replies -> answer.accept(
+                        replies.counts().map(counts -> counts.stream()
                                     .filter(KeyCounts::isMarked)
                                     .mapToLong(KeyCounts::bytes)
-                                    .sum());
-                    answer.run();
-                }));
+                                    .sum()))));
     }
 
     /** Returns a count of all databases that began after this call; empty if there is none within {@link #WAIT_NANOS}. */

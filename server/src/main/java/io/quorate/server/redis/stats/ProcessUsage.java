@@ -1,5 +1,6 @@
 package io.quorate.server.redis.stats;
 
+import java.util.function.LongFunction;
 import com.sun.management.OperatingSystemMXBean;
 import io.quorate.core.redis.Reply;
 import java.io.IOException;
@@ -54,9 +55,9 @@ public final class ProcessUsage {
     }
 
     /** Returns the fields of INFO. The size of a database with a limit takes the place of used_memory. */
-    public String memory(OptionalLong databaseBytes) {
+    public String memory(LongFunction<Optional<Long>> usedMemory) {
         long used = sample();
-        return size("used_memory", databaseBytes.orElse(used))
+        return usedMemory.apply(used).map(bytes -> size("used_memory", bytes)).orElse("")
                 + size("used_memory_peak", peakBytes)
                 + "used_memory_peak_perc:" + ratio(100 * used, peakBytes) + "%\n"
                 + size("total_system_memory", MACHINE_BYTES)
