@@ -35,6 +35,7 @@ public final class NodeSettings {
         logging();
         copy(Directive.AVAILABILITY_ZONE, Setting.ZONE);
         copy(Directive.SEARCH_DEFAULT_DIALECT, Setting.SEARCH_DIALECT);
+        copy(Directive.SEARCH_DEFAULT_SCORER, Setting.SEARCH_SCORER);
         own();
         renames();
         this.settings = Settings.of(Role.NODE, Map.of(), Map.of(), new PropertiesFile("the configuration", values));

@@ -34,6 +34,7 @@ public final class OwnSettings {
             Map.entry(Setting.NOTIFY_KEYSPACE_EVENTS, Directive.NOTIFY_KEYSPACE_EVENTS),
             Map.entry(Setting.RENAMED_COMMANDS, Directive.RENAME_COMMAND),
             Map.entry(Setting.SEARCH_DIALECT, Directive.SEARCH_DEFAULT_DIALECT),
+            Map.entry(Setting.SEARCH_SCORER, Directive.SEARCH_DEFAULT_SCORER),
             Map.entry(Setting.PROTECTED_MODE, Directive.PROTECTED_MODE),
             Map.entry(Setting.TLS_CERT_FILE, Directive.TLS_CERT_FILE),
             Map.entry(Setting.TLS_KEY_FILE, Directive.TLS_KEY_FILE),

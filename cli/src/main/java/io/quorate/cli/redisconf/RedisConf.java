@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -106,16 +105,8 @@ public final class RedisConf {
             // Every line counts, not only the last.
             Refusal.LOADMODULE.check(new Line(
                     given.origin(), name, given.values().stream().limit(1).toList()));
-            int dialect = given.values().stream()
-                    .map(word -> word.toUpperCase(Locale.ROOT))
-                    .toList()
-                    .indexOf("DEFAULT_DIALECT");
-            if (dialect > 0 && dialect + 1 < given.values().size()) {
-                add(new Line(
-                        given.origin(),
-                        Directive.SEARCH_DEFAULT_DIALECT.text(),
-                        List.of(given.values().get(dialect + 1))));
-            }
+            addModuleArgument(given, "DEFAULT_DIALECT", Directive.SEARCH_DEFAULT_DIALECT);
+            addModuleArgument(given, "DEFAULT_SCORER", Directive.SEARCH_DEFAULT_SCORER);
             if (!given.values().getFirst().matches("(?i).*(json|search|lua)[^/]*")) {
                 ignored.add(name + " " + Printable.of(given.values().getFirst()));
             }
@@ -142,6 +133,17 @@ public final class RedisConf {
         } else {
             throw given.error("is not a directive of Redis, Valkey or Quorate. Correct or remove it. See 'quorate"
                     + " redis-server --help'.");
+        }
+    }
+
+    private void addModuleArgument(Line module, String name, Directive directive) throws InvalidSettingsException {
+        for (int at = 1; at + 1 < module.values().size(); at++) {
+            if (module.values().get(at).equalsIgnoreCase(name)) {
+                add(new Line(
+                        module.origin(),
+                        directive.text(),
+                        List.of(module.values().get(at + 1))));
+            }
         }
     }
 

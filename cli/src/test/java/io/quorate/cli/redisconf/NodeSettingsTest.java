@@ -52,6 +52,8 @@ class NodeSettingsTest {
         loglevel warning; log-level trace    | LOG_LEVEL              | trace
         rename-command KEYS ""; rename-command a b= | RENAMED_COMMANDS | KEYS= a=b=
         rename-command KEYS ""; requirepass x | HOST                  | 127.0.0.1
+        search-default-scorer BM25STD        | SEARCH_SCORER          | BM25STD
+        loadmodule redisearch.so default_scorer DISMAX | SEARCH_SCORER | DISMAX
         search-default-dialect 2             | SEARCH_DIALECT         | 2
         loadmodule redisearch.so default_dialect 3 | SEARCH_DIALECT   | 3
         log-format json                      | LOG_FORMAT             | json

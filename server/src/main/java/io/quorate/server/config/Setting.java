@@ -253,6 +253,11 @@ public enum Setting {
             "Redis commands that have another name on this node, or none, such as 'CONFIG=other KEYS='.",
             Role.NODE),
     SEARCH_DIALECT(range(1, 4), "1", "Dialect of the Redis search queries that name none.", Role.NODE),
+    SEARCH_SCORER(
+            choice("tfidf", "tfidf.docnorm", "bm25", "bm25std", "dismax", "docscore"),
+            "tfidf",
+            "Scorer of the Redis search queries that name none.",
+            Role.NODE),
     ADVERTISE_PEER(
             hostAndPort(),
             "",

@@ -1,6 +1,5 @@
 package io.quorate.server.redis;
 
-import java.util.ArrayDeque;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.cluster.RedisConfig;
@@ -8,6 +7,7 @@ import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.port.AccessService;
 import io.quorate.server.redis.execution.RedisSettings;
 import io.quorate.server.redis.execution.ServerOptions;
+import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -20,8 +20,7 @@ class ConfigCommandTest {
     private int failures;
     private int shutdowns;
     private final FakeKeyspace keyspace = new FakeKeyspace();
-    private final FakeConnection connection =
-            new FakeConnection(keyspace, settings(), FakeConnection.newRegistry());
+    private final FakeConnection connection = new FakeConnection(keyspace, settings(), FakeConnection.newRegistry());
 
     private RedisSettings settings() {
         RedisSettings plain = FakeConnection.settings(7_001, false, false, AccessService.OPEN);
@@ -94,6 +93,7 @@ class ConfigCommandTest {
         1; timeout 5 maxmemory-policy lru;      one of the following: noeviction
         1; timeout 5 TIMEOUT 6;                 duplicate parameter
         1; timeout 5 maxclients 0;              between 1 and
+        1; search-default-scorer BM25;          cannot change
         1; timeout 5 port 1;                    cannot change
         1; timeout 5 requirepass secret;        cannot change
         1; timeout 5 appendonly yes;            no append-only file

@@ -82,6 +82,7 @@ final class ConfigCommand {
     private static Map<String, String> values(ClientState client) {
         Map<String, String> values = new HashMap<>(CONSTANTS);
         values.putAll(client.settings().server().changed());
+        values.putAll(client.shared().rewrites().parameters());
         addConnections(client, values);
         values.put("daemonize", Boolean.getBoolean("quorate.daemon") ? "yes" : "no");
         values.put("databases", Integer.toString(Databases.COUNT));

@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -214,11 +214,14 @@ public final class KeyCount {
         };
         gateway.after(TimeUnit.NANOSECONDS.toMillis(WAIT_NANOS), () -> answer.accept(Optional.empty()));
         requests(gateway, List.of(database), false)
-                .ifPresent(requests -> CountRequests.send(requests, gateway::send, replies -> answer.accept(
-                        replies.counts().map(counts -> counts.stream()
-                                    .filter(KeyCounts::isMarked)
-                                    .mapToLong(KeyCounts::bytes)
-                                    .sum()))));
+                .ifPresent(requests -> CountRequests.send(
+                        requests,
+                        gateway::send,
+                        replies -> answer.accept(replies.counts()
+                                .map(counts -> counts.stream()
+                                        .filter(KeyCounts::isMarked)
+                                        .mapToLong(KeyCounts::bytes)
+                                        .sum()))));
     }
 
     /** Returns a count of all databases that began after this call; empty if there is none within {@link #WAIT_NANOS}. */

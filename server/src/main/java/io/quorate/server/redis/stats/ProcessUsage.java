@@ -1,6 +1,5 @@
 package io.quorate.server.redis.stats;
 
-import java.util.function.LongFunction;
 import com.sun.management.OperatingSystemMXBean;
 import io.quorate.core.redis.Reply;
 import java.io.IOException;
@@ -13,8 +12,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 

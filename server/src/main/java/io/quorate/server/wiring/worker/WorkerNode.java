@@ -259,7 +259,8 @@ public final class WorkerNode {
                 .createState(id(), scripts, unsentBytes)
                 .with(new CommandRewrites(
                         options.settings().text(Setting.RENAMED_COMMANDS),
-                        options.settings().number(Setting.SEARCH_DIALECT)));
+                        options.settings().number(Setting.SEARCH_DIALECT),
+                        options.settings().text(Setting.SEARCH_SCORER)));
         events.attach(shared.peers());
         var environment = new WorkerRedisEnvironment(
                 disk.store(),

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class CommandRewritesTest {
-    private final CommandRewrites rewrites = new CommandRewrites("keys= CONFIG=b8= GET=tmp SET=get tmp=set", 2);
+    private final CommandRewrites rewrites = new CommandRewrites("keys= CONFIG=b8= GET=tmp SET=get tmp=set", 2, "bm25");
 
     @ParameterizedTest
     @CsvSource(textBlock = """
@@ -23,10 +23,10 @@ class CommandRewritesTest {
         set a,                   false, get a
         tmp a,                   false, unknown
         DEL a,                   false, DEL a
-        FT.SEARCH i q DIALECT 3, false, ft.search i q DIALECT 2 DIALECT 3
+        FT.SEARCH i q DIALECT 3, false, ft.search i q DIALECT 2 SCORER BM25 DIALECT 3
         FT.SEARCH i,             false, FT.SEARCH i
         """)
-    void namesChangeInOrderAndTheDialectIsOnlyADefault(String given, boolean isLoading, String expected) {
+    void namesChangeInOrderAndTheSearchOptionsAreOnlyDefaults(String given, boolean isLoading, String expected) {
         Arguments arguments =
                 new Arguments(Stream.of(given.split(" ")).map(Bytes::utf8).toList());
 
