@@ -150,7 +150,7 @@ public record ClusterPlan(
     }
 
     public String reachableHost() {
-        return NodeOptions.reachable(host());
+        return Urls.reachable(host());
     }
 
     /** Returns the host names that clients may use, which the certificates must cover. */

@@ -87,14 +87,6 @@ public final class NodeOptions {
         return WILDCARD_HOSTS.contains(host);
     }
 
-    /** Returns the host for use in a URL: an IPv6 address in brackets, and loopback for a wildcard address. */
-    public static String reachable(String host) {
-        if (WILDCARD_HOSTS.contains(host)) {
-            return host.contains(":") ? "[::1]" : "127.0.0.1";
-        }
-        return host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
-    }
-
     /** Returns the options of a worker that has the process to itself. */
     public WorkerOptions worker() throws InvalidSettingsException {
         return worker(1);
@@ -190,7 +182,7 @@ public final class NodeOptions {
                 StorageKind.valueOf(settings.lowerCase(Setting.STORAGE).toUpperCase(Locale.ROOT)),
                 memory,
                 allowedHosts(),
-                encryption(settings.given(Setting.ID), Optional.of(reachable(settings.text(Setting.HOST)))),
+                encryption(settings.given(Setting.ID), Optional.of(Urls.reachable(settings.text(Setting.HOST)))),
                 nodeAccess,
                 audit(),
                 backupSecrets(),
@@ -310,7 +302,7 @@ public final class NodeOptions {
     }
 
     private ControllerOptions.Peer singleController(String id, int port) throws InvalidSettingsException {
-        String host = reachable(settings.text(Setting.HOST));
+        String host = Urls.reachable(settings.text(Setting.HOST));
         String http = advertisedHttp().orElse("http://" + host + ":" + port);
         boolean wildcard = WILDCARD_HOSTS.contains(settings.text(Setting.HOST));
         return new ControllerOptions.Peer(id, http, wildcard ? Urls.host(http) : host, peerPort(port));

@@ -47,7 +47,7 @@ final class NodeAddress {
      */
     static String advertisedHost(Settings settings, int port) {
         String bound = settings.text(Setting.HOST);
-        return NodeOptions.reachable(settings.given(Setting.ADDRESS)
+        return Urls.reachable(settings.given(Setting.ADDRESS)
                 .or(() -> seeds(settings).stream()
                         .filter(seed -> Urls.components(seed).getPort() == port && isLocal(Urls.host(seed), bound))
                         .findFirst())

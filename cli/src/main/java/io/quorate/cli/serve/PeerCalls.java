@@ -1,8 +1,8 @@
 package io.quorate.cli.serve;
 
-import io.quorate.cli.node.NodeOptions;
 import io.quorate.server.net.LocalSockets;
 import io.quorate.server.peer.link.Greeting;
+import io.quorate.server.text.Urls;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetSocketAddress;
@@ -50,7 +50,7 @@ final class PeerCalls {
             try (Socket caller = server.accept()) {
                 Optional<Greeting> greeting = greeting(caller);
                 if (greeting.isPresent()) {
-                    String host = NodeOptions.reachable(caller.getInetAddress().getHostAddress());
+                    String host = Urls.reachable(caller.getInetAddress().getHostAddress());
                     return Optional.of(new Call(host, greeting.get()));
                 }
             }

@@ -7,6 +7,7 @@ import io.quorate.core.controller.state.DeclarationV1;
 import io.quorate.server.access.NodeAccess;
 import io.quorate.server.config.Setting;
 import io.quorate.server.config.Settings;
+import io.quorate.server.text.Urls;
 import io.quorate.server.tls.NodeTls;
 import io.quorate.server.wiring.StartupException;
 import io.quorate.server.wiring.worker.WorkerDisk;
@@ -90,7 +91,7 @@ final class SecurityTasks {
         String body = "{\"declaration\":\""
                 + Base64.getEncoder()
                         .encodeToString(DeclarationV1.encode(declaration).toArray()) + "\"}";
-        String own = "http://" + NodeOptions.reachable(plan.settings().text(Setting.HOST)) + ":" + plan.port();
+        String own = "http://" + Urls.reachable(plan.settings().text(Setting.HOST)) + ":" + plan.port();
         StringBuilder refusals = new StringBuilder();
         for (String controller : Stream.concat(
                         Stream.of(own), controllers.stream().filter(url -> !plan.isOwn(url)))

@@ -159,7 +159,7 @@ public record ServePlan(
     }
 
     boolean isOwn(String url) {
-        return NodeOptions.reachable(Urls.host(url)).equalsIgnoreCase(host)
+        return Urls.reachable(Urls.host(url)).equalsIgnoreCase(host)
                 && Urls.components(url).getPort() == advertisedPort;
     }
 
@@ -185,7 +185,7 @@ public record ServePlan(
 
     Settings worker(NodeFile node) {
         Map<Setting, String> derived = part(workerDirectory(), node.id(), 1);
-        String own = "http://" + NodeOptions.reachable(settings.text(Setting.HOST)) + ":" + port;
+        String own = "http://" + Urls.reachable(settings.text(Setting.HOST)) + ":" + port;
         List<String> controllers = Stream.of(List.of(own), node.controllers(), seeds())
                 .flatMap(List::stream)
                 .map(url -> isOwn(url) ? own : url)

@@ -33,6 +33,15 @@ public final class Urls {
         return underscored.find() ? underscored.group(2) : URI.create(url).getHost();
     }
 
+    /** Returns a bound host for use in a URL: an IPv6 address in brackets, and loopback for a wildcard address. */
+    public static String reachable(String host) {
+        return switch (host) {
+            case "0.0.0.0" -> "127.0.0.1";
+            case "::", "[::]" -> "[::1]";
+            default -> host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
+        };
+    }
+
     /** Encodes every byte except letters, digits and {@code -._~} (RFC 3986). The JSON store's format depends on this. */
     public static String encode(Bytes bytes) {
         StringBuilder encoded = new StringBuilder(bytes.length() + 16);

@@ -3,11 +3,19 @@ package io.quorate.server.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.server.net.HttpAddress;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class UrlsTest {
+    @Test
+    void aBoundHostIsValidInAUrl() {
+        assertThat(Stream.of("0.0.0.0", "::", "[::]", "fd00::1", "db1").map(Urls::reachable))
+                .containsExactly("127.0.0.1", "[::1]", "[::1]", "[fd00::1]", "db1");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "http://stack_w1:8001, stack_w1, 8001",

@@ -5,7 +5,6 @@ import io.quorate.cli.ExitCode;
 import io.quorate.cli.Pause;
 import io.quorate.cli.client.Http;
 import io.quorate.cli.command.Output;
-import io.quorate.cli.node.NodeOptions;
 import io.quorate.client.http.CaCertificates;
 import io.quorate.client.http.ConnectionSecurity;
 import io.quorate.client.http.Credentials;
@@ -90,7 +89,7 @@ public final class RolloutCommand implements Callable<Integer> {
                     "This command runs in a Kubernetes pod. It needs KUBERNETES_SERVICE_HOST, and a token in " + account
                             + ".");
         }
-        String server = "https://" + NodeOptions.reachable(host) + ":"
+        String server = "https://" + Urls.reachable(host) + ":"
                 + System.getenv().getOrDefault("KUBERNETES_SERVICE_PORT", "443");
         if (listFrom != null) {
             list(server, listFrom);

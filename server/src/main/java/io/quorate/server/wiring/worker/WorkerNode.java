@@ -36,6 +36,7 @@ import io.quorate.server.peer.message.MessageBatcher;
 import io.quorate.server.redis.LoaderConnection;
 import io.quorate.server.redis.execution.CommandRewrites;
 import io.quorate.server.redis.execution.SharedState;
+import io.quorate.server.text.Urls;
 import io.quorate.server.tls.Subject;
 import io.quorate.server.wiring.BoundedWait;
 import io.quorate.server.wiring.Clock;
@@ -294,7 +295,7 @@ public final class WorkerNode {
     private void startServices(ClientServers.Bound ports) {
         PeerLinks opened = Objects.requireNonNull(links);
         int peerPort = opened.listeningAt().map(HostPort::port).orElse(options.peerPort());
-        String host = urlHost(options.host());
+        String host = Urls.reachable(options.host());
         httpAddress = options.advertisedHttp().orElse("http://" + host + ":" + ports.http());
         WorkerAddress address = new WorkerAddress(
                 httpAddress, options.advertisedPeer().orElse(host + ":" + peerPort), options.advertisedRedis());
@@ -341,14 +342,8 @@ public final class WorkerNode {
         Objects.requireNonNull(heartbeats).sendNow();
     }
 
-    /** Returns the host at which this machine reaches a bound address, as in a URL. */
-    static String urlHost(String bound) {
-        String host = bound.matches("\\[?::]?") ? "::1" : localHost(bound);
-        return host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
-    }
-
-    private static String localHost(String bound) {
-        return bound.equals("0.0.0.0") ? "127.0.0.1" : bound;
+    private String localHost() {
+        return options.host().equals("0.0.0.0") ? "127.0.0.1" : options.host();
     }
 
     private PeerIdentity peerIdentity() {
@@ -369,7 +364,7 @@ public final class WorkerNode {
             if (offset != 0) {
                 peers.replace(
                         new LoopId(loopId.process(), number).toString(),
-                        new HostPort(localHost(options.host()), options.peerPort() + offset));
+                        new HostPort(localHost(), options.peerPort() + offset));
             }
         }
         if (links != null) {

@@ -12,12 +12,6 @@ import org.junit.jupiter.api.Test;
 
 class WorkerNodeTest {
     @Test
-    void theLocalHostIsValidInAUrl() {
-        assertThat(Stream.of("0.0.0.0", "::", "[::]", "fd00::1", "db1").map(WorkerNode::urlHost))
-                .containsExactly("127.0.0.1", "[::1]", "[::1]", "[fd00::1]", "db1");
-    }
-
-    @Test
     void workersGetDifferentEventLoopsWhateverElseStarts() {
         VertxInternal vertx = (VertxInternal) Vertx.vertx(new VertxOptions().setEventLoopPoolSize(4));
         try {
