@@ -62,9 +62,9 @@ public final class StoringWorker implements AutoCloseable {
         respond(exchange, 200, "{'items':[" + applied.repeat(items.size()).substring(1) + "]}");
     }
 
-    /** Returns the response to a batch that reads the definitions of indexes, of which there are none; empty for any other request. */
+    /** Returns the response to a batch that reads indexes or libraries, of which there are none; empty for any other request. */
     public static Optional<String> notFound(String body) {
-        int reads = body.split(ReservedKeys.INDEXES.toString(), -1).length - 1;
+        int reads = body.split(ReservedKeys.INDEXES + "|" + ReservedKeys.FUNCTIONS, -1).length - 1;
         String item = "{'status':404,'type':'urn:quorate:problem:key-not-found','detail':'No key.',"
                 + "'outcome':'not_applied','retryable':false}";
         return Optional.of(String.join(",", Collections.nCopies(reads, item.replace('\'', '"'))))

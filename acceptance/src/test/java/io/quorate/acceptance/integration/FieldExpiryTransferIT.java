@@ -1,5 +1,7 @@
 package io.quorate.acceptance.integration;
 
+import redis.clients.jedis.resps.LibraryInfo;
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.cluster.ClusterUnderTest;
@@ -15,10 +17,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
-/** Takes the TTLs of fields through everything that copies data, and functions through a restart and a backup. */
+/** Takes the TTLs of fields, and functions, through everything that copies data. */
 @Tag("extended")
 class FieldExpiryTransferIT {
     private static final long EXPIRY_MILLIS = 4_000_000_000_000L;
+    private static final String LIBRARY = "#!lua name=app\nredis.register_function('one', function() return 1 end)";
 
     @AutoClose
     private final Programs programs = new Programs();
@@ -51,6 +54,14 @@ class FieldExpiryTransferIT {
                 .containsExactly(-1L, EXPIRY_MILLIS + 1, EXPIRY_MILLIS + 1_200);
     }
 
+    private static void assertIsCompleteAndFlush(Jedis redis) {
+        assertIsFilled(redis);
+        redis.flushAll();
+        Programs.eventually(() -> assertThat(redis.functionList()).hasSize(1));
+        assertThat(redis.fcall("one", List.of(), List.of())).isEqualTo(1L);
+        redis.functionFlush();
+    }
+
     @Test
     void backupsExportsImportsAndMirrorsKeepThem(@TempDir Path directory) throws IOException {
         try (ClusterUnderTest source = cluster("fields-source");
@@ -58,7 +69,7 @@ class FieldExpiryTransferIT {
                 Jedis copy = jedis(target.redisPort("w1"))) {
             try (Jedis redis = jedis(source.redisPort("w1"))) {
                 fill(redis);
-                redis.functionLoad("#!lua name=app\nredis.register_function('one', function() return 1 end)");
+                redis.functionLoad(LIBRARY);
             }
             source.stop("w1");
             source.start("w1");
@@ -72,25 +83,41 @@ class FieldExpiryTransferIT {
             }
             programs.run(Programs.words("quorate backup verify --drill " + directory.resolve("backup")));
             programs.run(quorate(target, "restore " + directory.resolve("backup")));
-            assertIsFilled(copy);
-            copy.flushAll();
-            assertThat(copy.fcall("one", List.of(), List.of())).isEqualTo(1L);
+            assertIsCompleteAndFlush(copy);
+
+            programs.run(Stream.concat(
+                            quorate(target, "restore " + directory.resolve("backup")).stream(),
+                            Stream.of("--prefix", ""))
+                    .toList());
+            assertIsCompleteAndFlush(copy);
 
             programs.run(quorate(source, "export " + directory.resolve("keys.ndjson")));
             programs.run(quorate(target, "import " + directory.resolve("keys.ndjson")));
-            assertIsFilled(copy);
-            copy.flushAll();
+            assertIsCompleteAndFlush(copy);
 
             programs.run(quorate(target, "import redis://127.0.0.1:" + startFilledValkey()));
             assertIsFilled(copy);
             copy.flushAll();
 
-            programs.start("mirror", Map.of(), quorate(source, "mirror --to " + target.address("c1")));
-            Programs.eventually(() -> assertIsFilled(copy));
+            copy.functionLoad(LIBRARY.replace("name=app", "name=conflicting"));
+            String mirror = "mirror --to " + target.address("c1");
+            Process once = programs.start("once", Map.of(), quorate(source, mirror + " --once"));
+            assertThat(once.onExit()).succeedsWithin(Programs.TIMEOUT);
+            assertThat(once.exitValue()).isEqualTo(2);
+            assertThat(programs.printed("once")).contains("Function one already exists");
+
+            copy.functionLoadReplace(LIBRARY.replace("name=app", "name=conflicting").replace("'one'", "'own'"));
+            programs.start("mirror", Map.of(), quorate(source, mirror));
+            Programs.eventually(() -> assertThat(copy.functionList()).hasSize(2));
+            assertIsFilled(copy);
             try (Jedis redis = jedis(source.redisPort("w1"))) {
                 redis.hpersist("hash", "1");
                 redis.hpexpire("hash", 1, "2");
+                redis.functionDelete("app");
             }
+            Programs.eventually(() -> assertThat(copy.functionList())
+                    .extracting(LibraryInfo::getLibraryName)
+                    .containsExactly("conflicting"));
             Programs.eventually(() -> assertThat(copy.httl("hash", "1", "2")).containsExactly(-1L, -2L));
         }
     }

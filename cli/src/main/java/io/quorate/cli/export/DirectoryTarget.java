@@ -1,5 +1,6 @@
 package io.quorate.cli.export;
 
+import io.quorate.core.redis.ReservedKeys;
 import io.quorate.api.Bytes;
 import io.quorate.api.CollectionSummary;
 import io.quorate.api.KeyedRecord;
@@ -63,7 +64,7 @@ public final class DirectoryTarget extends PartialExport {
         SortedMap<Bytes, String> byKey = new TreeMap<>();
         for (Path file : DurableFiles.list(part())) {
             String name = String.valueOf(file.getFileName());
-            if (directory.read(name, _ -> false) instanceof RecordDirectory.Content.Found(KeyedRecord found)) {
+            if (directory.read(name, _ -> false) instanceof RecordDirectory.Content.Found(KeyedRecord found) && !ReservedKeys.matches(found.key())) {
                 byKey.put(found.key(), name);
             }
         }

@@ -1,5 +1,6 @@
 package io.quorate.cli.export;
 
+import io.quorate.core.redis.ReservedKeys;
 import io.quorate.api.Bytes;
 import io.quorate.api.CollectionSummary;
 import io.quorate.api.KeyedRecord;
@@ -115,6 +116,12 @@ public final class Exporter {
         for (var indexes :
                 StoredIndexes.read(reads, redisPort, listing.prefix(), warnings).entrySet()) {
             target.write(indexes.getKey(), indexes.getValue());
+        }
+        if (listing.prefix().isEmpty() && target.accepts(ReservedKeys.FUNCTIONS)) {
+            Optional<Record> libraries = reads.read(List.of(ReservedKeys.FUNCTIONS)).getFirst();
+            if (libraries.isPresent()) {
+                target.write(WholeKey.of(new KeyedRecord(ReservedKeys.FUNCTIONS, libraries.get())));
+            }
         }
         target.sync();
         target.finish();

@@ -1,5 +1,6 @@
 package io.quorate.cli.export;
 
+import io.quorate.core.redis.ReservedKeys;
 import io.quorate.api.Bytes;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Printable;
@@ -73,9 +74,10 @@ public final class RdbTarget extends PartialExport {
         return lacksLibraries;
     }
 
+    /** The file begins with the libraries, and has no markers. */
     @Override
     public boolean accepts(Bytes key) throws RequestFailedException {
-        return !key.equals(Databases.prefix(databaseOf(key)))
+        return !key.equals(ReservedKeys.FUNCTIONS) && !key.equals(Databases.prefix(databaseOf(key)))
                 && mapping.target(databaseOf(key)).isPresent();
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.cli.rdb;
 
+import io.quorate.cli.Printable;
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
@@ -27,7 +28,7 @@ public record StoredLibraries(QuorateClient client) {
         return sources(reads.read(List.of(ReservedKeys.FUNCTIONS)).getFirst());
     }
 
-    private static List<Bytes> sources(Optional<Record> stored) throws CommandException {
+    public static List<Bytes> sources(Optional<Record> stored) throws CommandException {
         return stored.isEmpty()
                 ? List.of()
                 : FunctionDump.decode(stored.get().value().bytes());
@@ -38,11 +39,33 @@ public record StoredLibraries(QuorateClient client) {
         return Libraries.NONE.with(sources, true, new LuaEngine()).dump();
     }
 
-    /** Adds all of these libraries or none. */
-    public void add(List<Bytes> added, boolean replaces) throws RequestFailedException, CommandException {
+    /** Adds all of these libraries or none, and returns the warning in that case. */
+    public Optional<String> add(List<Bytes> added, boolean replaces) throws RequestFailedException {
+        return change(List.of(), added, replaces);
+    }
+
+    /** Like {@link #add}, after removing the libraries that have exactly these sources. */
+    public Optional<String> change(List<Bytes> removed, List<Bytes> added, boolean replaces)
+            throws RequestFailedException {
+        try {
+            write(removed, added, replaces);
+            return Optional.empty();
+        } catch (CommandException | RequestFailedException rejected) {
+            return Optional.of(warning(rejected));
+        }
+    }
+
+    /** Returns the warning for libraries that are not copied, unless the failure should end the command. */
+    public static String warning(Exception failure) throws RequestFailedException {
+        return Printable.of("Warning: the function libraries are not imported: " + reason(failure) + ".");
+    }
+
+    private void write(List<Bytes> removed, List<Bytes> added, boolean replaces)
+            throws RequestFailedException, CommandException {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             Optional<Record> stored = read();
             List<Bytes> all = new ArrayList<>(sources(stored));
+            all.removeAll(removed);
             all.addAll(replaces ? all.size() : 0, added);
             Revision expected = stored.map(Record::revision).orElse(Revision.NONE);
             if (ClusterCalls.replace(

@@ -1,5 +1,8 @@
 package io.quorate.cli.transfer;
 
+import io.quorate.core.redis.ReservedKeys;
+import io.quorate.core.redis.CommandException;
+import io.quorate.cli.rdb.StoredLibraries;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Condition;
@@ -80,7 +83,7 @@ public final class Importer {
     /** Present for an RDB file. */
     private Optional<PayloadPipeline> pipeline = Optional.empty();
 
-    private List<Bytes> libraries = List.of();
+    private List<Bytes> libraries = new ArrayList<>();
 
     /**
      * The result of an import.
@@ -117,7 +120,7 @@ public final class Importer {
         ImportProgress start = journal.open(ImportProgress.start(options.keyPrefix(), cluster.id()), options.resume());
         try (RecordSource source = input.open()) {
             BatchSource batches =
-                    new BatchSource(() -> source.next().map(this::withoutIndexes), options, clockMillis, this::warn);
+                    new BatchSource(() -> source.next().map(this::withoutIndexes).map(this::withoutLibraries), options, clockMillis, this::warn);
             if (!batches.skipTo(start.place())) {
                 throw CommandFailedException.usage("The first " + start.place().number()
                         + " records differ from the records that the interrupted import read. Run the command"
@@ -155,6 +158,23 @@ public final class Importer {
             warn(warning);
         }));
         return new RecordSource.Entry(entry.location(), new ParseResult.Blank());
+    }
+
+    /** Keys that get a prefix are a copy beside the originals, whose functions must stay as they are. */
+    private RecordSource.Entry withoutLibraries(RecordSource.Entry entry) {
+        if (!(entry.result() instanceof ParseResult.Parsed(WholeKey whole)
+                && whole.key().equals(ReservedKeys.FUNCTIONS))) {
+            return entry;
+        }
+        try {
+            if (options.keyPrefix().isEmpty()) {
+                libraries.addAll(StoredLibraries.sources(Optional.of(whole.record())));
+            }
+            return new RecordSource.Entry(entry.location(), new ParseResult.Blank());
+        } catch (CommandException damaged) {
+            return new RecordSource.Entry(
+                    entry.location(), new ParseResult.Malformed("the value is not a payload of FUNCTION DUMP"));
+        }
     }
 
     private Result write(BatchSource batches, RecordSource source, ImportProgress start, ImportJournal journal)

@@ -150,6 +150,7 @@ public final class Replay implements AutoCloseable {
     private final PageFile pageFile;
     private final OpenTransactions transactions = new OpenTransactions();
     private int partitionInFile = -1;
+    private Optional<KeyedRecord> libraries = Optional.empty();
     private boolean hasMarker;
 
     /** @param scratch a directory with space for the changes since the full backups, and for one partition's pages */
@@ -365,10 +366,17 @@ public final class Replay implements AutoCloseable {
                 && Databases.isMarker(markerKey, each.record().value());
         if (ReservedKeys.holdsIndexes(0, each.key())) {
             indexes.add(new KeyedRecord(each.key(), each.record()));
+        } else if (prefix.isEmpty() && each.key().equals(ReservedKeys.FUNCTIONS)) {
+            libraries = Optional.of(new KeyedRecord(each.key(), each.record()));
         }
         return each.key().startsWith(prefix)
                 && !ReservedKeys.matches(each.key())
                 && !StagingKeys.isUpload(each.key(), each.record());
+    }
+
+    /** Returns the key with the libraries of functions, if the prefix is empty. Valid once {@link #records} has ended. */
+    public Optional<KeyedRecord> libraries() {
+        return libraries;
     }
 
     /** Returns the keys with the definitions of search indexes, whatever the prefix. Valid once {@link #records} has ended. */

@@ -1,5 +1,9 @@
 package io.quorate.cli.command.backup;
 
+import io.quorate.core.redis.CommandException;
+import io.quorate.cli.rdb.StoredLibraries;
+import io.quorate.api.KeyedRecord;
+import java.util.concurrent.atomic.AtomicReference;
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.cli.CommandFailedException;
@@ -162,6 +166,8 @@ public final class RestoreCommand extends RemoteCommand {
         ClusterInfo info = BulkClient.clusterInfo(cluster);
         Importer run;
         Importer.Result result;
+        AtomicReference<Optional<KeyedRecord>> libraries = new AtomicReference<>(Optional.empty());
+        boolean hasLibraries;
         try (QuorateClient client = BulkClient.open(cluster, out::note)) {
             run = new Importer(
                     options,
@@ -179,15 +185,39 @@ public final class RestoreCommand extends RemoteCommand {
                                 Optional.of(() -> BulkClient.redis(cluster)),
                                 !keyPrefix.isEmpty(),
                                 overwrite);
+                        libraries.set(replay.libraries().filter(_ -> keyPrefix.isEmpty()));
                     }
                     return written;
                 } catch (IOException | CommandFailedException e) {
                     throw new IllegalStateException("importing records does not access files", e);
                 }
             });
+            hasLibraries = libraries.get().isEmpty() || restoreLibraries(libraries.get().get(), client, out);
         } finally {
             meter.finish();
         }
+        report(result, point, out);
+        return !acceptsLoss && (indexes.hasFailed() || run.isIncomplete() || !hasLibraries)
+                ? Optional.of(
+                        CommandFailedException.usage(
+                                "The restore is incomplete; the warnings above name what is missing. To do without it, add --accept-loss."))
+                : ifNothingWritten(result.counts(), point);
+    }
+
+    /** Returns false after a warning. */
+    private boolean restoreLibraries(KeyedRecord stored, QuorateClient client, Output out) throws RequestFailedException {
+        Optional<String> warning;
+        try {
+            warning = new StoredLibraries(client).add(StoredLibraries.sources(Optional.of(stored.record())), overwrite);
+        } catch (CommandException damaged) {
+            warning = Optional.of(StoredLibraries.warning(damaged));
+        }
+        warning.ifPresent(out::note);
+        return warning.isEmpty();
+    }
+
+    private static void report(Importer.Result result, RestorePoints.Restorable point, Output out)
+            throws CommandFailedException {
         Map<String, Object> json = result.counts().json();
         json.putAll(BackupTargetCommands.json(point));
         out.print("as of " + point.time() + ": " + result.counts(), json);
@@ -200,11 +230,6 @@ public final class RestoreCommand extends RemoteCommand {
                             .orElse("The cluster rejected the keys listed above."));
         }
         result.counts().revisionNote().ifPresent(out::note);
-        return !acceptsLoss && (indexes.hasFailed() || run.isIncomplete())
-                ? Optional.of(
-                        CommandFailedException.usage(
-                                "The restore is incomplete; the warnings above name what is missing. To do without it, add --accept-loss."))
-                : ifNothingWritten(result.counts(), point);
     }
 
     private Optional<CommandFailedException> ifNothingWritten(ImportCounts counts, RestorePoints.Restorable point) {

@@ -243,21 +243,20 @@ public final class ImportCommand extends RemoteCommand {
     /** Returns false after a warning. */
     private boolean importLibraries(List<Bytes> sources, ControllerOption cluster, QuorateClient client, Output out)
             throws RequestFailedException, CommandFailedException {
+        Optional<String> warning = Optional.empty();
         try (AdminClient controllers = cluster.client()) {
             if (dryRun) {
                 StoredLibraries.compile(sources);
             } else if (controllers.health().clusterLevel().orElse(0) < FeatureLevel.V0_4) {
                 throw new CommandException("they require release 0.4.0 on every node");
             } else {
-                new StoredLibraries(client).add(sources, !onlyAbsent);
+                warning = new StoredLibraries(client).add(sources, !onlyAbsent);
             }
-            out.note("Function libraries: " + sources.size() + ".");
-            return true;
         } catch (CommandException | RequestFailedException rejected) {
-            out.note(Printable.of(
-                    "Warning: the function libraries are not imported: " + StoredLibraries.reason(rejected) + "."));
-            return false;
+            warning = Optional.of(StoredLibraries.warning(rejected));
         }
+        out.note(warning.orElse("Function libraries: " + sources.size() + "."));
+        return warning.isEmpty();
     }
 
     private ImportInput input(ControllerOption cluster, Output out) throws CommandFailedException {

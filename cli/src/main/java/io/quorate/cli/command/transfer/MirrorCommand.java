@@ -16,7 +16,7 @@ import io.quorate.cli.command.key.BulkClient;
 import io.quorate.cli.mirror.ClusterSite;
 import io.quorate.cli.mirror.LedgerV1;
 import io.quorate.cli.mirror.Mirror;
-import io.quorate.cli.mirror.MirroredIndexes;
+import io.quorate.cli.mirror.MirroredDefinitions;
 import io.quorate.client.ListOptions;
 import io.quorate.server.net.HostPort;
 import java.io.IOException;
@@ -116,7 +116,7 @@ public final class MirrorCommand extends RemoteCommand {
         if (metrics != null) {
             serve(metrics, mirror);
         }
-        MirroredIndexes indexes = new MirroredIndexes(
+        MirroredDefinitions definitions = new MirroredDefinitions(
                 source.client(),
                 target.client(),
                 () -> BulkClient.redis(ControllerOption.of(to, toCa, toCredentials)),
@@ -125,7 +125,7 @@ public final class MirrorCommand extends RemoteCommand {
         if (!once) {
             Thread.startVirtualThread(() -> {
                 do {
-                    indexes.update(bothWays);
+                    definitions.update(bothWays);
                 } while (Pause.millis(INDEX_POLL_MILLIS));
             });
         }
@@ -136,8 +136,10 @@ public final class MirrorCommand extends RemoteCommand {
                 : ShutdownHook.graceful(() -> {});
         try {
             reportProgress(mirror, out);
-            if (once) {
-                indexes.update(bothWays);
+            if (once && !definitions.update(bothWays)) {
+                throw CommandFailedException.usage(
+                        "The keys are copied, but not the search indexes or function libraries that the warnings above name."
+                                + " Remove the cause, and run the command again.");
             }
         } finally {
             signal.cancel();

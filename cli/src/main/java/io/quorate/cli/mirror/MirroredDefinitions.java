@@ -1,5 +1,7 @@
 package io.quorate.cli.mirror;
 
+import io.quorate.core.redis.CommandException;
+import io.quorate.cli.rdb.StoredLibraries;
 import io.quorate.api.Bytes;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Printable;
@@ -21,10 +23,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Copies the definitions of search indexes beside a {@link Mirror}, which sees no reserved keys. Definitions have no time at which
- * they were written, so with both directions the differences are only named. Not thread-safe.
+ * Copies the definitions of search indexes and, without a prefix, the libraries of functions beside a {@link Mirror}, which
+ * sees no reserved keys. They have no time at which they were written, so with both directions the differences are only named.
+ * Not thread-safe.
  */
-public final class MirroredIndexes {
+public final class MirroredDefinitions {
     private final QuorateClient source;
     private final QuorateClient target;
     private final PayloadPipeline.Connector targetPort;
@@ -35,7 +38,10 @@ public final class MirroredIndexes {
     /** The warnings of the last round, which are not repeated. */
     private Set<String> warned = Set.of();
 
-    public MirroredIndexes(
+    private List<Bytes> copiedLibraries = List.of();
+    private boolean hasFailed;
+
+    public MirroredDefinitions(
             QuorateClient source,
             QuorateClient target,
             PayloadPipeline.Connector targetPort,
@@ -49,9 +55,10 @@ public final class MirroredIndexes {
         this.copier = new IndexCopier(notes);
     }
 
-    /** Runs one round. The next one repeats what fails. */
-    public void update(boolean bothWays) {
+    /** Runs one round, and returns whether nothing has failed. The next one repeats what has. */
+    public boolean update(boolean bothWays) {
         Set<String> warnings = new LinkedHashSet<>();
+        hasFailed = false;
         try {
             Map<Integer, IndexCatalog> ours =
                     StoredIndexes.read(ClusterReads.of(source), Optional.empty(), prefix, warnings::add);
@@ -71,13 +78,35 @@ public final class MirroredIndexes {
                 }
             }
         } catch (RequestFailedException unavailable) {
+            hasFailed = true;
             warnings.add("Warning: the search indexes cannot be read: " + unavailable.getMessage());
+        }
+        if (prefix.isEmpty()) {
+            updateLibraries(bothWays, warnings);
         }
         warnings.stream()
                 .filter(warning -> !warned.contains(warning))
                 .map(Printable::of)
                 .forEach(notes);
         warned = warnings;
+        return !hasFailed && !copier.hasFailed();
+    }
+
+    private void updateLibraries(boolean bothWays, Set<String> warnings) {
+        try {
+            List<Bytes> wanted = StoredLibraries.sources(ClusterReads.of(source));
+            if (bothWays && !wanted.equals(StoredLibraries.sources(ClusterReads.of(target)))) {
+                warnings.add("Warning: --both-ways does not copy function libraries, and those of the clusters differ.");
+            } else if (!bothWays && !wanted.equals(copiedLibraries)) {
+                Optional<String> warning = new StoredLibraries(target).change(copiedLibraries, wanted, true);
+                warning.ifPresent(warnings::add);
+                hasFailed |= warning.isPresent();
+                copiedLibraries = warning.isEmpty() ? wanted : copiedLibraries;
+            }
+        } catch (RequestFailedException | CommandException unavailable) {
+            hasFailed = true;
+            warnings.add("Warning: the function libraries are not copied yet: " + unavailable.getMessage());
+        }
     }
 
     private void copy(int database, IndexCatalog wanted, Set<String> warnings) {
@@ -85,6 +114,7 @@ public final class MirroredIndexes {
             worker.select(database);
             copier.follow(database, wanted, List.of(worker));
         } catch (IOException | CommandFailedException unusable) {
+            hasFailed = true;
             warnings.add("Warning: the search indexes " + StoredIndexes.names(wanted)
                     + " are not copied yet, because no Redis port of the target can be used: " + unusable.getMessage());
         }
