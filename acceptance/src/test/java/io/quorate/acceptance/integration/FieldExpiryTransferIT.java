@@ -1,7 +1,5 @@
 package io.quorate.acceptance.integration;
 
-import redis.clients.jedis.resps.LibraryInfo;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.cluster.ClusterUnderTest;
@@ -11,11 +9,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.resps.LibraryInfo;
 
 /** Takes the TTLs of fields, and functions, through everything that copies data. */
 @Tag("extended")
@@ -106,7 +106,8 @@ class FieldExpiryTransferIT {
             assertThat(once.exitValue()).isEqualTo(2);
             assertThat(programs.printed("once")).contains("Function one already exists");
 
-            copy.functionLoadReplace(LIBRARY.replace("name=app", "name=conflicting").replace("'one'", "'own'"));
+            copy.functionLoadReplace(
+                    LIBRARY.replace("name=app", "name=conflicting").replace("'one'", "'own'"));
             programs.start("mirror", Map.of(), quorate(source, mirror));
             Programs.eventually(() -> assertThat(copy.functionList()).hasSize(2));
             assertIsFilled(copy);

@@ -1,6 +1,5 @@
 package io.quorate.cli.export;
 
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.api.Bytes;
 import io.quorate.api.CollectionSummary;
 import io.quorate.api.KeyedRecord;
@@ -10,6 +9,7 @@ import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.collection.ElementSpool;
 import io.quorate.cli.collection.WholeKey;
 import io.quorate.cli.transfer.ProgressFile;
+import io.quorate.core.redis.ReservedKeys;
 import io.quorate.redis.transfer.StringElements;
 import io.quorate.server.files.Directories;
 import io.quorate.server.files.DurableFiles;
@@ -64,7 +64,8 @@ public final class DirectoryTarget extends PartialExport {
         SortedMap<Bytes, String> byKey = new TreeMap<>();
         for (Path file : DurableFiles.list(part())) {
             String name = String.valueOf(file.getFileName());
-            if (directory.read(name, _ -> false) instanceof RecordDirectory.Content.Found(KeyedRecord found) && !ReservedKeys.matches(found.key())) {
+            if (directory.read(name, _ -> false) instanceof RecordDirectory.Content.Found(KeyedRecord found)
+                    && !ReservedKeys.matches(found.key())) {
                 byKey.put(found.key(), name);
             }
         }

@@ -1,6 +1,5 @@
 package io.quorate.cli.export;
 
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.api.Bytes;
 import io.quorate.api.CollectionSummary;
 import io.quorate.api.KeyedRecord;
@@ -25,6 +24,7 @@ import io.quorate.client.ListOptions;
 import io.quorate.client.ListedKey;
 import io.quorate.client.PageResult;
 import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.redis.StagingKeys;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -118,7 +118,8 @@ public final class Exporter {
             target.write(indexes.getKey(), indexes.getValue());
         }
         if (listing.prefix().isEmpty() && target.accepts(ReservedKeys.FUNCTIONS)) {
-            Optional<Record> libraries = reads.read(List.of(ReservedKeys.FUNCTIONS)).getFirst();
+            Optional<Record> libraries =
+                    reads.read(List.of(ReservedKeys.FUNCTIONS)).getFirst();
             if (libraries.isPresent()) {
                 target.write(WholeKey.of(new KeyedRecord(ReservedKeys.FUNCTIONS, libraries.get())));
             }

@@ -1,6 +1,5 @@
 package io.quorate.cli.export;
 
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.api.Bytes;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Printable;
@@ -14,6 +13,7 @@ import io.quorate.cli.rdb.StoredLibraries;
 import io.quorate.cli.source.DatabaseMapping;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.ReservedKeys;
 import io.quorate.redis.rdb.RdbFormat;
 import io.quorate.redis.rdb.ValueWriter;
 import io.quorate.redis.search.IndexCatalog;
@@ -77,7 +77,8 @@ public final class RdbTarget extends PartialExport {
     /** The file begins with the libraries, and has no markers. */
     @Override
     public boolean accepts(Bytes key) throws RequestFailedException {
-        return !key.equals(ReservedKeys.FUNCTIONS) && !key.equals(Databases.prefix(databaseOf(key)))
+        return !key.equals(ReservedKeys.FUNCTIONS)
+                && !key.equals(Databases.prefix(databaseOf(key)))
                 && mapping.target(databaseOf(key)).isPresent();
     }
 

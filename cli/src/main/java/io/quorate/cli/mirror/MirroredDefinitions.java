@@ -1,7 +1,5 @@
 package io.quorate.cli.mirror;
 
-import io.quorate.core.redis.CommandException;
-import io.quorate.cli.rdb.StoredLibraries;
 import io.quorate.api.Bytes;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Printable;
@@ -10,8 +8,10 @@ import io.quorate.cli.collection.ClusterReads;
 import io.quorate.cli.index.IndexCopier;
 import io.quorate.cli.index.StoredIndexes;
 import io.quorate.cli.rdb.PayloadPipeline;
+import io.quorate.cli.rdb.StoredLibraries;
 import io.quorate.cli.redis.RespClient;
 import io.quorate.client.QuorateClient;
+import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Databases;
 import io.quorate.redis.search.IndexCatalog;
 import java.io.IOException;
@@ -96,7 +96,8 @@ public final class MirroredDefinitions {
         try {
             List<Bytes> wanted = StoredLibraries.sources(ClusterReads.of(source));
             if (bothWays && !wanted.equals(StoredLibraries.sources(ClusterReads.of(target)))) {
-                warnings.add("Warning: --both-ways does not copy function libraries, and those of the clusters differ.");
+                warnings.add(
+                        "Warning: --both-ways does not copy function libraries, and those of the clusters differ.");
             } else if (!bothWays && !wanted.equals(copiedLibraries)) {
                 Optional<String> warning = new StoredLibraries(target).change(copiedLibraries, wanted, true);
                 warning.ifPresent(warnings::add);

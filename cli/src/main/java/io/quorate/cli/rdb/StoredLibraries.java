@@ -1,11 +1,11 @@
 package io.quorate.cli.rdb;
 
-import io.quorate.cli.Printable;
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
+import io.quorate.cli.Printable;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.collection.ClusterCalls;
 import io.quorate.cli.collection.ClusterReads;

@@ -1,8 +1,5 @@
 package io.quorate.cli.transfer;
 
-import io.quorate.core.redis.ReservedKeys;
-import io.quorate.core.redis.CommandException;
-import io.quorate.cli.rdb.StoredLibraries;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Condition;
@@ -20,6 +17,7 @@ import io.quorate.cli.collection.DatabaseMarkers;
 import io.quorate.cli.collection.WholeKey;
 import io.quorate.cli.index.StoredIndexes;
 import io.quorate.cli.rdb.PayloadPipeline;
+import io.quorate.cli.rdb.StoredLibraries;
 import io.quorate.cli.transfer.BatchSource.Batch;
 import io.quorate.cli.transfer.BatchSource.Item;
 import io.quorate.client.BulkResult;
@@ -27,6 +25,8 @@ import io.quorate.client.QuorateClient;
 import io.quorate.client.ReadResult;
 import io.quorate.client.Refusal;
 import io.quorate.client.protocol.ProblemBody;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.ReservedKeys;
 import io.quorate.redis.search.IndexCatalog;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -119,8 +119,11 @@ public final class Importer {
         ImportJournal journal = new ImportJournal(progressPath, clockMillis, notes);
         ImportProgress start = journal.open(ImportProgress.start(options.keyPrefix(), cluster.id()), options.resume());
         try (RecordSource source = input.open()) {
-            BatchSource batches =
-                    new BatchSource(() -> source.next().map(this::withoutIndexes).map(this::withoutLibraries), options, clockMillis, this::warn);
+            BatchSource batches = new BatchSource(
+                    () -> source.next().map(this::withoutIndexes).map(this::withoutLibraries),
+                    options,
+                    clockMillis,
+                    this::warn);
             if (!batches.skipTo(start.place())) {
                 throw CommandFailedException.usage("The first " + start.place().number()
                         + " records differ from the records that the interrupted import read. Run the command"

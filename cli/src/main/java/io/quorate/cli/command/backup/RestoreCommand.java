@@ -1,10 +1,7 @@
 package io.quorate.cli.command.backup;
 
-import io.quorate.core.redis.CommandException;
-import io.quorate.cli.rdb.StoredLibraries;
-import io.quorate.api.KeyedRecord;
-import java.util.concurrent.atomic.AtomicReference;
 import io.quorate.api.Bytes;
+import io.quorate.api.KeyedRecord;
 import io.quorate.api.Problem;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.ExitCode;
@@ -19,6 +16,7 @@ import io.quorate.cli.command.RemoteCommand;
 import io.quorate.cli.command.key.BulkClient;
 import io.quorate.cli.index.IndexCopier;
 import io.quorate.cli.index.StoredIndexes;
+import io.quorate.cli.rdb.StoredLibraries;
 import io.quorate.cli.transfer.ClusterInfo;
 import io.quorate.cli.transfer.ImportCounts;
 import io.quorate.cli.transfer.ImportInput;
@@ -27,6 +25,7 @@ import io.quorate.cli.transfer.Importer;
 import io.quorate.client.ListOptions;
 import io.quorate.client.PageResult;
 import io.quorate.client.QuorateClient;
+import io.quorate.core.redis.CommandException;
 import io.quorate.server.backup.Catalog;
 import io.quorate.server.backup.Replay;
 import io.quorate.server.backup.RestorePoints;
@@ -36,6 +35,7 @@ import java.time.ZoneId;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -192,7 +192,8 @@ public final class RestoreCommand extends RemoteCommand {
                     throw new IllegalStateException("importing records does not access files", e);
                 }
             });
-            hasLibraries = libraries.get().isEmpty() || restoreLibraries(libraries.get().get(), client, out);
+            hasLibraries = libraries.get().isEmpty()
+                    || restoreLibraries(libraries.get().get(), client, out);
         } finally {
             meter.finish();
         }
@@ -205,7 +206,8 @@ public final class RestoreCommand extends RemoteCommand {
     }
 
     /** Returns false after a warning. */
-    private boolean restoreLibraries(KeyedRecord stored, QuorateClient client, Output out) throws RequestFailedException {
+    private boolean restoreLibraries(KeyedRecord stored, QuorateClient client, Output out)
+            throws RequestFailedException {
         Optional<String> warning;
         try {
             warning = new StoredLibraries(client).add(StoredLibraries.sources(Optional.of(stored.record())), overwrite);

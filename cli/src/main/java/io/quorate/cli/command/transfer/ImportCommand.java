@@ -5,7 +5,6 @@ import io.quorate.api.Problem;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.FileFailure;
-import io.quorate.cli.Printable;
 import io.quorate.cli.Sentence;
 import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
