@@ -11,6 +11,7 @@ import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.Message;
 import io.quorate.core.replica.context.Effect;
 import io.quorate.core.worker.WorkerCore;
+import io.quorate.simulation.check.DirectiveCheck;
 import io.quorate.simulation.check.DurabilityCheck;
 import io.quorate.simulation.check.PromiseCheck;
 import io.quorate.simulation.check.RedundancyCheck;
@@ -58,6 +59,7 @@ final class Simulation implements Observer {
     private final DurabilityCheck durability;
     private final RedundancyCheck redundancy;
     private final PromiseCheck promises;
+    private final DirectiveCheck directives;
     private final Clients clients;
     private final Optional<GrowthScenario> growth;
     private @Nullable FaultInjector faults;
@@ -77,6 +79,7 @@ final class Simulation implements Observer {
         this.invariants = new ReplicaChecks(cluster, topology.partitions());
         this.durability = new DurabilityCheck(cluster);
         this.promises = new PromiseCheck(cluster);
+        this.directives = new DirectiveCheck(cluster);
         this.redundancy = new RedundancyCheck(cluster, invariants);
         this.clients = new Clients(cluster, invariants, durability, topology.partitions());
         this.growth = cluster.nodes().map(nodes -> new GrowthScenario(cluster, nodes));
@@ -102,6 +105,7 @@ final class Simulation implements Observer {
 
     @Override
     public void onMessage(SimulatedWorker worker, Message message) {
+        directives.received(worker.id, message);
         clients.transactions().received(worker, message);
         clients.restorePoints().received(message);
     }
@@ -139,6 +143,7 @@ final class Simulation implements Observer {
 
     @Override
     public void onMetadataCommitted(StateChanges changes) {
+        changes.partitions().stream().forEach(directives::metadataCommitted);
         changes.partitions().stream().forEach(durability::check);
         changes.partitions().stream().forEach(redundancy::check);
 
