@@ -19,7 +19,7 @@ give_data() {
             find "$file" ! -user redis -exec chown -h redis {} + || echo "Files in $file keep their owner." >&2
         elif [ -e "$file" ] || [ -L "$file" ]; then
             case $file in
-                *.rdb | *.rdb.* | *.aof | *.aof.* | ./appendonlydir* | ./redis-files-* | ./lost+found) ;;
+                *.rdb | *.rdb.* | *.aof | *.aof.* | ./appendonlydir* | ./redis-files-* | ./.*.member | ./lost+found) ;;
                 *) other=$file ;;
             esac
         fi

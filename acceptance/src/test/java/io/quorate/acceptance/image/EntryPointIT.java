@@ -27,7 +27,7 @@ class EntryPointIT {
             echo "$name owns" $(find . -user 999 | sort)
             cd ..
         }
-        start own 'mkdir appendonlydir lost+found redis-files-1; touch dump.rdb appendonlydir/a; ln -s /mnt/group b.rdb' --port 1
+        start own 'mkdir appendonlydir lost+found redis-files-1; touch dump.rdb appendonlydir/a .quorate.member; ln -s /mnt/group b.rdb' --port 1
         start shared 'touch dump.rdb notes.txt; mkdir src' redis-server
         start clone 'mkdir quorate; touch quorate/README' redis-server
         start usable 'touch dump.rdb; chmod 777 . dump.rdb' redis-server
