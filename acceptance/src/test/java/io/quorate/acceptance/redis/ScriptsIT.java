@@ -1,5 +1,6 @@
 package io.quorate.acceptance.redis;
 
+import redis.clients.jedis.exceptions.JedisBusyException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -73,7 +74,17 @@ class ScriptsIT {
                 "FUNCTION KILL",
                 client -> client.fcall("spin", List.of(), List.of()),
                 Jedis::functionKill,
-                Jedis::scriptKill);
+                ScriptsIT::killScriptBesideFunction);
+    }
+
+    /** A function that refuses SCRIPT KILL is running. */
+    private static String killScriptBesideFunction(Jedis client) {
+        try {
+            return client.scriptKill();
+        } catch (JedisBusyException busy) {
+            assertThat(client.functionStats().getRunningScript()).containsEntry("name", "spin");
+            throw busy;
+        }
     }
 
     @Test

@@ -42,7 +42,9 @@ public record PeerQuery(Kind kind, List<Bytes> arguments) {
         /** Returns 1 if a connection has the given host and library, and about the given age in milliseconds. */
         HAS_CLIENT,
         /** From feature level 8. Returns the partition and the last log index of each replica, in one array. */
-        LOG_ENDS
+        LOG_ENDS,
+        /** From feature level 8. Returns the name and the milliseconds of a running function, if any, of the given user or of all. */
+        RUNNING_FUNCTION
     }
 
     public PeerQuery {

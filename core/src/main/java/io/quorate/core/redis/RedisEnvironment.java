@@ -41,8 +41,12 @@ public interface RedisEnvironment {
         return 0;
     }
 
-    /** Until {@link #scriptEnded}, SCRIPT KILL or FUNCTION KILL may cancel a long request. */
-    default void scriptStarted(String user, boolean isFunction) {}
+    /**
+     * Until {@link #scriptEnded}, SCRIPT KILL or FUNCTION KILL may cancel a long request.
+     *
+     * @param function its name; empty for a script
+     */
+    default void scriptStarted(String user, Optional<Bytes> function) {}
 
     default void scriptEnded() {}
 

@@ -1,5 +1,6 @@
 package io.quorate.server.redis.command;
 
+import io.quorate.server.redis.peers.SharedScripts.Running;
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
@@ -125,7 +126,7 @@ final class FunctionCommands {
                 client.requireKeys(client.permissions().canRead(ReservedKeys.FUNCTIONS), "FUNCTION DUMP");
                 yield withLibraries(client, libraries -> Prepared.ofReply(new Reply.Bulk(libraries.dump())));
             }
-            case "STATS" -> withLibraries(client, FunctionCommands::statistics);
+            case "STATS" -> statistics(client);
             case "KILL" -> ScriptCommands.kill("FUNCTION", client);
             default -> throw Errors.subcommand("FUNCTION", arguments.at(1));
         };
@@ -178,12 +179,33 @@ final class FunctionCommands {
                 Reply.OK);
     }
 
-    private static Prepared statistics(Libraries libraries) {
+    /** As in Redis, a transaction finds no function running. The arguments of one are not shown. */
+    private static Prepared statistics(ClientState client) throws CommandException {
+        if (client.transaction().isPresent()) {
+            return withLibraries(client, libraries -> Prepared.ofReply(statistics(libraries, Optional.empty())));
+        }
+        FunctionStore store = client.registry().functions;
+        return Prepared.deferredReply(callback -> client.shared()
+                .scripts()
+                .running(ScriptCommands.owner(client), running -> store.read(
+                        client.gateway(), libraries -> callback.accept(statistics(libraries, running)), callback::accept)));
+    }
+
+    private static Reply statistics(Libraries libraries, Optional<Running> running) {
         Reply counts = Reply.map(
                 "libraries_count functions_count",
                 new Reply.Int(libraries.programs().size()),
                 new Reply.Int(libraries.countFunctions()));
-        return Prepared.ofReply(Reply.map("running_script engines", Reply.NULL, Reply.map("LUA", counts)));
+        return Reply.map(
+                "running_script engines",
+                running.map(FunctionCommands::describe).orElse(Reply.NULL),
+                Reply.map("LUA", counts));
+    }
+
+    private static Reply describe(Running function) {
+        Reply name = new Reply.Bulk(function.name());
+        return Reply.map(
+                "name command duration_ms", name, Reply.array(Reply.bulk("fcall"), name), new Reply.Int(function.millis()));
     }
 
     private static Prepared list(Arguments arguments, ClientState client) throws CommandException {

@@ -163,14 +163,19 @@ final class ScriptCommands {
         };
     }
 
-    /** Only an administrator may kill the scripts of other users. As in Redis, a transaction finds none running. */
+    /** Only an administrator may see and kill the scripts of other users. */
+    static Optional<String> owner(ClientState client) {
+        return client.permissions().admin()
+                ? Optional.empty()
+                : Optional.of(client.caller().user());
+    }
+
+    /** As in Redis, a transaction finds none running. */
     static Prepared kill(String command, ClientState client) throws CommandException {
         if (client.transaction().isPresent()) {
             throw new CommandException(SharedScripts.NOT_BUSY);
         }
-        Optional<String> user = client.permissions().admin()
-                ? Optional.empty()
-                : Optional.of(client.caller().user());
+        Optional<String> user = owner(client);
         return new Prepared.Exclusive(callback -> client.shared().scripts().kill(command, user, callback));
     }
 

@@ -1,5 +1,9 @@
 package io.quorate.server.redis.peers;
 
+import io.quorate.core.cluster.FeatureLevel;
+import java.util.Comparator;
+import java.util.stream.Stream;
+import java.util.function.Function;
 import io.quorate.api.Bytes;
 import io.quorate.core.message.PeerQuery;
 import io.quorate.core.message.PeerQuery.Kind;
@@ -40,12 +44,16 @@ public final class SharedScripts {
         Killed kill(boolean functions, Optional<String> user);
     }
 
+    /** A function that runs as a long request. */
+    public record Running(Bytes name, long millis) {}
+
     private static final Bytes FUNCTIONS = Bytes.utf8("FUNCTION");
 
     private final ScriptEngine engine;
     private final PeerQueries peers;
     private final SequencedSet<Bytes> sent = new LinkedHashSet<>();
     private Killer killer = (_, _) -> Killed.NOTHING;
+    private Function<Optional<String>, Optional<Running>> running = _ -> Optional.empty();
 
     public SharedScripts(ScriptEngine engine, PeerQueries peers) {
         this.engine = engine;
@@ -62,6 +70,9 @@ public final class SharedScripts {
                                 .orElse(Reply.NULL));
         peers.serve(Kind.HAS_SCRIPTS, (_, sha1s) -> new Reply.Array(cached(sha1s)));
         peers.serve(Kind.FLUSH_SCRIPTS, (_, _) -> flushHere());
+        peers.serve(Kind.RUNNING_FUNCTION, (_, user) -> running.apply(user.stream().findFirst().flatMap(Bytes::asUtf8))
+                .map(found -> Reply.array(new Reply.Bulk(found.name()), new Reply.Int(found.millis())))
+                .orElse(Reply.NULL));
     }
 
     public ScriptEngine engine() {
@@ -175,6 +186,30 @@ public final class SharedScripts {
 
     private static Reply reply(Killed killed) {
         return new Reply.Simple(killed.name());
+    }
+
+    /** @param finder returns the oldest function at this worker's leaders, of one user or of all */
+    public void onStats(Function<Optional<String>, Optional<Running>> finder) {
+        running = finder;
+    }
+
+    /** Calls back with the oldest function, of one user or of all, at the workers that answer. */
+    public void running(Optional<String> user, Consumer<Optional<Running>> callback) {
+        peers.queryConnected(
+                _ -> peers.level() >= FeatureLevel.V0_7,
+                new PeerQuery(Kind.RUNNING_FUNCTION, user.map(Bytes::utf8).stream().toList()),
+                replies -> callback.accept(Stream.concat(
+                                running.apply(user).stream(), replies.values().stream().flatMap(SharedScripts::running))
+                        .max(Comparator.comparingLong(Running::millis))));
+    }
+
+    private static Stream<Running> running(Reply reply) {
+        return reply instanceof Reply.Array(List<Reply> items)
+                        && items.size() == 2
+                        && items.get(0) instanceof Reply.Bulk(Bytes name)
+                        && items.get(1) instanceof Reply.Int(long millis)
+                ? Stream.of(new Running(name, millis))
+                : Stream.empty();
     }
 
     /** Empties the cache of every worker. */

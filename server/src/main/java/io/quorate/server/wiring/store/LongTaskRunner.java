@@ -1,5 +1,6 @@
 package io.quorate.server.wiring.store;
 
+import io.quorate.server.redis.peers.SharedScripts.Running;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
@@ -81,6 +82,9 @@ public final class LongTaskRunner {
         environment.sharedScripts.onKill((functions, user) -> runs.values().stream()
                 .map(run -> run.kill(functions, user))
                 .reduce(Killed.NOTHING, BinaryOperator.maxBy(Comparator.naturalOrder())));
+        environment.sharedScripts.onStats(user -> runs.values().stream()
+                .flatMap(run -> run.function(user).stream())
+                .max(Comparator.comparingLong(Running::millis)));
     }
 
     public long started() {
@@ -165,7 +169,11 @@ public final class LongTaskRunner {
 
     private record Channel(Bytes name, boolean isShard) {}
 
-    private record Script(String user, boolean isFunction) {}
+    private record Script(String user, Optional<Bytes> function, long startNanos) {
+        boolean isOf(Optional<String> wanted) {
+            return wanted.orElse(user).equals(user);
+        }
+    }
 
     private class Run implements LongTask.Host, RedisEnvironment {
         private final StoreView view;
@@ -211,8 +219,8 @@ public final class LongTaskRunner {
         }
 
         @Override
-        public synchronized void scriptStarted(String user, boolean isFunction) {
-            script = new Script(user, isFunction);
+        public synchronized void scriptStarted(String user, Optional<Bytes> function) {
+            script = new Script(user, function, System.nanoTime());
         }
 
         @Override
@@ -220,11 +228,18 @@ public final class LongTaskRunner {
             script = null;
         }
 
+        synchronized Optional<Running> function(Optional<String> user) {
+            return Optional.ofNullable(script)
+                    .filter(own -> own.isOf(user))
+                    .flatMap(own -> own.function()
+                            .map(name -> new Running(name, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - own.startNanos()))));
+        }
+
         synchronized Killed kill(boolean functions, Optional<String> user) {
-            if (script == null || !user.orElse(script.user()).equals(script.user())) {
+            if (script == null || !script.isOf(user)) {
                 return Killed.NOTHING;
             }
-            if (script.isFunction() != functions) {
+            if (script.function().isPresent() != functions) {
                 return Killed.OTHER_KIND;
             }
             killedBy = functions ? "FUNCTION KILL" : "SCRIPT KILL";
