@@ -15,7 +15,6 @@ import io.quorate.server.redis.client.ClientState;
 import io.quorate.server.redis.command.PubSubCommands;
 import io.quorate.server.redis.discovery.ServerMode;
 import io.quorate.server.redis.execution.Deliveries;
-import io.quorate.server.redis.execution.Disconnect;
 import io.quorate.server.redis.execution.GatewayClient;
 import io.quorate.server.redis.execution.Redelivery;
 import io.quorate.server.redis.execution.RedisLimits;
@@ -59,12 +58,6 @@ final class RedisConnection
     /** Ends a blocked command, and is not sent: clients reconnect when a connection closes, but may give up on an error. */
     static final Reply CLOSING = new Reply.ErrorReply("UNBLOCKED the connection is closing");
 
-    private static final Reply ABANDONED = new Reply.ErrorReply(
-            "ERR the client closed its sending side while it waited, as after a timeout; the outcome of its remaining commands is unknown");
-
-    /** How long a client that has probably given up still gets the replies to its commands in flight. */
-    private static final long LAST_REPLY_NANOS = TimeUnit.SECONDS.toNanos(5);
-
     /** The most that one read from a socket returns. */
     static final int INPUT_BYTES = 64 << 10;
 
@@ -95,6 +88,7 @@ final class RedisConnection
     private final Deliveries deliveries;
     private final SocketWriter out;
     private final HalfClose halfClose;
+    private final LastReplies lastReplies;
     private final Consumer<RedisConnection> whenClosed;
     private final CommandPermits.Holder permits;
     private boolean paused;
@@ -105,10 +99,6 @@ final class RedisConnection
 
     private boolean closesWhenWritten;
 
-    /** Whether a client that has closed its sending side gets no further replies. */
-    private boolean isCutShort;
-
-    private boolean isClosing;
     private boolean isProcessing;
 
     /** Whether complete commands may be waiting in the decoder. */
@@ -154,6 +144,7 @@ final class RedisConnection
         this.dispatcher = new CommandDispatcher(client, pipeline, deliveries, this::processLater);
         this.out = new SocketWriter(this.socket, shared.context(), deliveries, this);
         this.halfClose = new HalfClose(RedisPorts.channelOf(socket), this);
+        this.lastReplies = new LastReplies(socket, halfClose, client, pipeline, out, deliveries);
         shared.clients().add(client);
         this.socket.messageHandler(this::received);
         socket.exceptionHandler(this::socketFailed);
@@ -237,17 +228,9 @@ final class RedisConnection
         return pipeline.isEmpty() && out.isIdle() && !hasBacklog;
     }
 
-    /** A client that closes with unread replies resets the connection, so one that holds up a write is still there. */
     @Override
     public void inputClosed() {
-        Disconnect disconnect = client.gateway().disconnect();
-        if (!disconnect.isInputClosed()) {
-            disconnect.inputClosed(
-                    !isIdle() && !out.isWriting() && halfClose.mayHaveTimedOut(waitingSinceNanos), stalledSinceNanos);
-            if (disconnect.isAbandoned()) {
-                pipeline.queues().abandon();
-            }
-        }
+        lastReplies.inputClosed(isIdle(), waitingSinceNanos, stalledSinceNanos);
         processInput();
     }
 
@@ -418,14 +401,13 @@ final class RedisConnection
         if (!open) {
             return;
         }
-        if (!isConnected || isCutShort) {
+        if (!isConnected || lastReplies.isCutShort()) {
             processLater();
             return;
         }
         if (reply.equals(CLOSING) || version == Pipeline.SILENT) {
-            if (reply.equals(CLOSING) && client.gateway().disconnect().isInputClosed()) {
-                isCutShort = true;
-                pipeline.queues().abandon();
+            if (reply.equals(CLOSING)) {
+                lastReplies.replyOmitted();
             }
             deliveries.discarded(reply);
             // No write follows, whose completion would resume the input or close the socket.
@@ -492,40 +474,16 @@ final class RedisConnection
                         || client.gateway().disconnect().isAbandoned())) {
             closed();
         }
-        Disconnect disconnect = client.gateway().disconnect();
-        if (isConnected && disconnect.isInputClosed() && disconnect.isAbandoned() && out.isIdle()) {
-            closeIfStopped();
+        if (isConnected) {
+            lastReplies.closeIfAbandoned(isIdle(), stalledSinceNanos);
         }
-        if (closesWhenWritten || disconnect.isInputClosed()) {
+        if (closesWhenWritten || client.gateway().disconnect().isInputClosed()) {
             client.blocking().unblock(CLOSING);
         }
         if (open && closesWhenWritten && pipeline.isEmpty() && out.isIdle()) {
-            close();
+            lastReplies.close();
         } else if (isIdle()) {
             halfClose.resume();
-        }
-    }
-
-    /** No further command starts for a client that has probably given up. As in Redis, a blocked one gets no reply. */
-    private void closeIfStopped() {
-        if (isCutShort || client.blocking().isBlocked()) {
-            close();
-        } else if (!isIdle()
-                && (pipeline.isEmpty()
-                        || pipeline.queues().isStopped()
-                        || System.nanoTime() - stalledSinceNanos > LAST_REPLY_NANOS)) {
-            out.add(ABANDONED, client.protocol, 0, 1);
-            isCutShort = true;
-        }
-    }
-
-    /** An element that was written after the end of the input is delivered only if the client has not rejected it. */
-    private void close() {
-        if (deliveries.isEmpty() || !client.gateway().disconnect().hasWrittenAfterInput()) {
-            socket.close();
-        } else if (!isClosing) {
-            isClosing = true;
-            halfClose.closeVerified(deliveries::closed);
         }
     }
 
