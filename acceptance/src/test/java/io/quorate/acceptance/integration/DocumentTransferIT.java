@@ -104,6 +104,9 @@ class DocumentTransferIT {
             call(source, "SELECT 1; FT.CREATE books PREFIX 1 book: SCHEMA tag TAG; FT.ALIASADD current books");
             programs.run(quorate(source, "backup stop"));
             programs.run(Programs.words("quorate backup verify --drill " + directory.resolve("backup")));
+            run(target, "backup start " + directory.resolve("nothing"));
+            run(target, "backup stop");
+            assertThat(run(target, "restore " + directory.resolve("nothing"), 4)).contains("had no keys");
             programs.run(quorate(target, "restore " + directory.resolve("backup")));
             assertIsFilled(copy);
             assertHasIndexes(source, target);
