@@ -288,7 +288,10 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
         SpaceUse before = spaceUse;
         ScriptHost host = new ScriptHost(mayWrite);
         RedisEnvironment environment = keyspace.context().environment();
-        environment.scriptStarted(scope.user(), program.library().flatMap(_ -> command.from(firstArgument).stream().findFirst()));
+        environment.scriptStarted(
+                scope.user(),
+                program.library()
+                        .flatMap(_ -> command.from(firstArgument).stream().findFirst()));
         int selected = database;
         isInScript = true;
         Reply reply = program.run(command.argv().subList(3, firstArgument), command.from(firstArgument), host);

@@ -106,7 +106,8 @@ class DocumentTransferIT {
             programs.run(Programs.words("quorate backup verify --drill " + directory.resolve("backup")));
             run(target, "backup start " + directory.resolve("nothing"));
             run(target, "backup stop");
-            assertThat(run(target, "restore " + directory.resolve("nothing"), 4)).contains("had no keys");
+            assertThat(run(target, "restore " + directory.resolve("nothing"), 4))
+                    .contains("had no keys");
             programs.run(quorate(target, "restore " + directory.resolve("backup")));
             assertIsFilled(copy);
             assertHasIndexes(source, target);

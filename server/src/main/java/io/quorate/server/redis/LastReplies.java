@@ -60,7 +60,9 @@ final class LastReplies {
      */
     void inputClosed(boolean isIdle, long waitingSinceNanos, long activeNanos) {
         if (!disconnect().isInputClosed()) {
-            disconnect().inputClosed(!isIdle && !out.isWriting() && halfClose.mayHaveTimedOut(waitingSinceNanos), activeNanos);
+            disconnect()
+                    .inputClosed(
+                            !isIdle && !out.isWriting() && halfClose.mayHaveTimedOut(waitingSinceNanos), activeNanos);
             if (disconnect().isAbandoned()) {
                 pipeline.queues().abandon();
             }

@@ -1,6 +1,5 @@
 package io.quorate.server.redis.command;
 
-import io.quorate.server.redis.peers.SharedScripts.Running;
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
@@ -21,6 +20,7 @@ import io.quorate.server.redis.discovery.ServerMode;
 import io.quorate.server.redis.function.FunctionDump;
 import io.quorate.server.redis.function.FunctionStore;
 import io.quorate.server.redis.function.Libraries;
+import io.quorate.server.redis.peers.SharedScripts.Running;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -187,8 +187,12 @@ final class FunctionCommands {
         FunctionStore store = client.registry().functions;
         return Prepared.deferredReply(callback -> client.shared()
                 .scripts()
-                .running(ScriptCommands.owner(client), running -> store.read(
-                        client.gateway(), libraries -> callback.accept(statistics(libraries, running)), callback::accept)));
+                .running(
+                        ScriptCommands.owner(client),
+                        running -> store.read(
+                                client.gateway(),
+                                libraries -> callback.accept(statistics(libraries, running)),
+                                callback::accept)));
     }
 
     private static Reply statistics(Libraries libraries, Optional<Running> running) {
@@ -205,7 +209,10 @@ final class FunctionCommands {
     private static Reply describe(Running function) {
         Reply name = new Reply.Bulk(function.name());
         return Reply.map(
-                "name command duration_ms", name, Reply.array(Reply.bulk("fcall"), name), new Reply.Int(function.millis()));
+                "name command duration_ms",
+                name,
+                Reply.array(Reply.bulk("fcall"), name),
+                new Reply.Int(function.millis()));
     }
 
     private static Prepared list(Arguments arguments, ClientState client) throws CommandException {

@@ -1,10 +1,7 @@
 package io.quorate.server.redis.peers;
 
-import io.quorate.core.cluster.FeatureLevel;
-import java.util.Comparator;
-import java.util.stream.Stream;
-import java.util.function.Function;
 import io.quorate.api.Bytes;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.message.PeerQuery;
 import io.quorate.core.message.PeerQuery.Kind;
 import io.quorate.core.redis.CommandException;
@@ -13,12 +10,15 @@ import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.core.redis.ScriptEngine.Program;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Makes the workers' script caches act as one. A new script is sent to the other workers, so that it outlives this one,
@@ -70,9 +70,11 @@ public final class SharedScripts {
                                 .orElse(Reply.NULL));
         peers.serve(Kind.HAS_SCRIPTS, (_, sha1s) -> new Reply.Array(cached(sha1s)));
         peers.serve(Kind.FLUSH_SCRIPTS, (_, _) -> flushHere());
-        peers.serve(Kind.RUNNING_FUNCTION, (_, user) -> running.apply(user.stream().findFirst().flatMap(Bytes::asUtf8))
-                .map(found -> Reply.array(new Reply.Bulk(found.name()), new Reply.Int(found.millis())))
-                .orElse(Reply.NULL));
+        peers.serve(
+                Kind.RUNNING_FUNCTION,
+                (_, user) -> running.apply(user.stream().findFirst().flatMap(Bytes::asUtf8))
+                        .map(found -> Reply.array(new Reply.Bulk(found.name()), new Reply.Int(found.millis())))
+                        .orElse(Reply.NULL));
     }
 
     public ScriptEngine engine() {
@@ -197,9 +199,11 @@ public final class SharedScripts {
     public void running(Optional<String> user, Consumer<Optional<Running>> callback) {
         peers.queryConnected(
                 _ -> peers.level() >= FeatureLevel.V0_7,
-                new PeerQuery(Kind.RUNNING_FUNCTION, user.map(Bytes::utf8).stream().toList()),
+                new PeerQuery(
+                        Kind.RUNNING_FUNCTION, user.map(Bytes::utf8).stream().toList()),
                 replies -> callback.accept(Stream.concat(
-                                running.apply(user).stream(), replies.values().stream().flatMap(SharedScripts::running))
+                                running.apply(user).stream(),
+                                replies.values().stream().flatMap(SharedScripts::running))
                         .max(Comparator.comparingLong(Running::millis))));
     }
 

@@ -1,6 +1,5 @@
 package io.quorate.server.wiring.store;
 
-import io.quorate.server.redis.peers.SharedScripts.Running;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
@@ -20,6 +19,7 @@ import io.quorate.core.replica.context.LongTask;
 import io.quorate.core.worker.WorkerCore;
 import io.quorate.server.heap.HeapLimits;
 import io.quorate.server.redis.peers.SharedScripts.Killed;
+import io.quorate.server.redis.peers.SharedScripts.Running;
 import io.quorate.server.threads.BackgroundThreads;
 import io.quorate.server.wiring.Clock;
 import java.util.Comparator;
@@ -232,7 +232,8 @@ public final class LongTaskRunner {
             return Optional.ofNullable(script)
                     .filter(own -> own.isOf(user))
                     .flatMap(own -> own.function()
-                            .map(name -> new Running(name, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - own.startNanos()))));
+                            .map(name -> new Running(
+                                    name, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - own.startNanos()))));
         }
 
         synchronized Killed kill(boolean functions, Optional<String> user) {
