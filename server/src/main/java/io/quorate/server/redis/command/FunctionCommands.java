@@ -192,7 +192,7 @@ final class FunctionCommands {
                         running -> store.read(
                                 client.gateway(),
                                 libraries -> callback.accept(statistics(libraries, running)),
-                                callback::accept)));
+                                callback)));
     }
 
     private static Reply statistics(Libraries libraries, Optional<Running> running) {
