@@ -19,7 +19,7 @@
   {{- range list .Values.controller .Values.worker }}
     {{- $settings := default dict .settings }}
     {{- if not (or (hasKey $settings "PROTECTED_MODE") (hasKey $settings "REQUIRE_AUTH")) }}
-      {{- fail "these pods would have no password, so nothing was changed. For a new release, set layout=serve, which generates one. For layout=separate, set tls.enabled and auth.secret, with auth.security=required. To serve anyone who can reach the pods without a password, set protectedMode=false instead" }}
+      {{- fail "these pods would have no password, so nothing was changed. For a new release, set layout=serve, which generates one. For layout=separate, set tls.enabled and auth.secret, with auth.security=required; an existing release also needs protectedMode=false until its pods are replaced. To serve anyone who can reach the pods without a password, set protectedMode=false instead" }}
     {{- end }}
   {{- end }}
 {{- end }}

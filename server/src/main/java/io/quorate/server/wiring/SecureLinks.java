@@ -1,5 +1,6 @@
 package io.quorate.server.wiring;
 
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.ssl.SslHandler;
 import io.quorate.api.Bytes;
@@ -13,6 +14,7 @@ import io.quorate.server.http.message.Problems;
 import io.quorate.server.http.outgoing.Dialer;
 import io.quorate.server.metadata.GroupTls;
 import io.quorate.server.net.HostPort;
+import io.quorate.server.net.Origin;
 import io.quorate.server.peer.PeerIdentity;
 import io.quorate.server.peer.PeerRole;
 import io.quorate.server.peer.PeerTls;
@@ -42,7 +44,6 @@ import javax.net.ssl.SSLSession;
 public final class SecureLinks implements Certificates {
     private final Optional<NodeTls> nodeTls;
     private boolean isProtected;
-    private boolean authenticatesClients;
 
     private SecureLinks(Optional<NodeTls> nodeTls) {
         this.nodeTls = nodeTls;
@@ -87,9 +88,7 @@ public final class SecureLinks implements Certificates {
         } catch (IOException failed) {
             throw new StartupException("Cannot write " + required + " (" + failed + "). Check the disk.", failed);
         }
-        SecureLinks links = of(Optional.of(tls), self, required, strict);
-        links.authenticatesClients = true;
-        return links;
+        return of(Optional.of(tls), self, required, strict);
     }
 
     /** Enables TLS on a new HTTP connection. */
@@ -113,12 +112,9 @@ public final class SecureLinks implements Certificates {
         nodeTls.orElseThrow().offerTls(pipeline);
     }
 
-    /**
-     * Sets PROTECTED_MODE. Call before opening ports. It does not apply with REQUIRE_AUTH, which decides by itself for how long
-     * the nodes that have yet to restart may use plaintext.
-     */
+    /** Sets PROTECTED_MODE, with which a node on another machine needs a certificate. Call before opening ports. */
     public void protectedMode(boolean isOn) {
-        isProtected = isOn && !authenticatesClients;
+        isProtected = isOn;
     }
 
     /** Returns the dialer for requests to controllers. */
@@ -177,7 +173,14 @@ public final class SecureLinks implements Certificates {
 
     @Override
     public boolean isNode(ChannelPipeline pipeline) {
-        return Subject.at(pipeline).map(subject -> subject.kind() != Kind.USER).orElse(!isRequired());
+        return Subject.at(pipeline)
+                .map(subject -> subject.kind() != Kind.USER)
+                .orElseGet(() -> trustsWithoutCertificate(pipeline));
+    }
+
+    private boolean trustsWithoutCertificate(ChannelPipeline pipeline) {
+        Channel channel = pipeline.channel();
+        return !isRequired() && (!isProtected || Origin.isThisMachine(channel.remoteAddress(), channel.localAddress()));
     }
 
     /** Whether plaintext connections between nodes are rejected. */
@@ -203,7 +206,7 @@ public final class SecureLinks implements Certificates {
         return Subject.at(pipeline)
                 .filter(subject -> subject.kind() == Kind.WORKER || subject.kind() == Kind.NODE)
                 .map(subject -> subject.name().equals(LoopId.processOf(worker).id()))
-                .orElse(!isRequired());
+                .orElseGet(() -> trustsWithoutCertificate(pipeline));
     }
 
     @Override

@@ -3,7 +3,9 @@ package io.quorate.server.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelPipeline;
+import io.netty.channel.embedded.EmbeddedChannel;
 import io.quorate.api.Bytes;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Security;
@@ -18,7 +20,11 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.impl.HttpServerConnection;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +34,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Requests between nodes with and without certificates. */
 class SecureLinksTest {
@@ -132,6 +140,31 @@ class SecureLinksTest {
         links.applyAccessRules(AccessRules.NONE.with(Security.REQUIRED));
         links.applyAccessRules(AccessRules.NONE);
         assertThat(links.isRequired()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 192.0.2.2, false", "true, 192.0.2.1, true", "false, 192.0.2.2, true"})
+    void untilThenProtectedModeDecidesOnOtherMachines(boolean isProtected, String from, boolean isAccepted)
+            throws Exception {
+        SecureLinks links = withRequiredAuth(false);
+        links.protectedMode(isProtected);
+        Channel plaintext = new EmbeddedChannel() {
+            @Override
+            protected SocketAddress localAddress0() {
+                return new InetSocketAddress(InetAddress.ofLiteral("192.0.2.1"), 8_000);
+            }
+
+            @Override
+            protected SocketAddress remoteAddress0() {
+                return new InetSocketAddress(InetAddress.ofLiteral(from), 50_000);
+            }
+        };
+
+        assertThat(List.of(
+                        links.isNode(plaintext.pipeline()),
+                        links.mayReport(plaintext.pipeline(), "w1"),
+                        links.group().acceptsPlaintext(plaintext.remoteAddress(), plaintext.localAddress())))
+                .containsOnly(isAccepted);
     }
 
     @Test
