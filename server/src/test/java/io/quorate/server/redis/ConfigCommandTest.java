@@ -96,7 +96,6 @@ class ConfigCommandTest {
         1; search-default-scorer BM25;          cannot change
         1; timeout 5 port 1;                    cannot change
         1; timeout 5 requirepass secret;        cannot change
-        1; timeout 5 appendonly yes;            no append-only file
         1; timeout 5 appendfsync maybe;         cannot change
         1; timeout 5 min-replicas-to-write 2;   cannot change
         1; timeout 5 save 60;                   Invalid save parameters
@@ -115,7 +114,7 @@ class ConfigCommandTest {
 
     @Test
     void parametersThatOnlyTuneRedisKeepTheirValues() {
-        assertThat(connection.call("CONFIG SET save '' appendonly no hz 50 list-max-ziplist-size -2 maxmemory 0"
+        assertThat(connection.call("CONFIG SET save '' appendonly yes hz 50 list-max-ziplist-size -2 maxmemory 0"
                         + " appendfsync EverySec auto-aof-rewrite-min-size 1kb"))
                 .isEqualTo("+OK");
         assertThat(connection.call("CONFIG GET save hz append* auto-aof-*"))

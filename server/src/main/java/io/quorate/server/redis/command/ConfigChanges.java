@@ -117,11 +117,9 @@ final class ConfigChanges {
                     ofProcess.put(name, MEMORY.matcher(text).matches() ? Long.toString(bytes(text)) : text);
                     return true;
                 }
-                if (value.equalsIgnoreCase(current.get(name))) {
+                // Every write is logged already. CONFIG GET still tells a backup job that there is no file to copy.
+                if (value.equalsIgnoreCase(current.get(name)) || (name.equals("appendonly") && text.equals("yes"))) {
                     return true;
-                }
-                if (name.equals("appendonly") && text.equals("yes")) {
-                    throw failed(name, SnapshotCommands.NO_APPEND_ONLY_FILE);
                 }
                 if (current.containsKey(name) || name.equals("requirepass")) {
                     throw failed(name, "Quorate cannot change this parameter to that value while it runs");

@@ -34,8 +34,9 @@ final class SnapshotCommands {
             "ERR Quorate has no stream of commands for a replica. Copy the data with 'redis-cli --rdb', or keep Redis"
                     + " current with 'quorate migrate cutover --reverse'";
 
-    static final String NO_APPEND_ONLY_FILE = "Quorate has no append-only file: every acknowledged write is in its own"
-            + " log. For a copy of the data, use BGSAVE or 'quorate backup'";
+    private static final String NO_APPEND_ONLY_FILE =
+            "Quorate has no append-only file: every acknowledged write is in its own"
+                    + " log. For a copy of the data, use BGSAVE or 'quorate backup'";
 
     private SnapshotCommands() {}
 
