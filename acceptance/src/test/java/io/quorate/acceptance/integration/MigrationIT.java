@@ -192,8 +192,8 @@ class MigrationIT {
             String both = ca + " " + certificate;
             String hosts = "-Djdk.net.hosts.file=hosts -XX:TieredStopAtLevel=1";
 
-            assertThat(printed(programs, hosts, command.formatted("shop_cache_1", both), 0))
-                    .contains("one node of a Redis Cluster");
+            assertThat(printed(programs, hosts, command.formatted("shop_cache_1", both), 4))
+                    .contains("one node of a Redis Cluster", "the input has no keys");
             for (String host : List.of("shop_cache_2", "other")) {
                 assertThat(printed(programs, hosts, command.formatted(host, both), 2))
                         .contains("certificate is not valid for " + host);
