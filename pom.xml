@@ -25,7 +25,12 @@
     <module>redis</module>
     <module>lua</module>
     <module>search</module>
-    <module>server</module>
+    <module>platform</module>
+    <module>storage</module>
+    <module>resp</module>
+    <module>http</module>
+    <module>transfer</module>
+    <module>node</module>
     <module>simulation</module>
     <module>spec</module>
     <module>cli</module>
@@ -157,7 +162,32 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
-        <artifactId>quorate-server</artifactId>
+        <artifactId>quorate-platform</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-storage</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-resp</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-http</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-transfer</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-node</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -556,6 +586,24 @@
               </manifest>
             </archive>
           </configuration>
+          <executions>
+            <execution>
+              <!-- A module whose test fixtures others use gives this execution a phase. -->
+              <id>fixtures</id>
+              <phase>none</phase>
+              <goals>
+                <goal>test-jar</goal>
+              </goals>
+              <configuration>
+                <!-- Maven resolves test dependencies even if it skips the tests. -->
+                <skip>false</skip>
+                <excludes>
+                  <exclude>**/*Test.class</exclude>
+                  <exclude>**/*Test$*.class</exclude>
+                </excludes>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

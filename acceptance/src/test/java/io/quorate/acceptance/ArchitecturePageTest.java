@@ -18,7 +18,14 @@ import org.junit.jupiter.api.Test;
 /** Checks that the classes, members and packages named in the descriptions of the code exist. */
 class ArchitecturePageTest {
     private static final List<String> SOURCES = List.of(
-            "ARCHITECTURE.md", "docs/formats.md", "core/src/main/java", "redis/src/main/java", "server/src/main/java");
+            "ARCHITECTURE.md",
+            "docs/formats.md",
+            "core/src/main/java",
+            "redis/src/main/java",
+            "storage/src/main/java",
+            "resp/src/main/java",
+            "http/src/main/java",
+            "node/src/main/java");
     private static final Pattern JAVADOC_CODE = Pattern.compile("\\{@code[\\s*]+([^}]+)}");
     private static final Pattern CLASS = Pattern.compile("`([A-Z]\\w*[a-z]\\w*)(?:\\.(\\w+))?`");
     private static final Pattern PACKAGE = Pattern.compile("`((?:core|redis|server)\\.[a-z.]+)`");

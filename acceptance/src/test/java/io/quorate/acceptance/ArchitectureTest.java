@@ -1,6 +1,6 @@
 package io.quorate.acceptance;
 
-import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -25,9 +25,10 @@ import io.quorate.core.access.RedisRules;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.log.FieldTimes;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks the dependencies between the modules, and between the server's adapters. */
+/** Checks the dependencies between the modules, and between the adapters. */
 class ArchitectureTest {
 
     static final JavaClasses PRODUCT = new ClassFileImporter()
@@ -43,7 +44,7 @@ class ArchitectureTest {
                         "io.quorate.client",
                         "io.quorate.core",
                         "io.quorate.redis",
-                        "io.quorate.server",
+                        "io.quorate.node",
                         "io.quorate.simulation",
                         "io.quorate.cli");
     }
@@ -81,7 +82,7 @@ class ArchitectureTest {
     @Test
     void coreDependsOnlyOnApi() {
         onlyUses("io.quorate.core..", "io.quorate.api..")
-                .because("only the adapters in server use libraries; the core returns effects")
+                .because("only the adapters use libraries; the core returns effects")
                 .check(PRODUCT);
     }
 
@@ -139,57 +140,33 @@ class ArchitectureTest {
                         "io.quorate.redis..",
                         "io.quorate.core..",
                         "io.quorate.api..")
-                .because("it runs the production core; move the logic that it needs from server to core")
+                .because("it runs the production core; move the logic that it needs from an adapter to core")
                 .check(PRODUCT);
     }
 
-    @Test
-    void serverDoesNotDependOnCliClientOrSimulation() {
-        noClasses()
-                .that()
-                .resideInAPackage("io.quorate.server..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("io.quorate.cli..", "io.quorate.client..", "io.quorate.simulation..")
-                .because("cli calls server; take what is needed as a constructor argument")
-                .check(PRODUCT);
-    }
-
-    /**
-     * The classes in {@code io.quorate.server} and {@code wiring} assemble the adapters. {@code text} holds shared
-     * parsers without I/O, and {@code fault}, {@code files} and {@code net} are the operating system layer below the adapters.
-     */
+    /** The build keeps the adapters of different modules apart. This keeps apart those that share a module. */
     @Test
     void adaptersDoNotDependOnEachOther() {
-        slices().matching("io.quorate.server.(*)..")
+        slices().matching("io.quorate.storage.(*)..")
                 .should()
                 .notDependOnEachOther()
-                .ignoreDependency(resideInAPackage("io.quorate.server.wiring.."), alwaysTrue())
-                .ignoreDependency(
-                        alwaysTrue(),
-                        resideInAnyPackage(
-                                "io.quorate.server.text..",
-                                "io.quorate.server.fault..",
-                                "io.quorate.server.files..",
-                                "io.quorate.server.heap..",
-                                "io.quorate.server.net..",
-                                "io.quorate.server.threads.."))
-                .because("adapters meet in wiring: take a port of core as a constructor argument")
-                .allowEmptyShould(true)
                 .check(PRODUCT);
-    }
-
-    @Test
-    void adaptersDoNotDependOnWiring() {
-        noClasses()
-                .that(resideInAPackage("io.quorate.server.."))
-                .and()
-                .resideOutsideOfPackages("io.quorate.server", "io.quorate.server.wiring..")
-                .should()
-                .dependOnClassesThat(resideInAnyPackage("io.quorate.server", "io.quorate.server.wiring.."))
-                .because("wiring calls adapters: take a port of core as a constructor argument")
-                .allowEmptyShould(true)
-                .check(PRODUCT);
+        for (String adapter : List.of("access", "config", "metadata", "peer", "telemetry")) {
+            String own = "io.quorate.node." + adapter + "..";
+            noClasses()
+                    .that()
+                    .resideInAPackage(own)
+                    .should()
+                    .dependOnClassesThat(resideInAnyPackage(
+                                    "io.quorate.node..",
+                                    "io.quorate.storage..",
+                                    "io.quorate.resp..",
+                                    "io.quorate.http..",
+                                    "io.quorate.transfer..")
+                            .and(not(resideInAPackage(own))))
+                    .because("adapters meet in wiring: take a port of core as a constructor argument")
+                    .check(PRODUCT);
+        }
     }
 
     private static ArchRule onlyUses(String module, String... others) {

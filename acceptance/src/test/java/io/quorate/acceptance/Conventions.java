@@ -20,7 +20,8 @@ final class Conventions {
     private static final Predicate<SourceFile> TEST = JAVA.and(SourceFile::isTest);
     private static final Predicate<SourceFile> MAY_NOT_SKIP =
             TEST.and(file -> !List.of("Prerequisites.java", "Recordings.java").contains(file.name()));
-    private static final Predicate<SourceFile> OUTSIDE_CLI = JAVA.and(file -> !"cli".equals(file.module()));
+    private static final Predicate<SourceFile> OUTSIDE_CLI =
+            JAVA.and(file -> !"cli".equals(file.module()) && !"EventLoops.java".equals(file.name()));
 
     /** Text that must not be committed. The literals are split so that this file does not match them. */
     private static final List<Leftover> LEFTOVERS = List.of(

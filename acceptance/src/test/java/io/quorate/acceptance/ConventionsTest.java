@@ -14,7 +14,7 @@ class ConventionsTest {
     void everyModuleIsScanned() {
         assertThat(FILES)
                 .extracting(SourceFile::module)
-                .contains("api", "client", "core", "redis", "server", "simulation", "cli", "acceptance", "benchmarks");
+                .contains("api", "client", "core", "redis", "node", "simulation", "cli", "acceptance", "benchmarks");
     }
 
     @Test

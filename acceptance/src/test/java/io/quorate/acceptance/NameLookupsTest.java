@@ -39,7 +39,10 @@ class NameLookupsTest {
 
     private static Stream<JavaClass> serverClassesThatCall(Pattern target) {
         return ArchitectureTest.PRODUCT.stream()
-                .filter(each -> each.getPackageName().startsWith("io.quorate.server"))
+                .filter(
+                        each -> each.getPackageName()
+                                .matches(
+                                        "io\\.quorate\\.(platform|storage|resp|http|node\\.(access|metadata|peer|wiring))\\b.*"))
                 .flatMap(each -> each.getAccessesFromSelf().stream())
                 .filter(access ->
                         target.matcher(access.getTarget().getFullName()).lookingAt())

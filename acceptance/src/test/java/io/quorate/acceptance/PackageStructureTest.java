@@ -39,20 +39,19 @@ class PackageStructureTest {
                             + " replica.lead.redis replica.lead replica worker.gateway worker worker.health"),
             Map.entry("redis", "command collection stream json expression search transfer rdb delivery key string ."),
             Map.entry("search", "text index query aggregate ."),
-            Map.entry("server.http", "message exchange kv scan search outgoing watch monitor controller worker"),
+            Map.entry("http", "message exchange kv scan search outgoing watch monitor controller worker"),
             Map.entry(
-                    "server.redis",
-                    "protocol peers discovery pubsub stats execution function scan client keyspace command ."),
-            Map.entry("server.peer", "frame . link message"),
-            Map.entry("server.metadata", ". disk ratis"),
-            Map.entry("server.store", ". cache json rocksdb.layout rocksdb.shared rocksdb"),
-            Map.entry("server.log", "disk block ."),
-            Map.entry("server.wiring", ". controller store stats worker"),
+                    "resp", "protocol peers discovery pubsub stats execution function scan client keyspace command ."),
+            Map.entry("node.peer", "frame . link message"),
+            Map.entry("node.metadata", ". disk ratis"),
+            Map.entry("storage.store", ". cache json rocksdb.layout rocksdb.shared rocksdb"),
+            Map.entry("storage.log", "disk block ."),
+            Map.entry("node.wiring", ". controller store stats worker"),
             Map.entry(
                     "simulation",
                     "history machine cluster check transaction queue limit copy client fault . recording lab"),
             Map.entry("cli.command", ". key transfer backup admin run access migrate"),
-            Map.entry("cli.migrate", "translate ."),
+            Map.entry("transfer.migrate", "translate ."),
             Map.entry("acceptance.torture", "machine cluster client fault ."));
 
     private static final Map<String, Set<String>> USES = uses();

@@ -16,7 +16,7 @@ import io.quorate.benchmarks.command.StartupCommand;
 import io.quorate.benchmarks.command.SteadyCommand;
 import io.quorate.benchmarks.command.UpkeepCommand;
 import io.quorate.benchmarks.load.LostWriteException;
-import io.quorate.cli.ExitCode;
+import io.quorate.platform.failure.ExitCode;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IExecutionExceptionHandler;

@@ -1,7 +1,7 @@
 package io.quorate.cli;
 
-import io.quorate.server.files.Resources;
-import io.quorate.server.wiring.Release;
+import io.quorate.node.wiring.Release;
+import io.quorate.platform.files.Resources;
 
 /** Identifies this build. */
 public final class Build {

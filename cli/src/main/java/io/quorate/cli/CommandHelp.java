@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.server.files.Resources;
+import io.quorate.platform.files.Resources;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

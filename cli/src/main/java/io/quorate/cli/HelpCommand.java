@@ -1,5 +1,8 @@
 package io.quorate.cli;
 
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.failure.ExitCode;
+import io.quorate.platform.text.Printable;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;

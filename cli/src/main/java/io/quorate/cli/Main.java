@@ -1,12 +1,15 @@
 package io.quorate.cli;
 
 import io.quorate.api.Bytes;
-import io.quorate.cli.collection.ElementSpool;
 import io.quorate.cli.command.CommandGroup;
-import io.quorate.server.backup.BackupException;
-import io.quorate.server.config.InvalidSettingsException;
-import io.quorate.server.tls.InvalidCertificateException;
-import io.quorate.server.wiring.StartupException;
+import io.quorate.node.config.InvalidSettingsException;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.failure.ExitCode;
+import io.quorate.platform.failure.StartupException;
+import io.quorate.platform.tls.InvalidCertificateException;
+import io.quorate.platform.tls.SystemTrustStore;
+import io.quorate.storage.backup.BackupException;
+import io.quorate.transfer.collection.ElementSpool;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;

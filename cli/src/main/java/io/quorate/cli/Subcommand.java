@@ -45,7 +45,7 @@ import io.quorate.cli.command.run.WorkerCommand;
 import io.quorate.cli.command.transfer.ExportCommand;
 import io.quorate.cli.command.transfer.ImportCommand;
 import io.quorate.cli.command.transfer.MirrorCommand;
-import io.quorate.server.config.Role;
+import io.quorate.node.config.Role;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

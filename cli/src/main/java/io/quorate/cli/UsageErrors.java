@@ -1,5 +1,8 @@
 package io.quorate.cli;
 
+import io.quorate.platform.failure.ExitCode;
+import io.quorate.platform.text.Printable;
+import io.quorate.platform.text.Sentence;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
-import io.quorate.server.wiring.Release;
+import io.quorate.node.wiring.Release;
+import io.quorate.platform.failure.ExitCode;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;

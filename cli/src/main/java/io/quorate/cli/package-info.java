@@ -1,4 +1,4 @@
-/** The entry point of the command line: the list of commands, help, usage errors, logging and exit codes. */
+/** The entry point of the command line: the list of commands, help and usage errors. */
 @NullMarked
 package io.quorate.cli;
 

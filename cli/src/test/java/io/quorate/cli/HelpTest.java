@@ -2,8 +2,9 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.server.config.Role;
-import io.quorate.server.config.Setting;
+import io.quorate.node.config.Role;
+import io.quorate.node.config.Setting;
+import io.quorate.platform.failure.ExitCode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;

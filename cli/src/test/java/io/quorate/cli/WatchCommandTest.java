@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.Problem;
+import io.quorate.platform.failure.ExitCode;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.net.InetAddress;

@@ -1,7 +1,7 @@
 package io.quorate.acceptance.fuzz;
 
 import io.quorate.acceptance.torture.cluster.ControllerView;
-import io.quorate.cli.client.Http;
+import io.quorate.transfer.admin.Http;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.quorate.acceptance.fuzz;
 
-import io.quorate.cli.client.Http;
+import io.quorate.transfer.admin.Http;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.ExecutorService;

@@ -1,8 +1,8 @@
 package io.quorate.acceptance.fuzz;
 
 import io.quorate.acceptance.CommandLines;
-import io.quorate.cli.LogSetup;
 import io.quorate.cli.command.Output;
+import io.quorate.node.logging.LogSetup;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

@@ -1,14 +1,14 @@
 package io.quorate.acceptance.fuzz;
 
 import io.quorate.acceptance.torture.machine.RunCleanup;
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.cluster.ClusterDirectory;
-import io.quorate.cli.cluster.ClusterRequest;
-import io.quorate.cli.cluster.RunningCluster;
-import io.quorate.server.config.InvalidSettingsException;
-import io.quorate.server.config.PropertiesFile;
-import io.quorate.server.config.Role;
-import io.quorate.server.config.Settings;
+import io.quorate.node.cluster.ClusterDirectory;
+import io.quorate.node.cluster.ClusterRequest;
+import io.quorate.node.cluster.RunningCluster;
+import io.quorate.node.config.InvalidSettingsException;
+import io.quorate.node.config.PropertiesFile;
+import io.quorate.node.config.Role;
+import io.quorate.node.config.Settings;
+import io.quorate.platform.failure.CommandFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

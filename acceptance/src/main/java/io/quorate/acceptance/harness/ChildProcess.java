@@ -1,7 +1,7 @@
 package io.quorate.acceptance.harness;
 
-import io.quorate.cli.Pause;
-import io.quorate.cli.cluster.NodeProcess;
+import io.quorate.node.cluster.NodeProcess;
+import io.quorate.platform.threads.Pause;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

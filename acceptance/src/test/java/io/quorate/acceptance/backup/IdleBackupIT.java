@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorate.acceptance.cluster.ClusterUnderTest;
 import io.quorate.acceptance.cluster.Quorate;
-import io.quorate.server.backup.Archive;
-import io.quorate.server.backup.BackupException;
-import io.quorate.server.backup.BackupSecrets;
-import io.quorate.server.backup.Catalog;
-import io.quorate.server.backup.RestorePoints;
+import io.quorate.storage.backup.Archive;
+import io.quorate.storage.backup.BackupException;
+import io.quorate.storage.backup.BackupSecrets;
+import io.quorate.storage.backup.Catalog;
+import io.quorate.storage.backup.RestorePoints;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,9 +3,9 @@ package io.quorate.acceptance.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quorate.server.tls.CertificateAuthority;
-import io.quorate.server.tls.PemDirectory;
-import io.quorate.server.tls.Subject;
+import io.quorate.platform.tls.CertificateAuthority;
+import io.quorate.platform.tls.PemDirectory;
+import io.quorate.platform.tls.Subject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

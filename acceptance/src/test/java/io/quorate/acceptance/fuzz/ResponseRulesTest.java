@@ -61,7 +61,7 @@ class ResponseRulesTest {
                 "java.lang.IllegalStateException: x",
                 "NullPointerException",
                 "OutOfMemoryError",
-                "at io.quorate.server.http.exchange.Exchange.fail(Exchange.java:12)",
+                "at io.quorate.http.exchange.Exchange.fail(Exchange.java:12)",
                 "io.netty.channel.Channel",
             })
     void leakingInternalsIsAViolation(String text) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quorate.acceptance.harness.RedisConnection;
-import io.quorate.cli.Pause;
+import io.quorate.platform.threads.Pause;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -7,7 +7,7 @@ import io.quorate.acceptance.cluster.ClusterUnderTest;
 import io.quorate.acceptance.cluster.PortBlock;
 import io.quorate.acceptance.cluster.StoredReplica;
 import io.quorate.core.log.Space;
-import io.quorate.server.store.StoreOpenException;
+import io.quorate.storage.store.StoreOpenException;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

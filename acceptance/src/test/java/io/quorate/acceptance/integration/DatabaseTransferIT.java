@@ -2,8 +2,8 @@ package io.quorate.acceptance.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.cli.ExitCode;
 import io.quorate.core.redis.Databases;
+import io.quorate.platform.failure.ExitCode;
 import io.quorate.test.Quorate;
 import io.quorate.test.TestCluster;
 import java.io.IOException;

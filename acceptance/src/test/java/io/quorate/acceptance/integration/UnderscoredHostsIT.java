@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.quorate.acceptance.cluster.PortBlock;
-import io.quorate.server.tls.CertificateAuthority;
-import io.quorate.server.tls.PemDirectory;
-import io.quorate.server.tls.Subject;
+import io.quorate.platform.tls.CertificateAuthority;
+import io.quorate.platform.tls.PemDirectory;
+import io.quorate.platform.tls.Subject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -12,7 +12,7 @@ import io.quorate.client.ReadResult.Found;
 import io.quorate.client.WriteResult.Applied;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.log.Space;
-import io.quorate.server.store.StoreOpenException;
+import io.quorate.storage.store.StoreOpenException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

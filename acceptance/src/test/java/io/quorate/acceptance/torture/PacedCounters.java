@@ -9,7 +9,7 @@ import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.fault.FaultScheduler;
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
-import io.quorate.cli.Pause;
+import io.quorate.platform.threads.Pause;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;

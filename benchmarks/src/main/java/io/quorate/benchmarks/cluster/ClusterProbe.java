@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.cluster;
 
-import io.quorate.cli.Pause;
-import io.quorate.cli.client.Http;
+import io.quorate.platform.threads.Pause;
+import io.quorate.transfer.admin.Http;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

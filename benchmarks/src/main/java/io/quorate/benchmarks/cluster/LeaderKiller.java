@@ -1,10 +1,10 @@
 package io.quorate.benchmarks.cluster;
 
 import io.quorate.benchmarks.stores.QuorateStore;
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.cluster.ClusterControl;
-import io.quorate.cli.cluster.ClusterDirectory;
-import io.quorate.cli.cluster.NodeProcess;
+import io.quorate.node.cluster.ClusterControl;
+import io.quorate.node.cluster.ClusterDirectory;
+import io.quorate.node.cluster.NodeProcess;
+import io.quorate.platform.failure.CommandFailedException;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -8,9 +8,9 @@ import io.quorate.benchmarks.load.Timing;
 import io.quorate.benchmarks.stores.QuorateStore;
 import io.quorate.benchmarks.stores.Workspace;
 import io.quorate.benchmarks.wire.Content;
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.cluster.ClusterControl;
-import io.quorate.cli.cluster.ClusterDirectory;
+import io.quorate.node.cluster.ClusterControl;
+import io.quorate.node.cluster.ClusterDirectory;
+import io.quorate.platform.failure.CommandFailedException;
 import java.time.Duration;
 import java.util.function.Consumer;
 

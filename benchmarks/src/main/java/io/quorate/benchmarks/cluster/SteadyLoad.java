@@ -5,7 +5,7 @@ import io.quorate.benchmarks.load.LostServerException;
 import io.quorate.benchmarks.load.MeasurementListener;
 import io.quorate.benchmarks.load.Timing;
 import io.quorate.benchmarks.stores.QuorateStore;
-import io.quorate.cli.Pause;
+import io.quorate.platform.threads.Pause;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;

@@ -2,7 +2,7 @@ package io.quorate.benchmarks.cluster;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
-import io.quorate.cli.Pause;
+import io.quorate.platform.threads.Pause;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -5,7 +5,7 @@ import io.quorate.benchmarks.report.Costs;
 import io.quorate.benchmarks.stores.CostsBenchmark;
 import io.quorate.benchmarks.stores.PeersWorkload;
 import io.quorate.benchmarks.stores.Workspace;
-import io.quorate.cli.ExitCode;
+import io.quorate.platform.failure.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

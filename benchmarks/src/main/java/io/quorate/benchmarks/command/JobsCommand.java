@@ -7,7 +7,7 @@ import io.quorate.benchmarks.stores.FaultTarget;
 import io.quorate.benchmarks.stores.SentinelGroup;
 import io.quorate.benchmarks.stores.Workspace;
 import io.quorate.benchmarks.wire.Content;
-import io.quorate.cli.ExitCode;
+import io.quorate.platform.failure.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

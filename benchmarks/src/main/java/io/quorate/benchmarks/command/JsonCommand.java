@@ -12,7 +12,7 @@ import io.quorate.benchmarks.stores.ServeStore;
 import io.quorate.benchmarks.stores.Store;
 import io.quorate.benchmarks.stores.Workspace;
 import io.quorate.benchmarks.wire.CommandCodec;
-import io.quorate.cli.ExitCode;
+import io.quorate.platform.failure.ExitCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

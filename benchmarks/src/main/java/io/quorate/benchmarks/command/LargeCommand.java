@@ -6,7 +6,7 @@ import io.quorate.benchmarks.report.LargeReport;
 import io.quorate.benchmarks.stores.LargeBenchmark;
 import io.quorate.benchmarks.stores.Machine;
 import io.quorate.benchmarks.stores.Workspace;
-import io.quorate.cli.ExitCode;
+import io.quorate.platform.failure.ExitCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,7 +11,7 @@ import io.quorate.benchmarks.stores.RedisStore;
 import io.quorate.benchmarks.stores.ServeStore;
 import io.quorate.benchmarks.stores.Store;
 import io.quorate.benchmarks.stores.Workspace;
-import io.quorate.cli.ExitCode;
+import io.quorate.platform.failure.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

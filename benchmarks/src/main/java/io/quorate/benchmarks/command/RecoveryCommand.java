@@ -6,7 +6,7 @@ import io.quorate.benchmarks.cluster.RereplicationBenchmark;
 import io.quorate.benchmarks.cluster.TransferResult;
 import io.quorate.benchmarks.report.SummaryRow;
 import io.quorate.benchmarks.stores.Workspace;
-import io.quorate.cli.ExitCode;
+import io.quorate.platform.failure.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;

@@ -8,7 +8,7 @@ import io.quorate.benchmarks.search.VectorBenchmark;
 import io.quorate.benchmarks.search.WriteBenchmark;
 import io.quorate.benchmarks.stores.Machine;
 import io.quorate.benchmarks.stores.Workspace;
-import io.quorate.cli.ExitCode;
+import io.quorate.platform.failure.ExitCode;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;

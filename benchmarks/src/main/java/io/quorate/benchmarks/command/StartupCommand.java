@@ -6,7 +6,7 @@ import io.quorate.benchmarks.stores.StartupBenchmark;
 import io.quorate.benchmarks.stores.StartupBenchmark.Run;
 import io.quorate.benchmarks.stores.StartupBenchmark.Subject;
 import io.quorate.benchmarks.stores.Workspace;
-import io.quorate.cli.ExitCode;
+import io.quorate.platform.failure.ExitCode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

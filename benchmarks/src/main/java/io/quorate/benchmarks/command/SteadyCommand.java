@@ -9,7 +9,7 @@ import io.quorate.benchmarks.load.Timing;
 import io.quorate.benchmarks.stores.QuorateStore;
 import io.quorate.benchmarks.stores.ResourceUsage;
 import io.quorate.benchmarks.stores.Workspace;
-import io.quorate.cli.ExitCode;
+import io.quorate.platform.failure.ExitCode;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;

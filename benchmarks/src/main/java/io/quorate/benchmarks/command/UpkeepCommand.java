@@ -3,7 +3,7 @@ package io.quorate.benchmarks.command;
 import io.quorate.benchmarks.cluster.MaintenanceBenchmark;
 import io.quorate.benchmarks.report.SummaryRow;
 import io.quorate.benchmarks.stores.Workspace;
-import io.quorate.cli.ExitCode;
+import io.quorate.platform.failure.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.search;
 
 import io.quorate.benchmarks.stores.ProcessStats;
-import io.quorate.cli.Pause;
+import io.quorate.platform.threads.Pause;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;

@@ -5,7 +5,7 @@ import io.quorate.benchmarks.load.CodecFactory;
 import io.quorate.benchmarks.load.LoadGenerator;
 import io.quorate.benchmarks.load.Routing;
 import io.quorate.benchmarks.wire.EtcdCodec;
-import io.quorate.cli.client.Http;
+import io.quorate.transfer.admin.Http;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

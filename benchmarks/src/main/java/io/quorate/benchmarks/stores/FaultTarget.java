@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.stores;
 
-import io.quorate.cli.cluster.Signals.Signal;
+import io.quorate.node.cluster.Signals.Signal;
 import java.util.List;
 import java.util.Optional;
 

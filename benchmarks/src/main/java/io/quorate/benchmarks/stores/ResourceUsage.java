@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.stores;
 
 import io.quorate.benchmarks.load.MeasurementListener;
-import io.quorate.cli.Pause;
+import io.quorate.platform.threads.Pause;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;

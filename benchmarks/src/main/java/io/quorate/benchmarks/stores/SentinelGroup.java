@@ -1,9 +1,9 @@
 package io.quorate.benchmarks.stores;
 
 import io.quorate.acceptance.harness.ChildProcess;
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.cluster.Signals;
-import io.quorate.cli.cluster.Signals.Signal;
+import io.quorate.node.cluster.Signals;
+import io.quorate.node.cluster.Signals.Signal;
+import io.quorate.platform.failure.CommandFailedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.quorate.benchmarks.stores;
 
 import io.quorate.acceptance.harness.ChildProcess;
 import io.quorate.acceptance.harness.RedisConnection;
-import io.quorate.cli.Pause;
+import io.quorate.platform.threads.Pause;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.sweep;
 
-import io.quorate.server.files.Resources;
+import io.quorate.platform.files.Resources;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -3,7 +3,7 @@ package io.quorate.benchmarks.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.redis.command.CommandSpec;
-import io.quorate.server.redis.command.CommandTable;
+import io.quorate.resp.command.CommandTable;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

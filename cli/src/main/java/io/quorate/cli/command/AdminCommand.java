@@ -1,8 +1,8 @@
 package io.quorate.cli.command;
 
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.RequestFailedException;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.transfer.admin.AdminClient;
+import io.quorate.transfer.admin.RequestFailedException;
 
 /** A command that uses the admin API of a running cluster. */
 public abstract class AdminCommand extends RemoteCommand {

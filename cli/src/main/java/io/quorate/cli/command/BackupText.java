@@ -1,7 +1,7 @@
 package io.quorate.cli.command;
 
-import io.quorate.server.http.controller.AdminApi;
-import io.quorate.server.http.controller.AdminApi.BackupStatus;
+import io.quorate.http.controller.AdminApi;
+import io.quorate.http.controller.AdminApi.BackupStatus;
 import java.util.ArrayList;
 import java.util.List;
 

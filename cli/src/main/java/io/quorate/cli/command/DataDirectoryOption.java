@@ -1,6 +1,6 @@
 package io.quorate.cli.command;
 
-import io.quorate.cli.cluster.ClusterDirectory;
+import io.quorate.node.cluster.ClusterDirectory;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 

@@ -1,8 +1,8 @@
 package io.quorate.cli.command;
 
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.redis.RedisAddress;
-import io.quorate.cli.redis.RedisSockets;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.transfer.redis.RedisAddress;
+import io.quorate.transfer.redis.RedisSockets;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;

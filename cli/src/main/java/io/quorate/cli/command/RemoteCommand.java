@@ -1,9 +1,9 @@
 package io.quorate.cli.command;
 
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.ExitCode;
-import io.quorate.cli.client.RequestFailedException;
-import io.quorate.cli.cluster.ClusterDirectory;
+import io.quorate.node.cluster.ClusterDirectory;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.failure.ExitCode;
+import io.quorate.transfer.admin.RequestFailedException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 

@@ -1,6 +1,6 @@
 package io.quorate.cli.lab;
 
-import io.quorate.server.files.Resources;
+import io.quorate.platform.files.Resources;
 import io.quorate.simulation.lab.BadLinkException;
 import io.quorate.simulation.lab.LabLink;
 import io.quorate.simulation.lab.Lesson;

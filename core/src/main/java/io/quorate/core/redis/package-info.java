@@ -6,7 +6,7 @@
  * <p>A command takes this path:
  *
  * <ol>
- * <li>{@code server.redis}: {@code CommandDispatcher} looks the command up and authorizes it. {@code KeyCalls} finds
+ * <li>{@code resp}: {@code CommandDispatcher} looks the command up and authorizes it. {@code KeyCalls} finds
  *     its partition, and {@code PartitionQueues} keeps the connection's commands for that partition in order.
  *     {@code RedisBatchMerger} builds one {@code RedisBatch} from those of all connections.
  * <li>{@code core.worker}: the {@code Gateway} gives a writing request one of its {@code RetrySessions}, and retries it until it has an outcome.

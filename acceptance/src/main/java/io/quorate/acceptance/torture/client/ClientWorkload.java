@@ -3,7 +3,7 @@ package io.quorate.acceptance.torture.client;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
-import io.quorate.cli.Pause;
+import io.quorate.platform.threads.Pause;
 import io.quorate.simulation.history.Call;
 import io.quorate.simulation.history.Operation;
 import io.quorate.simulation.history.Result;

@@ -1,11 +1,11 @@
 package io.quorate.acceptance.torture.client;
 
 import io.quorate.acceptance.torture.cluster.SecureRun;
-import io.quorate.cli.Pause;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
 import io.quorate.client.QuorateException;
 import io.quorate.client.lock.Lease;
+import io.quorate.platform.threads.Pause;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

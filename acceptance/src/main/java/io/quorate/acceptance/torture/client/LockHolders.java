@@ -5,7 +5,7 @@ import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.api.Revision;
-import io.quorate.cli.Pause;
+import io.quorate.platform.threads.Pause;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

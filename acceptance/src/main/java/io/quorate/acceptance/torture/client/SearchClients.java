@@ -6,7 +6,7 @@ import io.quorate.acceptance.torture.client.SearchModel.Query;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.cluster.Violations;
-import io.quorate.cli.Pause;
+import io.quorate.platform.threads.Pause;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.quorate.acceptance.torture.cluster;
 
-import io.quorate.cli.Pause;
 import io.quorate.core.cluster.LoopId;
+import io.quorate.platform.threads.Pause;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

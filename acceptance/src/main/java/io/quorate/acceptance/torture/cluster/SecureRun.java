@@ -1,12 +1,12 @@
 package io.quorate.acceptance.torture.cluster;
 
-import io.quorate.cli.Pause;
 import io.quorate.client.http.CaCertificates;
-import io.quorate.server.config.Setting;
-import io.quorate.server.tls.CertificateAuthority;
-import io.quorate.server.tls.InvalidCertificateException;
-import io.quorate.server.tls.PemDirectory;
-import io.quorate.server.tls.Subject;
+import io.quorate.node.config.Setting;
+import io.quorate.platform.threads.Pause;
+import io.quorate.platform.tls.CertificateAuthority;
+import io.quorate.platform.tls.InvalidCertificateException;
+import io.quorate.platform.tls.PemDirectory;
+import io.quorate.platform.tls.Subject;
 import java.io.IOException;
 import java.net.Authenticator;
 import java.net.PasswordAuthentication;

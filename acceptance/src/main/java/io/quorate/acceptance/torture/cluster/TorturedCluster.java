@@ -1,13 +1,13 @@
 package io.quorate.acceptance.torture.cluster;
 
 import io.quorate.acceptance.torture.machine.Network;
-import io.quorate.cli.cluster.ChildCommand;
-import io.quorate.cli.cluster.NodePlan;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
-import io.quorate.server.config.ControllerGroup;
-import io.quorate.server.config.Role;
-import io.quorate.server.config.Setting;
+import io.quorate.node.cluster.ChildCommand;
+import io.quorate.node.cluster.NodePlan;
+import io.quorate.node.config.ControllerGroup;
+import io.quorate.node.config.Role;
+import io.quorate.node.config.Setting;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.quorate.acceptance.torture.fault;
 
 import io.quorate.acceptance.torture.cluster.FaultType;
-import io.quorate.cli.Pause;
+import io.quorate.platform.threads.Pause;
 import java.util.Set;
 
 /**

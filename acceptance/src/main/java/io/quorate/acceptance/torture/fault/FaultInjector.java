@@ -10,7 +10,7 @@ import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.acceptance.torture.machine.Network;
 import io.quorate.acceptance.torture.machine.SlowSyncs;
 import io.quorate.acceptance.torture.machine.SmallDisk;
-import io.quorate.cli.Pause;
+import io.quorate.platform.threads.Pause;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import io.quorate.acceptance.torture.cluster.FaultType;
 import io.quorate.acceptance.torture.cluster.PartitionHealth;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.Violations;
-import io.quorate.cli.Pause;
+import io.quorate.platform.threads.Pause;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

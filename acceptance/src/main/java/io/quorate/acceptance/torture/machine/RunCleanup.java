@@ -1,9 +1,9 @@
 package io.quorate.acceptance.torture.machine;
 
 import io.quorate.acceptance.harness.SystemCommand;
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.cluster.ClusterDirectory;
-import io.quorate.cli.cluster.Signals;
+import io.quorate.node.cluster.ClusterDirectory;
+import io.quorate.node.cluster.Signals;
+import io.quorate.platform.failure.CommandFailedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;

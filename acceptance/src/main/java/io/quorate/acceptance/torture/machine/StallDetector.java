@@ -1,6 +1,6 @@
 package io.quorate.acceptance.torture.machine;
 
-import io.quorate.cli.Pause;
+import io.quorate.platform.threads.Pause;
 import java.util.concurrent.TimeUnit;
 
 /** Detects scheduling stalls of this process, which indicate that the cluster was stalled too. */

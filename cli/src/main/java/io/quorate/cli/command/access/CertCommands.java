@@ -1,13 +1,13 @@
 package io.quorate.cli.command.access;
 
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.ExitCode;
 import io.quorate.cli.command.CommandGroup;
 import io.quorate.cli.command.Output;
-import io.quorate.server.tls.CertificateAuthority;
-import io.quorate.server.tls.InvalidCertificateException;
-import io.quorate.server.tls.PemDirectory;
-import io.quorate.server.tls.Subject;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.failure.ExitCode;
+import io.quorate.platform.tls.CertificateAuthority;
+import io.quorate.platform.tls.InvalidCertificateException;
+import io.quorate.platform.tls.PemDirectory;
+import io.quorate.platform.tls.Subject;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;

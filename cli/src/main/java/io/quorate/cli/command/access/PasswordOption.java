@@ -1,10 +1,10 @@
 package io.quorate.cli.command.access;
 
 import io.quorate.api.Bytes;
-import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.command.Terminal;
 import io.quorate.core.access.Passwords;
-import io.quorate.server.text.TextDecoding;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.text.TextDecoding;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;

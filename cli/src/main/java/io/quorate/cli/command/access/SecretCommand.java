@@ -1,11 +1,11 @@
 package io.quorate.cli.command.access;
 
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.ExitCode;
 import io.quorate.cli.command.Output;
-import io.quorate.cli.serve.SecretFile;
-import io.quorate.server.tls.ClusterSecret;
-import io.quorate.server.wiring.StartupException;
+import io.quorate.node.serve.SecretFile;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.failure.ExitCode;
+import io.quorate.platform.failure.StartupException;
+import io.quorate.platform.tls.ClusterSecret;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

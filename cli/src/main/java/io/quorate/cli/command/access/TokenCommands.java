@@ -1,15 +1,15 @@
 package io.quorate.cli.command.access;
 
-import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.CommandGroup;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.Table;
-import io.quorate.server.http.controller.AdminApi;
-import io.quorate.server.http.controller.AdminApi.CreateToken;
-import io.quorate.server.http.controller.AdminApi.CreatedToken;
-import io.quorate.server.text.Urls;
+import io.quorate.http.controller.AdminApi;
+import io.quorate.http.controller.AdminApi.CreateToken;
+import io.quorate.http.controller.AdminApi.CreatedToken;
+import io.quorate.platform.text.Urls;
+import io.quorate.transfer.admin.AdminClient;
+import io.quorate.transfer.admin.RequestFailedException;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;

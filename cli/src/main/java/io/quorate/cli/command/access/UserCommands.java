@@ -1,16 +1,16 @@
 package io.quorate.cli.command.access;
 
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.CommandGroup;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.Table;
 import io.quorate.core.access.AccessRules;
-import io.quorate.server.http.controller.AdminApi;
-import io.quorate.server.http.controller.AdminApi.Access;
-import io.quorate.server.text.Urls;
+import io.quorate.http.controller.AdminApi;
+import io.quorate.http.controller.AdminApi.Access;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.text.Urls;
+import io.quorate.transfer.admin.AdminClient;
+import io.quorate.transfer.admin.RequestFailedException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,10 +1,10 @@
 package io.quorate.cli.command.access;
 
-import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.Output;
-import io.quorate.server.http.controller.AdminApi;
+import io.quorate.http.controller.AdminApi;
+import io.quorate.transfer.admin.AdminClient;
+import io.quorate.transfer.admin.RequestFailedException;
 import picocli.CommandLine.Command;
 
 /** {@code quorate whoami}. */

@@ -2,7 +2,7 @@ package io.quorate.cli.command.admin;
 
 import io.quorate.core.cluster.SteadyClock;
 import io.quorate.core.controller.liveness.ClockEvents;
-import io.quorate.server.http.controller.AdminApi;
+import io.quorate.http.controller.AdminApi;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,15 +1,15 @@
 package io.quorate.cli.command.admin;
 
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.Pause;
-import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.Output;
-import io.quorate.server.config.Setting;
-import io.quorate.server.config.SettingType;
-import io.quorate.server.http.controller.AdminApi;
-import io.quorate.server.http.controller.AdminApi.SettingsUpdate;
+import io.quorate.http.controller.AdminApi;
+import io.quorate.http.controller.AdminApi.SettingsUpdate;
+import io.quorate.node.config.Setting;
+import io.quorate.node.config.SettingType;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.threads.Pause;
+import io.quorate.transfer.admin.AdminClient;
+import io.quorate.transfer.admin.RequestFailedException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;

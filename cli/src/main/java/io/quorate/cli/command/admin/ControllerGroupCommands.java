@@ -1,18 +1,18 @@
 package io.quorate.cli.command.admin;
 
 import io.quorate.api.Problem;
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.Pause;
-import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.Table;
 import io.quorate.core.cluster.FeatureLevel;
-import io.quorate.server.http.controller.AdminApi;
-import io.quorate.server.http.controller.AdminApi.Group;
-import io.quorate.server.http.controller.AdminApi.GroupUpdate;
-import io.quorate.server.net.HttpAddress;
+import io.quorate.http.controller.AdminApi;
+import io.quorate.http.controller.AdminApi.Group;
+import io.quorate.http.controller.AdminApi.GroupUpdate;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.net.HttpAddress;
+import io.quorate.platform.threads.Pause;
+import io.quorate.transfer.admin.AdminClient;
+import io.quorate.transfer.admin.RequestFailedException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,16 +1,16 @@
 package io.quorate.cli.command.admin;
 
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.Pause;
-import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.Http;
-import io.quorate.cli.client.RequestFailedException;
-import io.quorate.cli.cluster.ClusterControl;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.Output;
-import io.quorate.server.http.controller.AdminApi;
-import io.quorate.server.http.controller.AdminApi.KeyRoute;
-import io.quorate.server.http.controller.AdminJson;
+import io.quorate.http.controller.AdminApi;
+import io.quorate.http.controller.AdminApi.KeyRoute;
+import io.quorate.http.controller.AdminJson;
+import io.quorate.node.cluster.ClusterControl;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.threads.Pause;
+import io.quorate.transfer.admin.AdminClient;
+import io.quorate.transfer.admin.Http;
+import io.quorate.transfer.admin.RequestFailedException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.quorate.cli.command.admin;
 
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.Pause;
-import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.Output;
 import io.quorate.core.port.AdminRequest;
-import io.quorate.server.http.controller.AdminApi;
+import io.quorate.http.controller.AdminApi;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.threads.Pause;
+import io.quorate.transfer.admin.AdminClient;
+import io.quorate.transfer.admin.RequestFailedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

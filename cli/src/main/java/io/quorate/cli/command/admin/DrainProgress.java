@@ -1,6 +1,6 @@
 package io.quorate.cli.command.admin;
 
-import io.quorate.server.http.controller.AdminApi;
+import io.quorate.http.controller.AdminApi;
 import java.util.Optional;
 
 /** Estimates the remaining time of a drain from its observed rate. */

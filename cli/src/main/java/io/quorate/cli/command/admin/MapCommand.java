@@ -1,13 +1,13 @@
 package io.quorate.cli.command.admin;
 
 import io.quorate.api.Partitioning;
-import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.Table;
 import io.quorate.core.port.ControllerService.ReplicaView;
-import io.quorate.server.http.controller.AdminApi;
+import io.quorate.http.controller.AdminApi;
+import io.quorate.transfer.admin.AdminClient;
+import io.quorate.transfer.admin.RequestFailedException;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.quorate.cli.command.admin;
 
 import io.quorate.cli.command.Output;
-import io.quorate.server.http.controller.AdminApi.Plan;
+import io.quorate.http.controller.AdminApi.Plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

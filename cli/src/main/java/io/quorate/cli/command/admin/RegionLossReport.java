@@ -1,10 +1,10 @@
 package io.quorate.cli.command.admin;
 
-import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.RequestFailedException;
 import io.quorate.core.cluster.Zones;
-import io.quorate.server.http.controller.AdminApi;
-import io.quorate.server.http.controller.AdminApi.Plan;
+import io.quorate.http.controller.AdminApi;
+import io.quorate.http.controller.AdminApi.Plan;
+import io.quorate.transfer.admin.AdminClient;
+import io.quorate.transfer.admin.RequestFailedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.quorate.cli.command.admin;
 
-import io.quorate.cli.Pause;
-import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.Terminal;
+import io.quorate.platform.threads.Pause;
+import io.quorate.transfer.admin.AdminClient;
+import io.quorate.transfer.admin.RequestFailedException;
 import java.time.Duration;
 import java.util.Map;
 

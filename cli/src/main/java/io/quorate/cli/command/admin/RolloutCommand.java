@@ -1,15 +1,15 @@
 package io.quorate.cli.command.admin;
 
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.ExitCode;
-import io.quorate.cli.Pause;
-import io.quorate.cli.client.Http;
 import io.quorate.cli.command.Output;
 import io.quorate.client.http.CaCertificates;
 import io.quorate.client.http.ConnectionSecurity;
 import io.quorate.client.http.Credentials;
-import io.quorate.server.http.controller.AdminJson;
-import io.quorate.server.text.Urls;
+import io.quorate.http.controller.AdminJson;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.failure.ExitCode;
+import io.quorate.platform.text.Urls;
+import io.quorate.platform.threads.Pause;
+import io.quorate.transfer.admin.Http;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,15 +1,15 @@
 package io.quorate.cli.command.admin;
 
 import io.quorate.api.Revision;
-import io.quorate.cli.Sentence;
-import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.Table;
 import io.quorate.core.port.AdminRequest;
-import io.quorate.server.http.controller.AdminApi;
-import io.quorate.server.http.controller.AdminApi.Salvage;
+import io.quorate.http.controller.AdminApi;
+import io.quorate.http.controller.AdminApi.Salvage;
+import io.quorate.platform.text.Sentence;
+import io.quorate.transfer.admin.AdminClient;
+import io.quorate.transfer.admin.RequestFailedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.quorate.cli.command.admin;
 
-import io.quorate.server.http.controller.AdminApi.Rollout;
+import io.quorate.http.controller.AdminApi.Rollout;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

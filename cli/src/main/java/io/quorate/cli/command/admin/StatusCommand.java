@@ -1,8 +1,5 @@
 package io.quorate.cli.command.admin;
 
-import io.quorate.cli.Pause;
-import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.BackupText;
 import io.quorate.cli.command.Output;
@@ -13,8 +10,11 @@ import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.message.HealthReport;
 import io.quorate.core.port.Survival;
-import io.quorate.server.http.controller.AdminApi;
-import io.quorate.server.tls.Subject;
+import io.quorate.http.controller.AdminApi;
+import io.quorate.platform.threads.Pause;
+import io.quorate.platform.tls.Subject;
+import io.quorate.transfer.admin.AdminClient;
+import io.quorate.transfer.admin.RequestFailedException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.quorate.cli.command.admin;
 
-import io.quorate.cli.Pause;
-import io.quorate.cli.Printable;
-import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.Table;
 import io.quorate.cli.command.Terminal;
-import io.quorate.server.http.monitor.Activity;
+import io.quorate.http.monitor.Activity;
+import io.quorate.platform.text.Printable;
+import io.quorate.platform.threads.Pause;
+import io.quorate.transfer.admin.AdminClient;
+import io.quorate.transfer.admin.RequestFailedException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

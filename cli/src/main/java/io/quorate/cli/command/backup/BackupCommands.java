@@ -1,16 +1,16 @@
 package io.quorate.cli.command.backup;
 
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.Sentence;
-import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.BackupText;
 import io.quorate.cli.command.CommandGroup;
 import io.quorate.cli.command.Output;
-import io.quorate.server.config.SettingType;
-import io.quorate.server.http.controller.AdminApi;
-import io.quorate.server.http.controller.AdminApi.BackupStatus;
+import io.quorate.http.controller.AdminApi;
+import io.quorate.http.controller.AdminApi.BackupStatus;
+import io.quorate.node.config.SettingType;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.text.Sentence;
+import io.quorate.transfer.admin.AdminClient;
+import io.quorate.transfer.admin.RequestFailedException;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

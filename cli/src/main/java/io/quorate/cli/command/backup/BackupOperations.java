@@ -1,18 +1,18 @@
 package io.quorate.cli.command.backup;
 
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.Pause;
-import io.quorate.cli.Sentence;
-import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.BackupText;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.controller.backup.BackupScheduler;
-import io.quorate.server.http.controller.AdminApi;
-import io.quorate.server.http.controller.AdminApi.Backup;
-import io.quorate.server.http.controller.AdminApi.BackupStatus;
-import io.quorate.server.http.controller.AdminApi.StartRestore;
+import io.quorate.http.controller.AdminApi;
+import io.quorate.http.controller.AdminApi.Backup;
+import io.quorate.http.controller.AdminApi.BackupStatus;
+import io.quorate.http.controller.AdminApi.StartRestore;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.text.Sentence;
+import io.quorate.platform.threads.Pause;
+import io.quorate.transfer.admin.AdminClient;
+import io.quorate.transfer.admin.RequestFailedException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

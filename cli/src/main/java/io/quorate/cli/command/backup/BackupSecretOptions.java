@@ -1,8 +1,8 @@
 package io.quorate.cli.command.backup;
 
-import io.quorate.server.backup.Archive;
-import io.quorate.server.backup.BackupSecrets;
-import io.quorate.server.backup.Catalog;
+import io.quorate.storage.backup.Archive;
+import io.quorate.storage.backup.BackupSecrets;
+import io.quorate.storage.backup.Catalog;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

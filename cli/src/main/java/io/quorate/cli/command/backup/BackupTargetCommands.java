@@ -1,14 +1,14 @@
 package io.quorate.cli.command.backup;
 
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.ExitCode;
-import io.quorate.cli.LogSetup;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.Table;
-import io.quorate.server.backup.Catalog;
-import io.quorate.server.backup.Pruning;
-import io.quorate.server.backup.RestorePoints;
-import io.quorate.server.config.InvalidSettingsException;
+import io.quorate.node.config.InvalidSettingsException;
+import io.quorate.node.logging.LogSetup;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.failure.ExitCode;
+import io.quorate.storage.backup.Catalog;
+import io.quorate.storage.backup.Pruning;
+import io.quorate.storage.backup.RestorePoints;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

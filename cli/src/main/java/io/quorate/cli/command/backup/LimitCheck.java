@@ -1,19 +1,19 @@
 package io.quorate.cli.command.backup;
 
 import io.quorate.api.Bytes;
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.Sentence;
-import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.RequestFailedException;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.collection.BytePacker;
 import io.quorate.core.collection.CompactSize;
 import io.quorate.core.redis.Databases;
-import io.quorate.server.backup.Catalog;
-import io.quorate.server.backup.Replay;
-import io.quorate.server.http.controller.AdminApi;
+import io.quorate.http.controller.AdminApi;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.text.Sentence;
+import io.quorate.storage.backup.Catalog;
+import io.quorate.storage.backup.Replay;
+import io.quorate.transfer.admin.AdminClient;
+import io.quorate.transfer.admin.RequestFailedException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

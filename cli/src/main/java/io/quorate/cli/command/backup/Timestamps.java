@@ -1,6 +1,6 @@
 package io.quorate.cli.command.backup;
 
-import io.quorate.cli.CommandFailedException;
+import io.quorate.platform.failure.CommandFailedException;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;

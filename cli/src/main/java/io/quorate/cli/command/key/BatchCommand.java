@@ -2,14 +2,14 @@ package io.quorate.cli.command.key;
 
 import io.quorate.api.Command;
 import io.quorate.api.Problem;
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.ExitCode;
-import io.quorate.cli.client.KeyClient;
-import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.command.KeyClient;
 import io.quorate.cli.command.Output;
 import io.quorate.client.BatchItem;
 import io.quorate.client.BatchItemResult;
 import io.quorate.client.transaction.CommitResult;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.failure.ExitCode;
+import io.quorate.transfer.admin.RequestFailedException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

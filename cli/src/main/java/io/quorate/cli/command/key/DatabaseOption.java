@@ -1,12 +1,12 @@
 package io.quorate.cli.command.key;
 
 import io.quorate.api.Bytes;
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.ControllerOption;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.redis.Databases;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.transfer.admin.AdminClient;
+import io.quorate.transfer.admin.RequestFailedException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -1,10 +1,6 @@
 package io.quorate.cli.command.key;
 
 import io.quorate.api.Bytes;
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.Sentence;
-import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.RemoteCommand;
@@ -12,6 +8,10 @@ import io.quorate.client.DeletePrefixResult;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Refusal;
 import io.quorate.core.redis.Databases;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.text.Sentence;
+import io.quorate.transfer.admin.AdminClient;
+import io.quorate.transfer.admin.RequestFailedException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

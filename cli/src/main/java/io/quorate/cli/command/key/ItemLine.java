@@ -2,14 +2,14 @@ package io.quorate.cli.command.key;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
-import io.quorate.cli.client.KeyClient;
-import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.command.KeyClient;
 import io.quorate.cli.command.KeyText;
 import io.quorate.client.BatchItem;
 import io.quorate.client.BatchItemResult;
 import io.quorate.client.ReadResult;
 import io.quorate.client.WriteResult;
 import io.quorate.client.transaction.CommitResult;
+import io.quorate.transfer.admin.RequestFailedException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package io.quorate.cli.command.key;
 
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.client.KeyClient;
-import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.ControllerOption;
+import io.quorate.cli.command.KeyClient;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.RemoteCommand;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.transfer.admin.RequestFailedException;
 import java.time.Duration;
 import java.util.function.Consumer;
 import picocli.CommandLine.Mixin;

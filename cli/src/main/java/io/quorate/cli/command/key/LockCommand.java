@@ -2,13 +2,13 @@ package io.quorate.cli.command.key;
 
 import io.quorate.api.Lifetime;
 import io.quorate.api.LifetimeText;
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.ExitCode;
-import io.quorate.cli.client.KeyClient;
-import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.command.KeyClient;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.ShutdownHook;
 import io.quorate.client.lock.Lease;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.failure.ExitCode;
+import io.quorate.transfer.admin.RequestFailedException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.quorate.cli.command.key;
 
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.ExitCode;
-import io.quorate.cli.Pause;
-import io.quorate.cli.Sentence;
 import io.quorate.client.lock.Lease;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.failure.ExitCode;
+import io.quorate.platform.text.Sentence;
+import io.quorate.platform.threads.Pause;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.quorate.cli.command.key;
 
-import io.quorate.cli.ShellLine;
+import io.quorate.platform.text.ShellLine;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -1,12 +1,8 @@
 package io.quorate.cli.command.key;
 
 import io.quorate.api.Bytes;
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.Pause;
-import io.quorate.cli.client.KeyClient;
-import io.quorate.cli.client.RequestFailedException;
-import io.quorate.cli.collection.DatabaseMarkers;
 import io.quorate.cli.command.ControllerOption;
+import io.quorate.cli.command.KeyClient;
 import io.quorate.cli.command.KeyText;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.Terminal;
@@ -18,6 +14,10 @@ import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
 import io.quorate.client.Refusal;
 import io.quorate.core.redis.Databases;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.threads.Pause;
+import io.quorate.transfer.admin.RequestFailedException;
+import io.quorate.transfer.collection.DatabaseMarkers;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

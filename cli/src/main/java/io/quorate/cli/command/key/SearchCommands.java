@@ -1,15 +1,15 @@
 package io.quorate.cli.command.key;
 
 import io.quorate.api.Problem;
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.Printable;
-import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.KeyText;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.RemoteCommand;
 import io.quorate.cli.command.Table;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.text.Printable;
+import io.quorate.transfer.admin.AdminClient;
+import io.quorate.transfer.admin.RequestFailedException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

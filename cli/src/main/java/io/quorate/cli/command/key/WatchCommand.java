@@ -1,8 +1,6 @@
 package io.quorate.cli.command.key;
 
 import io.quorate.api.Problem;
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.RemoteCommand;
@@ -13,6 +11,8 @@ import io.quorate.client.Watch;
 import io.quorate.client.WatchEndedException;
 import io.quorate.client.WatchEvent;
 import io.quorate.client.WatchOptions;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.transfer.admin.RequestFailedException;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package io.quorate.cli.command.key;
 
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.ControllerOption;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
 import io.quorate.client.routing.Router;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.transfer.admin.RequestFailedException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -1,14 +1,14 @@
 package io.quorate.cli.command.migrate;
 
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.client.CredentialsFile;
 import io.quorate.cli.command.RedisTlsOptions;
-import io.quorate.cli.migrate.Route;
-import io.quorate.cli.redis.RedisAddress;
-import io.quorate.cli.redis.RedisSockets;
-import io.quorate.cli.redis.ServerKind;
-import io.quorate.cli.redis.Servers;
-import io.quorate.cli.source.DatabaseMapping;
+import io.quorate.node.cluster.CredentialsFile;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.transfer.migrate.Route;
+import io.quorate.transfer.redis.RedisAddress;
+import io.quorate.transfer.redis.RedisSockets;
+import io.quorate.transfer.redis.ServerKind;
+import io.quorate.transfer.redis.Servers;
+import io.quorate.transfer.source.DatabaseMapping;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

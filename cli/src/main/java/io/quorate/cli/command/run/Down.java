@@ -1,10 +1,10 @@
 package io.quorate.cli.command.run;
 
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.ExitCode;
-import io.quorate.cli.cluster.ClusterControl;
 import io.quorate.cli.command.DataDirectoryOption;
 import io.quorate.cli.command.Output;
+import io.quorate.node.cluster.ClusterControl;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.failure.ExitCode;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,9 +1,9 @@
 package io.quorate.cli.command.run;
 
 import io.quorate.cli.command.Output;
-import io.quorate.server.config.MemoryBudget;
-import io.quorate.server.config.Setting;
-import io.quorate.server.config.Settings;
+import io.quorate.node.config.MemoryBudget;
+import io.quorate.node.config.Setting;
+import io.quorate.node.config.Settings;
 import java.lang.management.ManagementFactory;
 
 /** Facts about the environment that the process runs in. */

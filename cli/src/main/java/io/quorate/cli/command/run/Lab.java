@@ -1,12 +1,12 @@
 package io.quorate.cli.command.run;
 
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.ExitCode;
-import io.quorate.cli.FileFailure;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.ShutdownHook;
 import io.quorate.cli.lab.LabExport;
 import io.quorate.cli.lab.LabServer;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.failure.ExitCode;
+import io.quorate.platform.failure.FileFailure;
 import io.quorate.simulation.lab.BadLinkException;
 import io.quorate.simulation.lab.Experiment;
 import io.quorate.simulation.lab.LabLink;

@@ -1,13 +1,13 @@
 package io.quorate.cli.command.run;
 
-import io.quorate.cli.ExitCode;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.ShutdownHook;
-import io.quorate.cli.node.EventLoops;
-import io.quorate.cli.node.IdleMemory;
-import io.quorate.cli.node.Node;
-import io.quorate.cli.serve.Lifecycle;
-import io.quorate.server.wiring.StartupException;
+import io.quorate.node.EventLoops;
+import io.quorate.node.IdleMemory;
+import io.quorate.node.Node;
+import io.quorate.node.serve.Lifecycle;
+import io.quorate.platform.failure.ExitCode;
+import io.quorate.platform.failure.StartupException;
 import io.vertx.core.Vertx;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;

@@ -1,6 +1,6 @@
 package io.quorate.cli.command.run;
 
-import io.quorate.cli.Pause;
+import io.quorate.platform.threads.Pause;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

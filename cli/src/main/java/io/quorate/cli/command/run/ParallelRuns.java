@@ -1,6 +1,6 @@
 package io.quorate.cli.command.run;
 
-import io.quorate.cli.CommandFailedException;
+import io.quorate.platform.failure.CommandFailedException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.quorate.cli.command.run;
 
-import io.quorate.cli.ExitCode;
 import io.quorate.cli.command.Output;
-import io.quorate.cli.serve.NodeRecovery;
-import io.quorate.server.wiring.StartupException;
-import io.quorate.server.wiring.controller.GroupRecovery;
+import io.quorate.node.serve.NodeRecovery;
+import io.quorate.node.wiring.controller.GroupRecovery;
+import io.quorate.platform.failure.ExitCode;
+import io.quorate.platform.failure.StartupException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;

@@ -1,12 +1,12 @@
 package io.quorate.cli.command.run;
 
-import io.quorate.cli.ShellLine;
-import io.quorate.cli.cluster.ClusterDirectory;
-import io.quorate.cli.cluster.ClusterPlan;
-import io.quorate.cli.cluster.NodePlan;
-import io.quorate.cli.cluster.SecurityFiles;
 import io.quorate.cli.command.Output;
-import io.quorate.server.text.Urls;
+import io.quorate.node.cluster.ClusterDirectory;
+import io.quorate.node.cluster.ClusterPlan;
+import io.quorate.node.cluster.NodePlan;
+import io.quorate.node.cluster.SecurityFiles;
+import io.quorate.platform.text.ShellLine;
+import io.quorate.platform.text.Urls;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

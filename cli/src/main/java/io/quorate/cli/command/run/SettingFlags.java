@@ -1,11 +1,11 @@
 package io.quorate.cli.command.run;
 
-import io.quorate.cli.LogSetup;
-import io.quorate.server.config.InvalidSettingsException;
-import io.quorate.server.config.PropertiesFile;
-import io.quorate.server.config.Role;
-import io.quorate.server.config.Setting;
-import io.quorate.server.config.Settings;
+import io.quorate.node.config.InvalidSettingsException;
+import io.quorate.node.config.PropertiesFile;
+import io.quorate.node.config.Role;
+import io.quorate.node.config.Setting;
+import io.quorate.node.config.Settings;
+import io.quorate.node.logging.LogSetup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;

@@ -1,9 +1,9 @@
 package io.quorate.cli.command.run;
 
 import io.quorate.cli.Build;
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.ExitCode;
 import io.quorate.cli.command.Output;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.failure.ExitCode;
 import io.quorate.simulation.BugSearch;
 import io.quorate.simulation.SeedRun;
 import io.quorate.simulation.Shrinker;

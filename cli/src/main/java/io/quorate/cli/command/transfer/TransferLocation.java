@@ -1,8 +1,8 @@
 package io.quorate.cli.command.transfer;
 
-import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.FileFailure;
-import io.quorate.cli.redis.RedisAddress;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.failure.FileFailure;
+import io.quorate.transfer.redis.RedisAddress;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.quorate.cli.command.admin;
 import static io.quorate.cli.command.AdminSamples.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.server.http.controller.AdminApi;
+import io.quorate.http.controller.AdminApi;
 import org.junit.jupiter.api.Test;
 
 class SettingsRolloutTest {

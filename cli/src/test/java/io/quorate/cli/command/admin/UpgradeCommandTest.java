@@ -4,7 +4,7 @@ import static io.quorate.cli.command.AdminSamples.list;
 import static io.quorate.cli.command.AdminSamples.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.server.http.controller.AdminApi;
+import io.quorate.http.controller.AdminApi;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.quorate.cli.command.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.cli.CommandFailedException;
+import io.quorate.platform.failure.CommandFailedException;
 import java.time.Instant;
 import java.time.ZoneId;
 import org.junit.jupiter.params.ParameterizedTest;

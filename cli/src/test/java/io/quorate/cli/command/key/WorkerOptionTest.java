@@ -2,9 +2,9 @@ package io.quorate.cli.command.key;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.cli.client.RequestFailedException;
 import io.quorate.client.Refusal;
 import io.quorate.client.routing.Router;
+import io.quorate.transfer.admin.RequestFailedException;
 import org.junit.jupiter.api.Test;
 
 class WorkerOptionTest {

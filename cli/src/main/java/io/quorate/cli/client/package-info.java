@@ -1,7 +1,0 @@
-/**
- * The command line's access to a running cluster: HTTP requests to controllers, key operations, credentials and errors.
- */
-@NullMarked
-package io.quorate.cli.client;
-
-import org.jspecify.annotations.NullMarked;

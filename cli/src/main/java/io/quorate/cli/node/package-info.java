@@ -1,5 +1,0 @@
-/** The lifecycle of a controller or worker in this process: options, startup, shutdown and automatic restart. */
-@NullMarked
-package io.quorate.cli.node;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reads and writes the RDB files of Redis and Valkey (ADR 66). */
-@NullMarked
-package io.quorate.cli.rdb;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The connections of all commands to Redis, to Sentinel and to the Redis port of a worker. */
-@NullMarked
-package io.quorate.cli.redis;
-
-import org.jspecify.annotations.NullMarked;

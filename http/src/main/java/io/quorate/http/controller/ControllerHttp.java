@@ -1,0 +1,256 @@
+package io.quorate.http.controller;
+
+import static io.quorate.http.controller.Dispatcher.Route.delete;
+import static io.quorate.http.controller.Dispatcher.Route.get;
+import static io.quorate.http.controller.Dispatcher.Route.getWithoutHead;
+import static io.quorate.http.controller.Dispatcher.Route.post;
+import static io.quorate.http.controller.Dispatcher.Route.put;
+import static io.quorate.http.exchange.Permission.ADMIN;
+import static io.quorate.http.exchange.Permission.AUTHENTICATED;
+import static io.quorate.http.exchange.Permission.MONITOR;
+import static io.quorate.http.exchange.Permission.NODE;
+import static io.quorate.http.exchange.Permission.NONE;
+
+import io.netty.channel.ChannelPipeline;
+import io.quorate.api.Problem;
+import io.quorate.core.access.AccessRules;
+import io.quorate.core.port.AdminRequest.Forget;
+import io.quorate.core.port.BackupService;
+import io.quorate.core.port.ControllerService;
+import io.quorate.core.port.Gate;
+import io.quorate.http.controller.AdminApi.Forgotten;
+import io.quorate.http.controller.Dispatcher.Route;
+import io.quorate.http.exchange.Certificates;
+import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.HttpListener;
+import io.quorate.http.exchange.HttpSettings;
+import io.quorate.http.exchange.MapHandler;
+import io.quorate.http.exchange.OpenApi;
+import io.quorate.http.exchange.Probes;
+import io.quorate.http.exchange.RequestMeter;
+import io.quorate.http.message.ProblemException;
+import io.quorate.http.monitor.ClusterMonitor;
+import io.quorate.http.outgoing.Dialer;
+import io.quorate.http.outgoing.NodeHttpClient;
+import io.quorate.platform.heap.ClientMemory;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The controller's HTTP server, including the web UI. It runs on the controller's event loop, where it calls the services
+ * and receives their callbacks. {@link #routes} lists every operation.
+ */
+public final class ControllerHttp {
+    private static final long CLIENT_MEMORY_BYTES = 64L << 20;
+
+    /** The size limit for a response from another node: the largest value as JSON, or the largest partition map. */
+    private static final long MAX_UPSTREAM_RESPONSE_BYTES = 64L << 20;
+
+    private final ClusterHandler cluster;
+    private final Gate gate;
+    private final Certificates certificates;
+    private final MapHandler map;
+    private final HeartbeatHandler heartbeat;
+    private final AdminHandler admin;
+    private final RedisHandler redis;
+    private final GroupService controllers;
+    private final GroupHandler group;
+    private final BackupHandler backup;
+    private final AccessHandler access;
+    private final UiLoginHandler login;
+    private final ClusterDocument document;
+    private final UiKvHandler uiKv;
+    private final UiKeysHandler uiKeys;
+    private final ClusterMonitor monitor;
+    private final Context context;
+    private final Probes probes;
+    private final ControllerService service;
+    private final NodeHttpClient upstream;
+    private final StreamProxy streams;
+    private final ActiveControllerProxy proxy;
+    private final HttpListener listener;
+
+    /**
+     * Creates the server without binding its port.
+     *
+     * @param context the controller's event loop
+     * @param mayReport whether the peer of a connection is authorized to send heartbeats for a worker
+     * @param scrape renders the metrics in the Prometheus text format
+     */
+    public ControllerHttp(
+            Vertx vertx,
+            Context context,
+            ControllerService service,
+            GroupService controllers,
+            BackupService backups,
+            Dialer dialer,
+            BiPredicate<ChannelPipeline, String> mayReport,
+            HttpSettings settings,
+            Supplier<String> scrape,
+            RequestMeter meter) {
+        this.upstream = new NodeHttpClient(vertx, dialer, settings.requestTimeoutMillis(), MAX_UPSTREAM_RESPONSE_BYTES);
+        this.streams = new StreamProxy(vertx, context, dialer, settings.requestTimeoutMillis());
+        this.proxy = new ActiveControllerProxy(service, controllers, upstream, settings);
+        this.cluster = new ClusterHandler(service, controllers, settings.access());
+        this.map = new MapHandler(service::map, settings.access());
+        RedisConfigChanges redisChanges = new RedisConfigChanges(service, upstream);
+        this.redis = new RedisHandler(service, upstream, redisChanges);
+        this.gate = settings.access().gate();
+        this.heartbeat = new HeartbeatHandler(redisChanges, gate, mayReport);
+        this.certificates = settings.certificates();
+        this.admin = new AdminHandler(service);
+        this.controllers = controllers;
+        this.group = new GroupHandler(controllers, settings.access());
+        this.backup = new BackupHandler(backups);
+        this.access = new AccessHandler(service);
+        this.login = new UiLoginHandler(settings.access(), service);
+        this.document = new ClusterDocument(service);
+        this.uiKv = new UiKvHandler(service, upstream, streams, settings);
+        this.uiKeys = new UiKeysHandler(service, upstream, settings);
+        this.monitor = new ClusterMonitor(vertx, service, upstream, settings.certificates());
+        this.context = context;
+        this.service = service;
+        this.probes = new Probes(settings.certificates(), scrape);
+        Dispatcher table = new Dispatcher(
+                Stream.concat(routes().stream(), consoleRoutes().stream()).toList());
+        var memory = new ClientMemory(CLIENT_MEMORY_BYTES, (millis, step) -> vertx.setTimer(millis, _ -> step.run()));
+        this.listener = new HttpListener(vertx, context, settings, memory, table::permission, table::dispatch, meter);
+    }
+
+    private List<Route> routes() {
+        return List.of(
+                post("/heartbeat", NODE, heartbeat::handle),
+                post("/default-limit", NODE, active(redis::defaultLimit)),
+                post("/declaration", NODE, exchange -> access.declare(exchange, certificates)),
+                get("/health", NONE, this::health),
+                get("/map", NONE, active(map::handle)),
+                get("/workers", MONITOR, active(cluster::workers)),
+                get("/partitions", MONITOR, active(cluster::partitions)),
+                post("/admin/settings", ADMIN, active(admin::updateSettings)),
+                get("/admin/settings", MONITOR, active(admin::settings)),
+                post("/admin/redis", ADMIN, active(redis::configure)),
+                get("/admin/databases", MONITOR, active(redis::databases)),
+                post("/admin/databases", ADMIN, active(redis::limit)),
+                post("/admin/drain", ADMIN, active(admin::drain)),
+                post(
+                        "/admin/forget",
+                        ADMIN,
+                        active(admin.submit(
+                                Forget.class,
+                                "{\"workers\": [\"w5\"]}",
+                                Forget::workers,
+                                done -> new Forgotten(done.workers())))),
+                post("/admin/controllers", ADMIN, active(loaded(group::update))),
+                get("/admin/controllers", MONITOR, active(group::list)),
+                get("/admin/activity", MONITOR, active(monitor::activity)),
+                get("/admin/plan", MONITOR, active(admin::plan)),
+                post("/admin/salvage", ADMIN, active(admin::salvage)),
+                get("/admin/salvage", MONITOR, active(admin::salvagePlan)),
+                get("/admin/backup", MONITOR, active(backup::status)),
+                post("/admin/backup", ADMIN, active(loaded(backup::start))),
+                delete("/admin/backup", ADMIN, active(backup::stop)),
+                post("/admin/restore", ADMIN, active(loaded(backup::restore))),
+                get("/admin/access", ADMIN, active(access::list)),
+                put("/admin/users/{name}", ADMIN, active(access::putUser)),
+                delete("/admin/users/{name}", ADMIN, active(access.remove(AccessRules::withoutUser))),
+                put("/admin/roles/{name}", ADMIN, active(access::putRole)),
+                delete("/admin/roles/{name}", ADMIN, active(access.remove(AccessRules::withoutRole))),
+                post("/admin/tokens", ADMIN, active(access::createToken)),
+                delete("/admin/tokens/{name}", ADMIN, active(access.remove(AccessRules::withoutToken))),
+                get("/admin/whoami", AUTHENTICATED, access::whoAmI),
+                get("/livez", NONE, probes::live),
+                get(
+                        "/readyz",
+                        NONE,
+                        exchange -> ready(exchange, service.status().checks())),
+                get("/rolloutz", NONE, this::rollout),
+                get("/metrics", MONITOR, exchange -> redis.beforeScrape(exchange, () -> probes.metrics(exchange))),
+                get("/openapi.json", NONE, new OpenApi("controller")::handle));
+    }
+
+    /** The Redis databases as they were counted for the scrape in progress. */
+    public List<AdminApi.Database> scrapedDatabases() {
+        return redis.scraped();
+    }
+
+    private List<Route> consoleRoutes() {
+        return List.of(
+                post("/ui/api/sign-in", NONE, active(login::signIn)),
+                post("/ui/api/sign-out", AUTHENTICATED, active(login::signOut)),
+                get("/ui/api/whoami", AUTHENTICATED, access::whoAmI),
+                get("/ui/api/cluster", MONITOR, active(document::handle)),
+                get("/ui/api/events", MONITOR, active(cluster::events)),
+                get("/ui/api/overview", MONITOR, active(monitor::overview)),
+                get("/ui/api/backup", MONITOR, active(backup::overview)),
+                get("/ui/api/keys", AUTHENTICATED, active(uiKeys::handle)),
+                get("/ui/api/kv", AUTHENTICATED, active(uiKv::list)),
+                delete("/ui/api/kv", AUTHENTICATED, active(uiKv::deleteAll)),
+                getWithoutHead("/ui/api/kv/{key}", AUTHENTICATED, active(uiKv::get)),
+                put("/ui/api/kv/{key}", AUTHENTICATED, active(uiKv::put)),
+                delete("/ui/api/kv/{key}", AUTHENTICATED, active(uiKv::delete)),
+                getWithoutHead("/ui/api/collections/{key}", AUTHENTICATED, active(uiKv::elements)),
+                put("/ui/api/collections/{key}", AUTHENTICATED, active(uiKv::putElements)),
+                post("/ui/api/collections/{key}", AUTHENTICATED, active(uiKv::putElements)),
+                getWithoutHead("/ui/api/indexes", AUTHENTICATED, active(uiKv::indexes)),
+                post("/ui/api/search", AUTHENTICATED, active(uiKv::search)),
+                getWithoutHead("/ui/api/watch", AUTHENTICATED, this::watch));
+    }
+
+    private void watch(Exchange exchange) {
+        proxy.activeStream(exchange, streams, uiKv::watch);
+    }
+
+    private void rollout(Exchange exchange) {
+        ready(exchange, new TreeMap<>(Map.of("metadata log has caught up", controllers.hasCaughtUp())));
+    }
+
+    private void ready(Exchange exchange, SequencedMap<String, Boolean> checks) {
+        SequencedMap<String, Boolean> all = new LinkedHashMap<>(checks);
+        if (gate.isLoading()) {
+            all.put(Gate.CHECK, false);
+        }
+        probes.ready(exchange, all);
+    }
+
+    /** Rejects a request while the node's data is incomplete. */
+    private Consumer<Exchange> loaded(Consumer<Exchange> handler) {
+        return exchange -> {
+            if (gate.isLoading()) {
+                throw ProblemException.of(Problem.NOT_READY, Gate.REASON);
+            }
+            handler.accept(exchange);
+        };
+    }
+
+    /** Makes a standby forward the request to the active controller. */
+    private Consumer<Exchange> active(Consumer<Exchange> handler) {
+        return exchange -> proxy.activeOnly(exchange, handler);
+    }
+
+    /** A standby that cannot reach the active controller reports its own health. */
+    private void health(Exchange exchange) {
+        proxy.activeOr(exchange, cluster::health, _ -> cluster.health(exchange));
+    }
+
+    /** Binds the port and returns it, or fails with a message for the operator. */
+    public Future<Integer> start() {
+        return listener.start().onSuccess(_ -> context.runOnContext(_ -> monitor.start()));
+    }
+
+    /** Aborts watches, stops accepting requests, waits up to {@code grace} for those in flight, and closes. */
+    public Future<Void> close(Duration grace) {
+        context.runOnContext(_ -> monitor.stop());
+        return streams.close().eventually(() -> listener.close(grace)).eventually(upstream::close);
+    }
+}

@@ -1,0 +1,59 @@
+package io.quorate.http.controller;
+
+import static io.quorate.http.controller.JsonBody.respond;
+
+import io.quorate.api.Problem;
+import io.quorate.core.port.AccessService;
+import io.quorate.http.controller.AdminApi.GroupUpdate;
+import io.quorate.http.controller.GroupService.Controller;
+import io.quorate.http.exchange.ClientAddresses;
+import io.quorate.http.exchange.Exchange;
+import io.quorate.http.message.ProblemException;
+import io.quorate.http.message.Problems;
+import io.quorate.platform.net.HttpAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/** Handles {@code /admin/controllers}: the membership of the controller group. */
+final class GroupHandler {
+    private static final JsonBody<GroupUpdate> UPDATE = new JsonBody<>(
+            GroupUpdate.class, JsonBody.SMALL, "{\"add\": \"http://10.0.0.4:8000\"} or {\"remove\": \"c1\"}");
+
+    private final GroupService group;
+    private final ClientAddresses addresses;
+
+    GroupHandler(GroupService group, AccessService access) {
+        this.addresses = new ClientAddresses(access);
+        this.group = group;
+    }
+
+    void list(Exchange exchange) {
+        UnaryOperator<String> forClient = addresses.of(exchange);
+        List<Controller> members = group.members().stream()
+                .map(member -> new Controller(member.id(), forClient.apply(member.address()), member.peer()))
+                .toList();
+        respond(exchange, new AdminApi.Group(members));
+    }
+
+    void update(Exchange exchange) {
+        UPDATE.read(exchange, (update, json) -> {
+            UPDATE.require(update.add().isPresent() != update.remove().isPresent());
+            UPDATE.require(update.add().isEmpty()
+                    || update.add().flatMap(HttpAddress::parse).isPresent());
+            exchange.auditDetail(json);
+            Consumer<Optional<GroupService.Failure>> callback = exchange.guarded(
+                    failure -> failure.ifPresentOrElse(found -> reject(exchange, found), () -> list(exchange)));
+            update.add().ifPresent(address -> group.add(address, callback));
+            update.remove().ifPresent(id -> group.remove(id, callback));
+        });
+    }
+
+    private static void reject(Exchange exchange, GroupService.Failure failure) {
+        exchange.reject(
+                ProblemException.of(failure.problem(), JsonBody.sentence(failure.message())),
+                failure.problem() == Problem.DEADLINE ? Problems.UNKNOWN : Problems.NOT_APPLIED,
+                _ -> {});
+    }
+}

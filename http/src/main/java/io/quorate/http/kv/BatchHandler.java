@@ -1,0 +1,164 @@
+package io.quorate.http.kv;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Command;
+import io.quorate.api.Condition;
+import io.quorate.api.IdempotencyKey;
+import io.quorate.api.WriteRequest;
+import io.quorate.core.port.WorkerService;
+import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.HttpSettings;
+import io.quorate.http.exchange.Routes;
+import io.quorate.http.message.ProblemException;
+import io.quorate.platform.text.JsonDocuments;
+import io.quorate.platform.text.MalformedJsonException;
+import io.quorate.platform.text.TextDecoding;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+
+/** {@code POST /batch}: several reads and writes in one request, executed independently or atomically. */
+public final class BatchHandler {
+    private static final Set<String> MEMBERS = Set.of("atomic", "items");
+    private static final String USAGE =
+            "The body must be {\"items\":[{\"op\":\"put\",\"key\":\"…\",\"value\":\"…\"},…]}; add"
+                    + " \"atomic\":true for an all-or-nothing batch.";
+
+    private final WorkerService service;
+    private final HttpSettings settings;
+
+    public BatchHandler(WorkerService service, HttpSettings settings) {
+        this.service = service;
+        this.settings = settings;
+    }
+
+    public void handle(Exchange exchange) {
+        Routes.jsonOnly(exchange);
+        WriteParameters parameters = WriteParameters.of(exchange, exchange.query(List.of(WriteParameters.W)), false);
+        if (!parameters.condition().equals(Condition.ALWAYS)) {
+            throw ProblemException.badRequest(
+                    "Specify the conditions of a batch in its items, with ifMatch or ifNoneMatch.");
+        }
+        exchange.readBody(
+                settings.maxJsonBodyBytes(), () -> Representations.tooLarge(settings.maxSmallValueBytes()), body -> {
+                    JsonNode document = document(body);
+                    List<BatchOperation> items = items(document.path("items"));
+                    if (document.path("atomic").booleanValue(false)) {
+                        executeAtomically(exchange, items, parameters);
+                    } else {
+                        executeIndependently(exchange, items, parameters);
+                    }
+                });
+    }
+
+    private static JsonNode document(Bytes body) {
+        JsonNode document;
+        try {
+            document = JsonDocuments.only(TextDecoding.decode(body));
+        } catch (MalformedJsonException malformed) {
+            throw ProblemException.badRequest("The JSON body is malformed: "
+                    + ProblemException.abbreviate(String.valueOf(malformed.getMessage())) + ". " + USAGE);
+        } catch (IOException noText) {
+            throw ProblemException.badRequest("The JSON body is not well-formed UTF-8. " + USAGE);
+        }
+        JsonNode atomic = document.path("atomic");
+        boolean isValid = document.isObject()
+                && MEMBERS.containsAll(document.propertyNames())
+                && document.path("items").isArray()
+                && (atomic.isMissingNode() || atomic.isBoolean());
+        if (!isValid) {
+            throw ProblemException.badRequest(USAGE);
+        }
+        return document;
+    }
+
+    private List<BatchOperation> items(JsonNode array) {
+        if (array.isEmpty() || array.size() > WriteRequest.MAX_COMMANDS) {
+            throw ProblemException.badRequest(
+                    "A batch must have 1 to " + WriteRequest.MAX_COMMANDS + " items, not " + array.size() + ".");
+        }
+        List<BatchOperation> items = new ArrayList<>();
+        for (JsonNode item : array) {
+            try {
+                items.add(BatchOperation.of(item, settings.maxSmallValueBytes(), service.level()));
+            } catch (ProblemException rejection) {
+                throw rejection.withDetail(
+                        "Item " + items.size() + ": " + rejection.detail() + " Nothing was written.");
+            }
+        }
+        return items;
+    }
+
+    private void executeIndependently(Exchange exchange, List<BatchOperation> items, WriteParameters parameters) {
+        validateIndependent(items, parameters.idempotency());
+        BatchResponse response = new BatchResponse(exchange, items);
+        BatchReads reads = new BatchReads(service, exchange, items, response, settings.requestTimeoutMillis());
+        for (int number = 0; number < items.size(); number++) {
+            int item = number;
+            switch (items.get(number)) {
+                case BatchOperation.Get _ -> reads.add(item);
+                case BatchOperation.Write(Command command) -> {
+                    WriteRequest request = request(command, item, parameters);
+                    service.as(exchange.caller())
+                            .write(
+                                    request,
+                                    settings.requestTimeoutMillis(),
+                                    exchange.guarded(outcome -> response.written(item, request, outcome)));
+                }
+            }
+        }
+        reads.start();
+    }
+
+    private static void validateIndependent(List<BatchOperation> items, Idempotency idempotency) {
+        if (idempotency instanceof Idempotency.Sequenced) {
+            throw ProblemException.badRequest(
+                    "Quorate-Session identifies a single write. Make the batch atomic, or send each item"
+                            + " separately with its own sequence number. Nothing was written.");
+        }
+        if (idempotency instanceof Idempotency.Keyed(String text) && text.length() > IdempotencyKey.MAX_CHARS - 4) {
+            throw ProblemException.badRequest("The Idempotency-Key of a batch is limited to "
+                    + (IdempotencyKey.MAX_CHARS - 4) + " characters, because each item's index is appended to it.");
+        }
+        if (items.stream().anyMatch(BatchHandler::isConditionalGet)) {
+            throw ProblemException.badRequest(
+                    "A get can have a condition only in an atomic batch. Nothing was written.");
+        }
+    }
+
+    private static boolean isConditionalGet(BatchOperation item) {
+        return item instanceof BatchOperation.Get get && !get.condition().equals(Condition.ALWAYS);
+    }
+
+    private static WriteRequest request(Command command, int item, WriteParameters parameters) {
+        Idempotency idempotency = parameters.idempotency() instanceof Idempotency.Keyed(String text)
+                ? new Idempotency.Keyed(text + "#" + item)
+                : parameters.idempotency();
+        return new WriteRequest(command, idempotency.of(List.of(command))).withAcks(parameters.acks());
+    }
+
+    private void executeAtomically(Exchange exchange, List<BatchOperation> items, WriteParameters parameters) {
+        List<Command> commands = items.stream().map(BatchHandler::command).toList();
+        if (service.map().partitions() == 0) {
+            throw ProblemException.withoutMap();
+        }
+        WriteRequest request = parameters.request(commands);
+        service.as(exchange.caller())
+                .write(
+                        request,
+                        settings.requestTimeoutMillis(),
+                        exchange.guarded(TooFewAcks.checked(
+                                request,
+                                tooFew -> tooFew.respondAtomic(exchange),
+                                outcome -> BatchResponse.respondAtomic(exchange, request, outcome))));
+    }
+
+    private static Command command(BatchOperation item) {
+        return switch (item) {
+            case BatchOperation.Write(Command command) -> command;
+            case BatchOperation.Get(Bytes key, Condition condition) -> new Command.Get(key, condition);
+        };
+    }
+}

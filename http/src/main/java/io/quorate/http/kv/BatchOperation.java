@@ -1,0 +1,120 @@
+package io.quorate.http.kv;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Command;
+import io.quorate.api.Condition;
+import io.quorate.api.Lifetime;
+import io.quorate.api.Value;
+import io.quorate.http.message.EntityTags;
+import io.quorate.http.message.ProblemException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+
+/** One item of a batch: a write or a read. */
+sealed interface BatchOperation {
+    /** The members that each operation accepts in addition to {@link #ALWAYS}. */
+    Map<String, Set<String>> MEMBERS = Map.of(
+            "put", Set.of("value", "valueBase64", "contentType", "ttl", "expiresMillis", "ifMatch", "ifNoneMatch"),
+            "get", Set.of("ifMatch", "ifNoneMatch"),
+            "delete", Set.of("ifMatch", "ifNoneMatch"),
+            "add", Set.of("add", "ifMatch", "ifNoneMatch"),
+            "expire", Set.of("ttl", "ifMatch", "ifNoneMatch"));
+
+    Set<String> ALWAYS = Set.of("op", "key", "keyBase64");
+
+    Bytes key();
+
+    record Write(Command command) implements BatchOperation {
+        @Override
+        public Bytes key() {
+            return command.key();
+        }
+    }
+
+    /**
+     * A linearizable read.
+     *
+     * @param condition a precondition for the whole batch; allowed only if the batch is atomic
+     */
+    record Get(Bytes key, Condition condition) implements BatchOperation {}
+
+    static BatchOperation of(JsonNode object, int maxValueBytes, int level) {
+        String op = object.path("op").isString() ? object.path("op").stringValue() : "";
+        Set<String> members = MEMBERS.get(op);
+        if (members == null) {
+            throw ProblemException.badRequest("op must be one of put, get, delete, add, expire.");
+        }
+        Bytes key = key(object, op, members);
+        Condition condition = condition(object);
+        return switch (op) {
+            case "get" -> new Get(key, condition);
+            case "delete" -> new Write(new Command.Delete(key, condition));
+            case "add" -> new Write(new Command.Add(key, amount(object), condition));
+            case "expire" ->
+                new Write(new Command.Retime(
+                        key,
+                        ttl(object).orElseThrow(() -> ProblemException.badRequest("expire requires a ttl.")),
+                        condition));
+            default -> {
+                Lifetime ttl = ttl(object).orElse(Lifetime.FOREVER);
+                Value value = ValueMembers.value(object, maxValueBytes, level);
+                yield new Write(new Command.Put(key, value, condition, ttl));
+            }
+        };
+    }
+
+    /** Returns the item's key, after rejecting members that its operation does not accept. */
+    private static Bytes key(JsonNode object, String op, Set<String> members) {
+        for (String name : object.propertyNames()) {
+            if (!members.contains(name) && !ALWAYS.contains(name)) {
+                throw ProblemException.badRequest(
+                        "Unknown member '" + ProblemException.abbreviate(name) + "' in " + op + ".");
+            }
+        }
+        return ValueMembers.key(object);
+    }
+
+    private static Condition condition(JsonNode object) {
+        JsonNode match = object.path("ifMatch");
+        JsonNode noneMatch = object.path("ifNoneMatch");
+        if (match.isMissingNode() && noneMatch.isMissingNode()) {
+            return Condition.ALWAYS;
+        }
+        if (!match.isMissingNode() && !noneMatch.isMissingNode()) {
+            throw ProblemException.badRequest("ifMatch and ifNoneMatch are mutually exclusive.");
+        }
+        JsonNode given = match.isMissingNode() ? noneMatch : match;
+        if (!given.isString()) {
+            throw ProblemException.badRequest("ifMatch and ifNoneMatch must be a revision or *.");
+        }
+        String tag = given.stringValue();
+        String header = tag.equals("*") || tag.startsWith("\"") ? tag : '"' + tag + '"';
+        return match.isMissingNode() ? EntityTags.excluded(header) : EntityTags.required(header);
+    }
+
+    private static Optional<Lifetime> ttl(JsonNode object) {
+        JsonNode ttl = object.path("ttl");
+        JsonNode until = object.path("expiresMillis");
+        if (!until.isMissingNode()) {
+            long millis = until.isIntegralNumber() && until.canConvertToLong() ? until.longValue() : -1;
+            if (millis < 0 || millis == Long.MAX_VALUE || !ttl.isMissingNode()) {
+                throw ProblemException.badRequest(
+                        "expiresMillis must be a Unix time in milliseconds and cannot be combined with ttl.");
+            }
+            return Optional.of(new Lifetime.Until(millis));
+        }
+        return ttl.isMissingNode()
+                ? Optional.empty()
+                : Optional.of(WriteParameters.ttl(ttl.isString() ? ttl.stringValue() : ttl.toString()));
+    }
+
+    private static long amount(JsonNode object) {
+        JsonNode amount = object.path("add");
+        if (!amount.isIntegralNumber() || !amount.canConvertToLong()) {
+            throw ProblemException.badRequest("add must be a 64-bit integer.");
+        }
+        return amount.longValue();
+    }
+}

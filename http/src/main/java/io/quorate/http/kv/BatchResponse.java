@@ -1,0 +1,224 @@
+package io.quorate.http.kv;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Command;
+import io.quorate.api.ItemResult;
+import io.quorate.api.Outcome;
+import io.quorate.api.Problem;
+import io.quorate.api.ReadOutcome;
+import io.quorate.api.Record;
+import io.quorate.api.Revision;
+import io.quorate.api.WriteRequest;
+import io.quorate.core.wire.ItemResultsV1;
+import io.quorate.http.exchange.Exchange;
+import io.quorate.http.message.ProblemException;
+import io.quorate.http.message.Problems;
+import io.quorate.http.message.ResponseJson;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import tools.jackson.core.JsonGenerator;
+
+/** Collects the results of a batch's items and responds once all have completed. */
+final class BatchResponse {
+    /** Limits the total size of the values read, because the response is built in memory. */
+    private static final int MAX_VALUE_BYTES = 4 << 20;
+
+    private final Exchange exchange;
+    private final List<BatchOperation> items;
+    private final List<Consumer<JsonGenerator>> results;
+    private int pending;
+    private long valueBytes;
+
+    BatchResponse(Exchange exchange, List<BatchOperation> items) {
+        this.exchange = exchange;
+        this.items = items;
+        this.results = new ArrayList<>(Collections.nCopies(items.size(), _ -> {}));
+        this.pending = items.size();
+    }
+
+    void read(int item, ReadOutcome outcome) {
+        Bytes key = items.get(item).key();
+        complete(
+                item,
+                switch (outcome) {
+                    case ReadOutcome.Found(Record record, ReadOutcome.Served _) -> found(key, record);
+                    case ReadOutcome.Missing _ ->
+                        problem(key, Problem.KEY_NOT_FOUND, "Key '" + key + "' does not exist.");
+                    case ReadOutcome.NotServed(Problem problem, String detail) -> problem(key, problem, detail);
+                });
+    }
+
+    private Consumer<JsonGenerator> found(Bytes key, Record record) {
+        Optional<ProblemException> unreadable = Representations.unreadable(exchange, key, record.value());
+        if (unreadable.isPresent()) {
+            return problem(key, unreadable.get(), Problems.NOT_APPLIED, _ -> {});
+        }
+        int length = record.value().bytes().length();
+        if (valueBytes + length > MAX_VALUE_BYTES) {
+            return problem(
+                    key,
+                    Problem.VALUE_TOO_LARGE,
+                    "The values read by this batch exceed the limit of " + MAX_VALUE_BYTES
+                            + " bytes. Read this key separately.");
+        }
+        valueBytes += length;
+        // The error for a collection includes its record, so that clients that copy keys learn its revision.
+        return json -> {
+            Representations.wrongType(key, record.value())
+                    .ifPresentOrElse(
+                            rejection -> Problems.write(json, rejection, Problems.NOT_APPLIED),
+                            () -> json.writeNumberProperty("status", 200));
+            Representations.writeRecord(json, key, record);
+            json.writeNumberProperty("modifiedMillis", record.modifiedMillis());
+        };
+    }
+
+    void written(int item, WriteRequest request, Outcome outcome) {
+        Command command = request.command();
+        Optional<TooFewAcks> few = TooFewAcks.of(request, outcome);
+        if (few.isPresent()) {
+            complete(
+                    item,
+                    problem(
+                            command.key(),
+                            few.get().problem(),
+                            Problems.APPLIED,
+                            json -> few.get().write(json)));
+            return;
+        }
+        complete(
+                item,
+                switch (outcome) {
+                    case Outcome.Applied applied -> json -> applied(json, command, applied);
+                    case Outcome.ConditionFailed failed -> conditionFailed(command, failed);
+                    case Outcome.NotApplied(Problem problem, String detail) -> problem(command.key(), problem, detail);
+                    case Outcome.Unknown(String detail, boolean _) ->
+                        problem(
+                                command.key(),
+                                ProblemException.of(Problem.DEADLINE, detail),
+                                Problems.UNKNOWN,
+                                _ -> {});
+                });
+    }
+
+    private static void applied(JsonGenerator json, Command command, Outcome.Applied applied) {
+        int status = command instanceof Command.Delete ? 204 : applied.existed() ? 200 : 201;
+        json.writeNumberProperty("status", status);
+        ResponseJson.bytes(json, "key", command.key());
+        json.writeStringProperty("outcome", Problems.APPLIED);
+        json.writeStringProperty("revision", applied.revision().toString());
+        json.writeBooleanProperty("existed", applied.existed());
+        applied.result().ifPresent(number -> ResponseJson.bytes(json, "value", number));
+    }
+
+    private static Consumer<JsonGenerator> conditionFailed(Command command, Outcome.ConditionFailed failed) {
+        if (command instanceof Command.Retime && WriteResponses.isMiss(command, failed)) {
+            return problem(command.key(), Problem.KEY_NOT_FOUND, "Key '" + command.key() + "' does not exist.");
+        }
+        return problem(
+                command.key(),
+                ProblemException.of(Problem.CONDITION_FAILED, "The condition failed; nothing was written."),
+                Problems.NOT_APPLIED,
+                json -> current(json, failed.current()));
+    }
+
+    private static void current(JsonGenerator json, Revision current) {
+        if (!current.equals(Revision.NONE)) {
+            json.writeStringProperty("revision", current.toString());
+        }
+    }
+
+    private static Consumer<JsonGenerator> problem(Bytes key, Problem problem, String detail) {
+        return problem(key, ProblemException.of(problem, detail), Problems.NOT_APPLIED, _ -> {});
+    }
+
+    private static Consumer<JsonGenerator> problem(
+            Bytes key, ProblemException rejection, String outcome, Consumer<JsonGenerator> more) {
+        return json -> {
+            ResponseJson.bytes(json, "key", key);
+            Problems.write(json, rejection, outcome);
+            more.accept(json);
+        };
+    }
+
+    private void complete(int item, Consumer<JsonGenerator> result) {
+        results.set(item, result);
+        pending--;
+        if (pending == 0) {
+            exchange.json(200, json -> ResponseJson.objects(json, "items", results, each -> each.accept(json)));
+        }
+    }
+
+    static void respondAtomic(Exchange exchange, WriteRequest request, Outcome outcome) {
+        List<Command> commands = request.commands();
+        if (!(outcome instanceof Outcome.Applied applied)) {
+            WriteResponses.reject(exchange, outcome, json -> {
+                if (outcome instanceof Outcome.ConditionFailed failed) {
+                    json.writeNumberProperty("item", failed.item());
+                    ResponseJson.bytes(json, "key", commands.get(failed.item()).key());
+                }
+            });
+            return;
+        }
+        if (rejectsUnreadable(exchange, request, applied)) {
+            return;
+        }
+        WriteResponses.withOutcomeHeaders(exchange, applied).json(200, json -> {
+            json.writeStringProperty("revision", applied.revision().toString());
+            WriteResponses.writeAcks(json, applied);
+            items(json, request, applied);
+        });
+    }
+
+    /** Responds with an error, and returns true, if a result is {@linkplain Representations#unreadable unreadable}. */
+    static boolean rejectsUnreadable(Exchange exchange, WriteRequest request, Outcome.Applied applied) {
+        List<ItemResult> results = ItemResultsV1.of(request, applied);
+        for (int i = 0; i < results.size(); i++) {
+            Bytes key = request.commands().get(i).key();
+            Optional<ProblemException> rejection =
+                    results.get(i).found().flatMap(record -> Representations.unreadable(exchange, key, record.value()));
+            if (rejection.isEmpty()) {
+                continue;
+            }
+            if (request.commands().stream().allMatch(Command.Get.class::isInstance)) {
+                exchange.reject(rejection.get());
+            } else {
+                // Such a client has no other error that does not deny the writes.
+                String detail = "The batch was applied, but its results cannot be returned. "
+                        + rejection.get().getMessage();
+                exchange.reject(ProblemException.of(Problem.DEADLINE, detail), Problems.UNKNOWN, _ -> {});
+            }
+            return true;
+        }
+        return false;
+    }
+
+    /** Writes the per-command results of an atomic batch. */
+    static void items(JsonGenerator json, WriteRequest request, Outcome.Applied applied) {
+        List<ItemResult> results = ItemResultsV1.of(request, applied);
+        List<Revision> revisions = request.isAtomic() ? ItemResultsV1.revisions(applied) : List.of();
+        json.writeArrayPropertyStart("items");
+        for (int i = 0; i < results.size(); i++) {
+            json.writeStartObject();
+            item(json, request.commands().get(i).key(), results.get(i));
+            if (!revisions.isEmpty() && !(request.commands().get(i) instanceof Command.Get)) {
+                json.writeStringProperty("revision", revisions.get(i).toString());
+            }
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+    }
+
+    private static void item(JsonGenerator json, Bytes key, ItemResult result) {
+        if (result.found().isPresent()) {
+            Representations.writeRecord(json, key, result.found().get());
+        } else {
+            ResponseJson.bytes(json, "key", key);
+            result.result().ifPresent(number -> ResponseJson.bytes(json, "value", number));
+        }
+        json.writeBooleanProperty("existed", result.existed());
+    }
+}

@@ -1,0 +1,210 @@
+package io.quorate.http.kv;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Condition;
+import io.quorate.api.Element;
+import io.quorate.api.Lifetime;
+import io.quorate.api.Limits;
+import io.quorate.api.Problem;
+import io.quorate.api.Record;
+import io.quorate.api.Revision;
+import io.quorate.api.ValueForm;
+import io.quorate.api.json.ElementJson;
+import io.quorate.core.collection.CollectionType;
+import io.quorate.core.redis.AtomicCommand;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.StagingKeys;
+import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.HttpSettings;
+import io.quorate.http.exchange.Routes;
+import io.quorate.http.message.KvHeaders;
+import io.quorate.http.message.ProblemException;
+import io.quorate.http.message.Problems;
+import io.quorate.http.message.Query;
+import io.quorate.platform.text.JsonDocuments;
+import io.quorate.platform.text.MalformedJsonException;
+import io.quorate.redis.transfer.ElementEdit;
+import io.quorate.redis.transfer.Elements;
+import io.quorate.redis.transfer.TransferCommands;
+import io.vertx.core.http.HttpHeaders;
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * {@code PUT /collections/{key}}: replaces a key with a collection. A large one is sent in numbered parts, which are
+ * assembled under {@link StagingKeys} and take the key's place with the last part.
+ */
+public final class CollectionWrites {
+
+    public static final List<String> PARAMETERS =
+            List.of(WriteParameters.TTL, "expiresMillis", "upload", "part", "more");
+    public static final List<String> EDIT_PARAMETERS = List.of("index");
+    private static final int MAX_PARTS = 999_999_999;
+
+    /** Limits the time for which one request occupies the leader. */
+    private static final int MAX_ELEMENTS = 10_000;
+
+    private static final String USAGE = "The body must be {\"elements\":[…]} with up to " + MAX_ELEMENTS
+            + " elements of one collection, such as {\"field\":\"a\",\"value\":\"1\"} for a hash.";
+
+    private final CollectionExecutor executor;
+    private final HttpSettings settings;
+
+    CollectionWrites(CollectionExecutor executor, HttpSettings settings) {
+        this.executor = executor;
+        this.settings = settings;
+    }
+
+    void handle(Exchange exchange, Bytes key) {
+        Routes.jsonOnly(exchange);
+        Query query = exchange.query(PARAMETERS);
+        WriteParameters parameters = WriteParameters.of(exchange, query, true);
+        if (!parameters.idempotency().equals(Idempotency.NONE)) {
+            throw ProblemException.badRequest("A collection takes no idempotency key or session. Use a condition.");
+        }
+        Optional<Revision> expected = expected(parameters.condition());
+        Lifetime ttl = ttl(parameters, query);
+        int part = query.number("part", 0, MAX_PARTS, 0);
+        boolean hasMore = query.flag("more");
+        Bytes source = part == 0 ? Bytes.EMPTY : stagingKey(key, query, part);
+        Bytes target = hasMore ? stagingKey(key, query, part + 1) : key;
+        int maxBytes = executor.maxValueBytes();
+        boolean isUpgraded = executor.isUpgraded();
+        executor.readBody(exchange, ValueForm.JSON, CollectionExecutor.MAX_ELEMENTS_BYTES, body -> {
+            int bodyBytes = body.length();
+            Supplier<AtomicCommand> parse = () -> TransferCommands.write(
+                    key, source, target, expected, ttl, elements(body, part, maxBytes, isUpgraded));
+            executor.convert(exchange, bodyBytes, parse, write -> {
+                List<AtomicCommand> atomicCommands =
+                        hasMore ? List.of(write) : List.of(write, TransferCommands.read(key, 0, 0));
+                executor.run(exchange, key, true, bodyBytes, atomicCommands, replies -> respond(exchange, replies));
+            });
+        });
+    }
+
+    /** {@code POST}: removes the first element of the body, or replaces it with the second. */
+    void edit(Exchange exchange, Bytes key) {
+        Routes.jsonOnly(exchange);
+        int index = exchange.query(EDIT_PARAMETERS).number("index", 0, MAX_PARTS, 0);
+        if (!exchange.headers(List.of("If-Match", "If-None-Match", "Idempotency-Key"))
+                .isEmpty()) {
+            throw ProblemException.badRequest(
+                    "An edit takes no idempotency key, and its only condition is the element.");
+        }
+        if (!executor.isUpgraded()) {
+            throw ProblemException.of(
+                    Problem.NOT_READY, "Elements cannot be edited until every node runs release 0.4.0.");
+        }
+        exchange.readBody(settings.maxJsonBodyBytes(), body -> {
+            List<Element> elements = elements(body, 0, executor.maxValueBytes(), true);
+            if (elements.size() > 2) {
+                throw ProblemException.badRequest(
+                        "The body must have one element to remove, or an element and its replacement.");
+            }
+            executor.run(
+                    exchange,
+                    key,
+                    true,
+                    0,
+                    List.of(ElementEdit.of(key, index, elements)),
+                    replies -> respond(exchange, replies));
+        });
+    }
+
+    static Optional<Revision> expected(Condition condition) {
+        return switch (condition) {
+            case Condition.Always _ -> Optional.empty();
+            case Condition.Absent _ -> Optional.of(Revision.NONE);
+            case Condition.AnyOf(List<Revision> one)
+            when one.size() == 1 && !one.contains(Revision.NONE) -> Optional.of(one.getFirst());
+            case Condition.AnyOf _, Condition.NoneOf _, Condition.Exists _ ->
+                throw ProblemException.badRequest(
+                        "This request takes If-Match with one revision, or If-None-Match: *.");
+        };
+    }
+
+    private static Lifetime ttl(WriteParameters parameters, Query query) {
+        Optional<String> until = query.text("expiresMillis");
+        if (until.isEmpty()) {
+            return parameters.ttl().orElse(Lifetime.FOREVER);
+        }
+        boolean isTime = until.get().matches("\\d{1,19}")
+                && Long.compareUnsigned(Long.parseUnsignedLong(until.get()), Record.NEVER) < 0;
+        if (!isTime || parameters.ttl().isPresent()) {
+            throw ProblemException.badRequest(
+                    "expiresMillis must be a Unix time in milliseconds and cannot be combined with ttl.");
+        }
+        return new Lifetime.Until(Long.parseLong(until.get()));
+    }
+
+    private Bytes stagingKey(Bytes key, Query query, int parts) {
+        String upload = query.text("upload")
+                .filter(id -> id.matches("\\p{XDigit}{16}"))
+                .orElseThrow(() -> ProblemException.badRequest(
+                        "part and more require upload: 16 random hexadecimal digits, the same for all parts."));
+        return StagingKeys.of(key, HexFormat.fromHexDigitsToLong(upload), parts, executor.partitioning());
+    }
+
+    private List<Element> elements(Bytes body, int part, int max, boolean isUpgraded) {
+        JsonNode document;
+        try {
+            document = body.length() > settings.maxJsonBodyBytes()
+                    ? withFewNodes(body)
+                    : JsonDocuments.only(body.asUtf8().orElse(""));
+        } catch (MalformedJsonException | CharacterCodingException malformed) {
+            throw ProblemException.badRequest("The JSON body is malformed. " + USAGE);
+        } catch (IOException tooManyNodes) {
+            throw ProblemException.of(
+                    Problem.VALUE_TOO_LARGE, "The body has too many elements for its size. Send it in parts.");
+        }
+        JsonNode array = document.path("elements");
+        if (document.size() != 1 || !array.isArray() || array.size() > MAX_ELEMENTS || (array.isEmpty() && part == 0)) {
+            throw ProblemException.badRequest(USAGE);
+        }
+        List<Element> elements = ElementJson.read(JsonMapper.shared().treeToValue(array, Object.class))
+                .orElseThrow(() -> ProblemException.badRequest(USAGE));
+        // A leader of release 0.3.0 could not even decode the elements of a string.
+        if (elements.stream()
+                .anyMatch(element -> element.parts().stream().anyMatch(bytes -> bytes.length() > max)
+                        || (max <= Limits.MAX_VALUE_BYTES && Elements.typeOf(element) == CollectionType.STRING))) {
+            throw Representations.tooLarge(max);
+        }
+        if (!isUpgraded && elements.stream().anyMatch(element -> element.kind() == Element.Kind.EXPIRING_FIELD)) {
+            throw ProblemException.badRequest("Fields cannot expire until every node runs release 0.4.0.");
+        }
+        return elements;
+    }
+
+    /** A tree is much larger than its text, so a large body must consist of a few large elements. */
+    private static JsonNode withFewNodes(Bytes body) throws IOException, MalformedJsonException {
+        try (JsonDocuments json = JsonDocuments.ofElements(body)) {
+            Optional<JsonNode> first = json.next();
+            return first.isPresent() && json.next().isEmpty()
+                    ? first.get()
+                    : JsonMapper.shared().missingNode();
+        }
+    }
+
+    /** The second reply has the new revision, unless the key has expired or the leader has stopped before it. */
+    private static void respond(Exchange exchange, List<Reply> replies) {
+        if (replies.getFirst().equals(TransferCommands.CONDITION_FAILED)) {
+            exchange.with(KvHeaders.OUTCOME, Problems.NOT_APPLIED);
+            throw ProblemException.of(Problem.CONDITION_FAILED, "The condition does not hold. The key is unchanged.");
+        }
+        if (replies.getFirst().equals(TransferCommands.UPLOAD_MISSING)) {
+            throw ProblemException.of(
+                    Problem.SESSION_ENDED,
+                    "The upload is not at this part: it has expired or ended, or a part was skipped. Start a new one.");
+        }
+        if (replies.getLast() instanceof Reply.Array page) {
+            exchange.with(HttpHeaders.ETAG, "\"" + TransferCommands.page(page).revision() + '"');
+        }
+        exchange.empty(204);
+    }
+}

@@ -1,0 +1,90 @@
+package io.quorate.http.kv;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Command;
+import io.quorate.api.Value;
+import io.quorate.api.WriteRequest;
+import io.quorate.core.port.WorkerService;
+import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.HttpSettings;
+import io.quorate.http.exchange.Routes;
+import io.quorate.http.message.ProblemException;
+import io.quorate.http.message.RequestKeys;
+import io.quorate.platform.text.JsonDocuments;
+import io.quorate.platform.text.MalformedJsonException;
+import io.quorate.platform.text.TextDecoding;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+
+/** {@code POST /replicate/{key}}: stores a record from another cluster or an import (last writer wins). */
+public final class ReplicateHandler {
+    public static final String PREFIX = "/replicate/";
+    private static final Set<String> MEMBERS =
+            Set.of("value", "valueBase64", "contentType", "originTimeMillis", "origin");
+    private static final int MAX_ORIGIN_CHARS = 256;
+    private static final String USAGE =
+            "The body must be {\"value\": \"…\", \"originTimeMillis\": …, \"origin\": \"…\"}; for binary data,"
+                    + " use valueBase64 and contentType.";
+    private final WorkerService service;
+    private final HttpSettings settings;
+
+    public ReplicateHandler(WorkerService service, HttpSettings settings) {
+        this.service = service;
+        this.settings = settings;
+    }
+
+    public void handle(Exchange exchange) {
+        Routes.jsonOnly(exchange);
+        exchange.query(List.of());
+        Bytes key = RequestKeys.of(exchange.path(), PREFIX);
+        exchange.readBody(
+                settings.maxJsonBodyBytes(),
+                () -> Representations.tooLarge(settings.maxSmallValueBytes()),
+                body -> service.as(exchange.caller())
+                        .write(
+                                WriteRequest.of(command(key, body)),
+                                settings.requestTimeoutMillis(),
+                                exchange.guarded(outcome -> WriteResponses.replicate(exchange, key, outcome))));
+    }
+
+    private Command command(Bytes key, Bytes body) {
+        JsonNode document;
+        try {
+            document = JsonDocuments.only(TextDecoding.decode(body));
+        } catch (IOException | MalformedJsonException malformed) {
+            throw ProblemException.badRequest("The JSON body is malformed. " + USAGE);
+        }
+        if (!document.isObject() || !MEMBERS.containsAll(document.propertyNames())) {
+            throw ProblemException.badRequest(USAGE);
+        }
+        Value value = ValueMembers.value(document, settings.maxSmallValueBytes(), service.level());
+        String origin = origin(document.path("origin"));
+        return new Command.Replicate(key, value, timeMillis(document.path("originTimeMillis")), origin);
+    }
+
+    private static String origin(JsonNode origin) {
+        if (origin.isMissingNode()) {
+            return "";
+        }
+        boolean isValid = origin.isString()
+                && origin.stringValue().length() <= MAX_ORIGIN_CHARS
+                && !JsonValue.hasLoneSurrogate(origin.stringValue());
+        if (!isValid) {
+            throw ProblemException.badRequest(
+                    "origin must be a string of at most " + MAX_ORIGIN_CHARS + " characters.");
+        }
+        return origin.stringValue();
+    }
+
+    private static long timeMillis(JsonNode time) {
+        if (time.isMissingNode()) {
+            return Command.Replicate.ONLY_IF_ABSENT;
+        }
+        if (!time.isIntegralNumber() || !time.canConvertToLong() || time.longValue() < 0) {
+            throw ProblemException.badRequest("originTimeMillis must be a Unix time in milliseconds.");
+        }
+        return time.longValue();
+    }
+}

@@ -1,0 +1,95 @@
+package io.quorate.http.message;
+
+import io.quorate.api.Bytes;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The query parameters of a request. Unknown and duplicate parameters are rejected. */
+public final class Query {
+    private static final Query EMPTY = new Query(Map.of());
+
+    private final Map<String, Bytes> parameters;
+
+    private Query(Map<String, Bytes> parameters) {
+        this.parameters = parameters;
+    }
+
+    /**
+     * @param raw the encoded query string, without the question mark
+     * @param supported the parameters that the endpoint supports
+     */
+    public static Query parse(String raw, List<String> supported) {
+        if (raw.isEmpty()) {
+            return EMPTY;
+        }
+        Map<String, Bytes> parameters = new TreeMap<>();
+        for (String part : raw.split("&", -1)) {
+            if (part.isEmpty()) {
+                continue;
+            }
+            int equals = part.indexOf('=');
+            Optional<Bytes> name = UriCoding.decode(equals < 0 ? part : part.substring(0, equals), true);
+            Optional<Bytes> value = UriCoding.decode(equals < 0 ? "" : part.substring(equals + 1), true);
+            if (name.isEmpty() || value.isEmpty()) {
+                throw ProblemException.badRequest("Malformed percent-encoding in the query: '%' must be followed by two"
+                        + " hexadecimal digits, and special characters must be encoded.");
+            }
+            String text = text(name.get());
+            if (!supported.contains(text)) {
+                throw ProblemException.badRequest(unknown(text, supported));
+            }
+            if (parameters.put(text, value.get()) != null) {
+                throw ProblemException.badRequest("Parameter " + text + " is specified more than once.");
+            }
+        }
+        return new Query(parameters);
+    }
+
+    private static String unknown(String name, List<String> supported) {
+        String shown = ProblemException.abbreviate(name);
+        return supported.isEmpty()
+                ? "Unknown parameter '" + shown + "'. This path takes no parameters."
+                : "Unknown parameter '" + shown + "'. Supported parameters: " + String.join(", ", supported) + ".";
+    }
+
+    public Optional<Bytes> bytes(String name) {
+        return Optional.ofNullable(parameters.get(name));
+    }
+
+    /** Returns the parameter as text, with replacement characters for invalid UTF-8. */
+    public Optional<String> text(String name) {
+        return bytes(name).map(Query::text);
+    }
+
+    /** Returns a boolean parameter: false if absent, true for {@code ?name} and {@code ?name=true}. */
+    public boolean flag(String name) {
+        return switch (text(name).orElse("false")) {
+            case "", "true" -> true;
+            case "false" -> false;
+            default -> throw ProblemException.badRequest("Parameter " + name + " must be true or false.");
+        };
+    }
+
+    /** Returns an integer parameter in the given inclusive range, or the default if it is absent. */
+    public int number(String name, int min, int max, int defaultValue) {
+        Optional<String> text = text(name);
+        if (text.isEmpty()) {
+            return defaultValue;
+        }
+        if (text.get().matches("\\d{1,9}")) {
+            int value = Integer.parseInt(text.get());
+            if (value >= min && value <= max) {
+                return value;
+            }
+        }
+        throw ProblemException.badRequest("Parameter " + name + " must be an integer from " + min + " to " + max
+                + ", not '" + ProblemException.abbreviate(text.get()) + "'.");
+    }
+
+    private static String text(Bytes bytes) {
+        return new String(bytes.toArray(), StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,72 @@
+package io.quorate.http.message;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.cluster.Software;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.function.Consumer;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.ByteArrayBuilder;
+
+/** Writes JSON response bodies. */
+public final class ResponseJson {
+    private static final JsonFactory FACTORY = new JsonFactory();
+    private static final int INITIAL_BYTES = 256;
+
+    private ResponseJson() {}
+
+    /** Returns an object with the members that the consumer writes. */
+    public static Bytes object(Consumer<JsonGenerator> members) {
+        try (ByteArrayBuilder target = new ByteArrayBuilder(INITIAL_BYTES);
+                JsonGenerator json = FACTORY.createGenerator(ObjectWriteContext.empty(), target)) {
+            json.writeStartObject();
+            members.accept(json);
+            json.writeEndObject();
+            json.flush();
+            return Bytes.wrap(target.toByteArray());
+        }
+    }
+
+    /** Writes bytes as a string, or in Base64 as {@code <name>Base64} if they are not UTF-8. */
+    public static void bytes(JsonGenerator json, String name, Bytes bytes) {
+        Optional<String> text = bytes.asUtf8();
+        if (text.isPresent()) {
+            json.writeStringProperty(name, text.get());
+        } else {
+            json.writeStringProperty(name + "Base64", Base64.getEncoder().encodeToString(bytes.toArray()));
+        }
+    }
+
+    /** Writes the value as a string, or null if it is absent. */
+    public static void orNull(JsonGenerator json, String name, Optional<?> value) {
+        if (value.isPresent()) {
+            json.writeStringProperty(name, value.get().toString());
+        } else {
+            json.writeNullProperty(name);
+        }
+    }
+
+    public static void software(JsonGenerator json, Software software) {
+        json.writeStringProperty("version", software.version());
+        json.writeNumberProperty("level", software.level());
+        json.writeBooleanProperty("certified", software.certified());
+    }
+
+    public static void strings(JsonGenerator json, String name, Iterable<String> values) {
+        json.writeArrayPropertyStart(name);
+        values.forEach(json::writeString);
+        json.writeEndArray();
+    }
+
+    public static <T> void objects(JsonGenerator json, String name, Iterable<T> values, Consumer<T> members) {
+        json.writeArrayPropertyStart(name);
+        for (T value : values) {
+            json.writeStartObject();
+            members.accept(value);
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+    }
+}

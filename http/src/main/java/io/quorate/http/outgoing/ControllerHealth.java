@@ -1,0 +1,102 @@
+package io.quorate.http.outgoing;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.cluster.Software;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Queries the identity and software version of other controllers. Confined to one event loop. */
+public final class ControllerHealth {
+    private static final int MAX_RESPONSE_BYTES = 1 << 20;
+
+    private final NodeHttpClient http;
+    private final long timeoutMillis;
+
+    public ControllerHealth(Vertx vertx, Dialer dialer, long timeoutMillis) {
+        this.http = new NodeHttpClient(vertx, dialer, timeoutMillis, MAX_RESPONSE_BYTES);
+        this.timeoutMillis = timeoutMillis;
+    }
+
+    /**
+     * Queries all controllers; one that does not respond is reported as {@link Software#UNKNOWN}.
+     *
+     * @param others their HTTP addresses by id
+     */
+    public void query(Map<String, String> others, Consumer<SortedMap<String, Software>> callback) {
+        SortedMap<String, Software> versions = new TreeMap<>();
+        if (others.isEmpty()) {
+            callback.accept(versions);
+        }
+        others.forEach((id, address) -> query(address, identity -> {
+            versions.put(
+                    id,
+                    identity.filter(one -> one.id().equals(id))
+                            .map(Identity::software)
+                            .orElse(Software.UNKNOWN));
+            if (versions.size() == others.size()) {
+                callback.accept(versions);
+            }
+        }));
+    }
+
+    /** Queries an HTTP address; the result is empty unless a controller responds. */
+    public void query(String address, Consumer<Optional<Identity>> callback) {
+        http.send(
+                new NodeHttpClient.Request(
+                        "GET", address, "/health", Map.of(NodeHttpClient.FORWARDED, "1"), Bytes.EMPTY, timeoutMillis),
+                response -> callback.accept(read(response)));
+    }
+
+    /**
+     * A controller's self-description; strings that it does not report are empty.
+     *
+     * @param address its HTTP address
+     * @param peer its host and port for the other controllers
+     * @param member whether it belongs to a controller group
+     */
+    public record Identity(String id, Software software, String address, String peer, boolean member, String cluster) {}
+
+    /** Parses a response to {@code GET /health}; empty unless it is from a controller. */
+    public static Optional<Identity> read(NodeHttpClient.Result response) {
+        if (!(response instanceof NodeHttpClient.Result.Response received)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(JsonMapper.shared().readTree(received.body().toArray()))
+                    .filter(health -> health.has("workers_count"))
+                    .map(health -> new Identity(
+                            health.path("id").asString(""),
+                            software(health),
+                            health.path("address").asString(""),
+                            health.path("peer").asString(""),
+                            health.path("member").asBoolean(true),
+                            health.path("cluster").asString("")));
+        } catch (JacksonException malformed) {
+            return Optional.empty();
+        }
+    }
+
+    /** Release 0.1.0 reports neither its version nor its feature level. */
+    private static Software software(JsonNode health) {
+        return health.has("level")
+                ? new Software(
+                        health.path("version").asString(""),
+                        health.path("level").asInt(FeatureLevel.FIRST),
+                        health.path("certified").asBoolean(false),
+                        health.path("machine").asString(""))
+                : Software.FIRST_RELEASE;
+    }
+
+    public Future<Void> close() {
+        return http.close();
+    }
+}

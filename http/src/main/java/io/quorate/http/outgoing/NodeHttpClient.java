@@ -1,0 +1,191 @@
+package io.quorate.http.outgoing;
+
+import io.netty.channel.ConnectTimeoutException;
+import io.netty.handler.codec.DecoderException;
+import io.quorate.api.Bytes;
+import io.quorate.http.message.ProblemException;
+import io.quorate.platform.net.HttpAddress;
+import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpClosedException;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.PoolOptions;
+import io.vertx.core.http.RequestOptions;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.UnknownHostException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The HTTP client for requests between nodes. Each request completes exactly once. Confined to one event loop. */
+public final class NodeHttpClient {
+    /** Marks a request as already forwarded, so that the receiving controller does not forward it again. */
+    public static final String FORWARDED = "Quorate-Forwarded";
+
+    private static final int CONNECTIONS_PER_NODE = 16;
+    private static final int MAX_WAITING = 256;
+    private static final int KEEP_ALIVE_SECONDS = 30;
+    private static final int CLEANER_PERIOD_MILLIS = 5_000;
+
+    private final Vertx vertx;
+    private final Dialer dialer;
+    private final HttpClient client;
+    private final long maxResponseBytes;
+    private boolean closed;
+
+    public NodeHttpClient(Vertx vertx, Dialer dialer, long connectTimeoutMillis, long maxResponseBytes) {
+        this.vertx = vertx;
+        this.dialer = dialer;
+        this.maxResponseBytes = maxResponseBytes;
+        this.client = vertx.httpClientBuilder()
+                .with(new HttpClientOptions()
+                        .setConnectTimeout((int) connectTimeoutMillis)
+                        .setKeepAliveTimeout(KEEP_ALIVE_SECONDS)
+                        .setHttp2ClearTextUpgrade(false))
+                .with(new PoolOptions()
+                        .setHttp1MaxSize(CONNECTIONS_PER_NODE)
+                        .setMaxWaitQueueSize(MAX_WAITING)
+                        .setCleanerPeriod(CLEANER_PERIOD_MILLIS))
+                .withConnectHandler(NodeHttpClient::onConnect)
+                .build();
+    }
+
+    /** Suppresses the logging of connection errors, because each request reports its own failure. */
+    public static void onConnect(HttpConnection connection) {
+        connection.exceptionHandler(_ -> {});
+    }
+
+    /**
+     * @param address {@code http://host:port}, or https if TLS is required
+     * @param target the encoded path and query
+     */
+    public record Request(
+            String method,
+            String address,
+            String target,
+            Map<String, String> headers,
+            Bytes body,
+            long timeoutMillis) {}
+
+    public sealed interface Result {
+        record Response(int status, MultiMap headers, Bytes body) implements Result {
+            /** Returns the problem's detail as a suffix for the status, or an empty string if there is none. */
+            public String detail() {
+                try {
+                    String text = JsonMapper.shared()
+                            .readTree(body.toArray())
+                            .path("detail")
+                            .asString("");
+                    return text.isEmpty() ? "" : ", " + ProblemException.abbreviate(text);
+                } catch (JacksonException unreadable) {
+                    return "";
+                }
+            }
+        }
+
+        /** The request was not sent, so it had no effect. */
+        record NotSent(String detail) implements Result {}
+
+        /** The request was sent, but no response arrived. */
+        record Lost(String detail) implements Result {}
+    }
+
+    public void send(Request request, Consumer<Result> callback) {
+        Optional<HttpAddress> address = HttpAddress.parse(request.address());
+        if (closed || address.isEmpty()) {
+            callback.accept(closed ? new Result.NotSent("this node is shutting down") : noAddress(request));
+            return;
+        }
+        dialer.request(
+                        vertx.getOrCreateContext(),
+                        client,
+                        request.address(),
+                        options(request, address.get()).setTimeout(request.timeoutMillis()),
+                        request.timeoutMillis())
+                .onComplete(connected -> {
+                    if (connected.succeeded()) {
+                        transmit(connected.result(), request, callback);
+                    } else {
+                        callback.accept(new Result.NotSent(reason(connected.cause())));
+                    }
+                });
+    }
+
+    /** Closes the connections. Later requests are not sent. */
+    public Future<Void> close() {
+        closed = true;
+        return client.close();
+    }
+
+    public static Result noAddress(Request request) {
+        return new Result.NotSent("'" + request.address() + "' is not an HTTP address");
+    }
+
+    /** Converts the request to Vert.x options, without its timeout. */
+    public static RequestOptions options(Request request, HttpAddress address) {
+        RequestOptions options = new RequestOptions()
+                .setMethod(HttpMethod.valueOf(request.method()))
+                .setHost(address.host())
+                .setPort(address.port())
+                .setURI(request.target());
+        request.headers().forEach(options::putHeader);
+        return options;
+    }
+
+    private void transmit(HttpClientRequest sending, Request request, Consumer<Result> callback) {
+        Future<HttpClientResponse> response = request.body().isEmpty()
+                ? sending.send()
+                : sending.send(Buffer.buffer(request.body().toArray()));
+        response.compose(head -> readFully(head, maxResponseBytes)).onComplete(received -> {
+            if (received.succeeded()) {
+                callback.accept(received.result());
+            } else {
+                callback.accept(new Result.Lost(reason(received.cause())));
+            }
+        });
+    }
+
+    /** Buffers a whole response; fails if the body exceeds the limit. */
+    public static Future<Result> readFully(HttpClientResponse response, long maxBytes) {
+        Buffer body = Buffer.buffer();
+        response.handler(chunk -> {
+            if (body.length() + chunk.length() > maxBytes) {
+                response.request().reset();
+            } else {
+                body.appendBuffer(chunk);
+            }
+        });
+        return response.end()
+                .map(ended ->
+                        new Result.Response(response.statusCode(), response.headers(), Bytes.wrap(body.getBytes())));
+    }
+
+    /** Describes a failure as a lowercase phrase for use in other messages. */
+    public static String reason(Throwable cause) {
+        return switch (cause) {
+            case ConnectTimeoutException _, TimeoutException _ -> "timeout";
+            case ConnectException _ -> "connection refused";
+            case UnknownHostException _ -> "the host name cannot be resolved";
+            case NoRouteToHostException _ -> "no route to host";
+            case DecoderException refused
+            when refused.getCause() instanceof SSLException ->
+                "the peer rejected this node's certificate; see its log for the reason";
+            case SSLException explained -> String.valueOf(explained.getMessage());
+            case HttpClosedException _, IOException _ -> "connection lost";
+            default -> ProblemException.abbreviate(String.valueOf(cause.getMessage()));
+        };
+    }
+}

@@ -1,0 +1,72 @@
+package io.quorate.http.scan;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.port.WorkerService.KeyPage;
+import io.quorate.core.port.WorkerService.KeyQuery;
+import io.quorate.http.exchange.Exchange;
+import io.quorate.http.message.Cursors;
+import io.quorate.http.message.Query;
+import io.quorate.http.message.RequestKeys;
+import io.quorate.http.message.ResponseJson;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import tools.jackson.core.JsonGenerator;
+
+/** {@code /keys}: the parameters and responses for listing the keys stored on workers. */
+public final class KeyPages {
+    public static final List<String> PARAMETERS = List.of("prefix", "limit", "cursor");
+    private static final int MAX_LIMIT = 10_000;
+    private static final int DEFAULT_LIMIT = 1_000;
+    private static final int MAX_PAGE_BYTES = 4 << 20;
+
+    private KeyPages() {}
+
+    public static KeyQuery query(Query query) {
+        Bytes prefix = RequestKeys.prefix(query);
+        int limit = query.number("limit", 1, MAX_LIMIT, DEFAULT_LIMIT);
+        return new KeyQuery(prefix, Cursors.last(query), limit);
+    }
+
+    /**
+     * Responds with a page, truncated to the size limit. A non-UTF-8 key becomes an object with {@code keyBase64}.
+     *
+     * @param more writes additional members
+     */
+    public static void respond(Exchange exchange, KeyPage page, Consumer<JsonGenerator> more) {
+        KeyPage truncated = truncated(page);
+        exchange.json(200, json -> {
+            json.writeArrayPropertyStart("keys");
+            truncated.keys().forEach(key -> write(json, key));
+            json.writeEndArray();
+            json.writeNumberProperty("count", truncated.keys().size());
+            if (truncated.more()) {
+                json.writeStringProperty(
+                        "cursor", Cursors.encode(truncated.keys().getLast()));
+            }
+            more.accept(json);
+        });
+    }
+
+    private static KeyPage truncated(KeyPage page) {
+        long bytes = 0;
+        for (int i = 0; i < page.keys().size(); i++) {
+            bytes += page.keys().get(i).length();
+            if (bytes > MAX_PAGE_BYTES && i > 0) {
+                return new KeyPage(page.keys().subList(0, i), true);
+            }
+        }
+        return page.keys().isEmpty() ? new KeyPage(List.of(), false) : page;
+    }
+
+    private static void write(JsonGenerator json, Bytes key) {
+        Optional<String> text = key.asUtf8();
+        if (text.isPresent()) {
+            json.writeString(text.get());
+        } else {
+            json.writeStartObject();
+            ResponseJson.bytes(json, "key", key);
+            json.writeEndObject();
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package io.quorate.http.watch;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Lifetime;
+import io.quorate.api.LifetimeText;
+import io.quorate.api.Problem;
+import io.quorate.api.Record;
+import io.quorate.core.port.WorkerService;
+import io.quorate.core.watch.ClusterWatch;
+import io.quorate.core.watch.WatchPosition;
+import io.quorate.core.watch.WatchScope;
+import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.HttpSettings;
+import io.quorate.http.exchange.Routes;
+import io.quorate.http.message.ProblemException;
+import io.quorate.http.message.Query;
+import io.quorate.http.message.RequestKeys;
+import io.vertx.core.http.HttpHeaders;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+
+/** {@code /watch}: streams the changes to keys with a prefix. */
+public final class WatchHandler {
+    /** The partition limit of one watch, because its position must fit into a header. */
+    static final int MAX_PARTITIONS = 1_024;
+
+    /** The long-poll timeout of a partition. */
+    private static final int WAIT_MILLIS = 10_000;
+
+    public static final List<String> PARAMETERS = List.of("prefix", "from", "values", "duration");
+    private static final CharSequence LAST_EVENT_ID = HttpHeaders.createOptimized("Last-Event-ID");
+
+    private final WorkerService service;
+    private final HttpSettings settings;
+    private final WatchScheduler scheduler;
+
+    public WatchHandler(WorkerService service, HttpSettings settings, WatchScheduler scheduler) {
+        this.service = service;
+        this.settings = settings;
+        this.scheduler = scheduler;
+    }
+
+    public void handle(Exchange exchange) {
+        exchange.route("/watch");
+        if (!exchange.method().equals("GET")) {
+            Routes.methodNotAllowed(exchange, "GET");
+            return;
+        }
+        Query query = exchange.query(PARAMETERS);
+        Bytes prefix = RequestKeys.prefix(query);
+        boolean withValues = query.text("values").isEmpty() || query.flag("values");
+        long durationMillis = durationMillis(query);
+        WatchScope scope = scope(prefix);
+        ClusterWatch watch = new ClusterWatch(scope, prefix, position(exchange, query, scope), WAIT_MILLIS);
+        WatchFormat format = WatchFormat.negotiate(exchange.header(HttpHeaders.ACCEPT));
+        WatchStream.Options options =
+                new WatchStream.Options(format, withValues, durationMillis, () -> mayContinue(exchange, prefix));
+        scheduler.add(new WatchStream(service, exchange, watch, options, settings.requestTimeoutMillis(), scheduler));
+    }
+
+    private static boolean mayContinue(Exchange exchange, Bytes prefix) {
+        boolean allowed = exchange.permissions().canRead(prefix);
+        if (!allowed) {
+            exchange.auditForbidden();
+        }
+        return allowed;
+    }
+
+    /** Returns {@link Record#NEVER} for an unlimited watch. */
+    private static long durationMillis(Query query) {
+        Optional<String> text = query.text("duration");
+        if (text.isEmpty()) {
+            return Record.NEVER;
+        }
+        if (LifetimeText.parse(text.get()).orElse(Lifetime.FOREVER) instanceof Lifetime.For(long millis)) {
+            return millis;
+        }
+        throw ProblemException.badRequest("duration must be an integer with the unit ms, s (default), m, h or d, not '"
+                + ProblemException.abbreviate(text.get()) + "'.");
+    }
+
+    /** Returns the partitions to watch, or rejects the request if they would exceed a limit. */
+    private WatchScope scope(Bytes prefix) {
+        int partitions = service.map().partitions();
+        Optional<UUID> cluster = service.status().cluster();
+        if (partitions == 0 || cluster.isEmpty()) {
+            throw ProblemException.withoutMap();
+        }
+        WatchScope scope = WatchScope.of(cluster.get(), service.map().partitioning(), prefix);
+        if (scope.count() > MAX_PARTITIONS) {
+            throw ProblemException.badRequest(
+                    "This cluster has " + scope.count() + " partitions, but a watch can cover at most " + MAX_PARTITIONS
+                            + ". Use a prefix with a hash tag, such as {tag}.");
+        }
+        if (!scheduler.hasCapacityFor(scope.count())) {
+            throw ProblemException.of(
+                    Problem.OVERLOADED,
+                    "This worker is at capacity with " + scheduler.size() + " watches. Try another worker.");
+        }
+        return scope;
+    }
+
+    /** Returns the position from which to resume. A reconnecting browser sends it as Last-Event-ID. */
+    private static Optional<WatchPosition> position(Exchange exchange, Query query, WatchScope scope) {
+        Optional<String> text = Optional.ofNullable(exchange.header(LAST_EVENT_ID))
+                .filter(id -> !id.isEmpty())
+                .or(() -> query.text("from"));
+        if (text.isEmpty()) {
+            return Optional.empty();
+        }
+        WatchPosition position = WatchPosition.parse(text.get())
+                .orElseThrow(() -> ProblemException.badRequest(
+                        "Invalid position. Pass the complete position from an earlier watch, unmodified."));
+        if (!Objects.equals(position.scope().cluster(), scope.cluster())) {
+            throw ProblemException.of(
+                    Problem.POSITION_GONE,
+                    "The position belongs to another cluster, such as the one from which this cluster"
+                            + " was restored. Read the keys again and start a watch without a position.");
+        }
+        if (!position.scope().equals(scope)) {
+            throw ProblemException.badRequest(
+                    "The position belongs to a watch of other partitions. Resume with the original prefix.");
+        }
+        return Optional.of(position);
+    }
+}

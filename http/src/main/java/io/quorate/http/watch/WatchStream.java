@@ -1,0 +1,232 @@
+package io.quorate.http.watch;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.KeyChange;
+import io.quorate.api.Problem;
+import io.quorate.api.WatchOutcome;
+import io.quorate.api.WatchRequest;
+import io.quorate.core.cluster.Now;
+import io.quorate.core.message.ClientReply;
+import io.quorate.core.message.ClientRequest;
+import io.quorate.core.port.WorkerService;
+import io.quorate.core.watch.ClusterWatch;
+import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.ResponseStream;
+import io.quorate.http.kv.Representations;
+import io.quorate.http.message.ProblemException;
+import io.vertx.core.http.HttpHeaders;
+import java.io.ByteArrayOutputStream;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One client's watch. It long-polls the partitions and streams their changes as fast as the client reads them. The
+ * response headers are sent only after every partition has reported its position, so no later write can be missed.
+ */
+final class WatchStream {
+    /** The target size of one write to the client. */
+    private static final int CHUNK_BYTES = 64 << 10;
+
+    private static final int HEARTBEAT_TICKS = 20;
+
+    /**
+     * @param durationMillis the time after which the watch ends
+     * @param allowed whether the client is still authorized to read the keys
+     */
+    record Options(WatchFormat format, boolean withValues, long durationMillis, BooleanSupplier allowed) {}
+
+    private final WorkerService service;
+    private final Exchange exchange;
+    private final ClusterWatch watch;
+    private final Options options;
+    private final long timeoutMillis;
+    private final WatchScheduler scheduler;
+    private final long startedNanos = System.nanoTime();
+    private @Nullable ResponseStream stream;
+    private int idleTicks;
+    private boolean ended;
+
+    /** @param timeoutMillis the request timeout, in addition to the long-poll wait */
+    WatchStream(
+            WorkerService service,
+            Exchange exchange,
+            ClusterWatch watch,
+            Options options,
+            long timeoutMillis,
+            WatchScheduler scheduler) {
+        this.service = service;
+        this.exchange = exchange;
+        this.watch = watch;
+        this.options = options;
+        this.timeoutMillis = timeoutMillis;
+        this.scheduler = scheduler;
+    }
+
+    /** Polls the partitions that have no request in flight. */
+    void advance() {
+        if (ended) {
+            return;
+        }
+        if (!exchange.isOpen()) {
+            end();
+            return;
+        }
+        for (WatchRequest request : watch.nextRequests()) {
+            scheduler.requestsInFlight(1);
+            service.as(exchange.caller())
+                    .send(
+                            new ClientRequest.Watch(request),
+                            timeoutMillis + request.waitMillis(),
+                            exchange.guarded(reply -> handleReply(request.partition(), (ClientReply.Watched) reply)));
+        }
+    }
+
+    private void handleReply(int partition, ClientReply.Watched reply) {
+        scheduler.requestsInFlight(-1);
+        if (ended) {
+            return;
+        }
+        long bufferedBefore = watch.bufferedBytes();
+        watch.onReply(partition, reply, scheduler.canBuffer());
+        scheduler.addBufferedBytes(watch.bufferedBytes() - bufferedBefore);
+        if (stream == null && watch.failure().isPresent()) {
+            endWith(watch.failure().get());
+            return;
+        }
+        if (stream == null && watch.hasStarted()) {
+            startStream();
+        }
+        scheduler.scheduleWrite(this);
+        advance();
+    }
+
+    private void startStream() {
+        exchange.with(HttpHeaders.VARY, HttpHeaders.ACCEPT);
+        ResponseStream started = exchange.stream(options.format().mediaType());
+        started.onClose(this::end);
+        started.onDrain(() -> scheduler.scheduleWrite(this));
+        stream = started;
+        heartbeat(started);
+    }
+
+    /** Writes one chunk of buffered changes. Returns its size, or 0 if there are no changes or the stream is full. */
+    int write() {
+        ResponseStream to = stream;
+        if (to == null || ended || to.isFull()) {
+            return 0;
+        }
+        ByteArrayOutputStream chunk = new ByteArrayOutputStream();
+        long bufferedBefore = watch.bufferedBytes();
+        int changes = 0;
+        Optional<ClusterWatch.Delivery> next = watch.next();
+        while (next.isPresent() && unreadable(next.get()).isEmpty()) {
+            chunk.writeBytes(
+                    options.format().change(next.get(), options.withValues()).toArray());
+            changes++;
+            next = chunk.size() < CHUNK_BYTES ? watch.next() : Optional.empty();
+        }
+        scheduler.addBufferedBytes(watch.bufferedBytes() - bufferedBefore);
+        if (next.isPresent()) {
+            chunk.writeBytes(options.format()
+                    .problem(unreadable(next.get()).orElseThrow())
+                    .toArray());
+            to.write(Bytes.wrap(chunk.toByteArray()));
+            to.end();
+            end();
+            return 0;
+        }
+        if (changes == 0) {
+            watch.failure().ifPresent(failure -> endWith(to, failure));
+            return 0;
+        }
+        idleTicks = 0;
+        scheduler.written(changes);
+        to.write(Bytes.wrap(chunk.toByteArray()));
+        advance();
+        return chunk.size();
+    }
+
+    private Optional<ProblemException> unreadable(ClusterWatch.Delivery delivery) {
+        return options.withValues() && delivery.change() instanceof KeyChange.Put put
+                ? Representations.unreadable(exchange, put.key(), put.record().value())
+                : Optional.empty();
+    }
+
+    private void endWith(WatchOutcome.NotServed failure) {
+        ResponseStream to = stream;
+        if (to == null) {
+            exchange.reject(problem(failure));
+            end();
+        } else {
+            endWith(to, failure);
+        }
+    }
+
+    private void endWith(ResponseStream to, WatchOutcome.NotServed failure) {
+        to.write(options.format().problem(problem(failure)));
+        to.end();
+        end();
+    }
+
+    private static ProblemException problem(WatchOutcome.NotServed failure) {
+        String what = failure.problem() == Problem.POSITION_GONE
+                ? "Changes after this position are no longer retained. Read the keys again and start a new" + " watch ("
+                        + failure.detail() + ")."
+                : failure.detail();
+        return ProblemException.of(failure.problem(), what);
+    }
+
+    /**
+     * Called a few times a second to retry failed partitions and send heartbeats. An exception fails only this watch.
+     */
+    void tick() {
+        exchange.guarded(WatchStream::pollOrHeartbeat).accept(this);
+    }
+
+    private void pollOrHeartbeat() {
+        if (!options.allowed().getAsBoolean()) {
+            endWith(new WatchOutcome.NotServed(
+                    Problem.FORBIDDEN, "Permission to read these keys has expired or was revoked."));
+            return;
+        }
+        watch.retry();
+        advance();
+        ResponseStream to = stream;
+        if (ended || to == null || to.isFull()) {
+            return;
+        }
+        boolean hasExpired = (System.nanoTime() - startedNanos) / Now.NANOS_PER_MILLI >= options.durationMillis();
+        if (hasExpired || ++idleTicks >= HEARTBEAT_TICKS) {
+            heartbeat(to);
+        }
+        if (hasExpired) {
+            to.end();
+            end();
+        }
+    }
+
+    private void heartbeat(ResponseStream to) {
+        idleTicks = 0;
+        to.write(options.format().heartbeat(watch.position().text(), watch.notServed()));
+    }
+
+    int partitions() {
+        return watch.position().scope().count();
+    }
+
+    /** Ends the watch after an internal error. */
+    void failed(RuntimeException failure) {
+        exchange.failed(failure);
+        end();
+    }
+
+    private void end() {
+        if (!ended) {
+            ended = true;
+            scheduler.addBufferedBytes(-watch.bufferedBytes());
+            watch.close();
+            scheduler.remove(this);
+        }
+    }
+}

@@ -1,0 +1,353 @@
+package io.quorate.http.worker;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Problem;
+import io.quorate.core.access.Permissions;
+import io.quorate.core.cluster.Incarnation;
+import io.quorate.core.cluster.LoopId;
+import io.quorate.core.port.AccessService;
+import io.quorate.core.port.Gate;
+import io.quorate.core.port.WorkerService;
+import io.quorate.core.port.WorkerService.KeyPage;
+import io.quorate.core.port.WorkerService.KeyQuery;
+import io.quorate.core.port.WorkerService.PullReport;
+import io.quorate.core.port.WorkerService.WorkerStatus;
+import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.HttpListener;
+import io.quorate.http.exchange.HttpSettings;
+import io.quorate.http.exchange.MapHandler;
+import io.quorate.http.exchange.OpenApi;
+import io.quorate.http.exchange.Permission;
+import io.quorate.http.exchange.Probes;
+import io.quorate.http.exchange.RequestMeter;
+import io.quorate.http.exchange.Routes;
+import io.quorate.http.kv.BatchHandler;
+import io.quorate.http.kv.CollectionHandler;
+import io.quorate.http.kv.KvHandler;
+import io.quorate.http.kv.ReplicateHandler;
+import io.quorate.http.kv.SessionHandler;
+import io.quorate.http.message.ProblemException;
+import io.quorate.http.message.ResponseJson;
+import io.quorate.http.monitor.Activity;
+import io.quorate.http.monitor.DatabaseCounts;
+import io.quorate.http.monitor.MonitorJson;
+import io.quorate.http.scan.KeyPages;
+import io.quorate.http.scan.KvPrefixHandler;
+import io.quorate.http.search.SearchHandler;
+import io.quorate.http.watch.WatchHandler;
+import io.quorate.http.watch.WatchMetrics;
+import io.quorate.http.watch.WatchScheduler;
+import io.quorate.http.worker.LoopServers.Loop;
+import io.quorate.platform.heap.ClientMemory;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import tools.jackson.core.JsonGenerator;
+
+/** A worker's HTTP server. It calls the service on the worker's event loop and expects callbacks on that loop. */
+public final class WorkerHttp {
+    private static final String PATHS =
+            "/kv, /kv/{key}, /collections/{key}, /batch, /sessions, /watch, /indexes, /search, /keys, /replicate/{key}, /scan-position,"
+                    + " /pull, /compact, /stats, /counts, /activity, /map, /health, /livez, /readyz, /rolloutz, /trafficz, /metrics, /openapi.json";
+
+    private final WorkerService service;
+    private final AccessService access;
+    private final KvHandler kv;
+    private final KvPrefixHandler prefixes;
+    private final CollectionHandler collections;
+    private final SearchHandler search;
+    private final BatchHandler batch;
+    private final SessionHandler session;
+    private final WatchMetrics watchMetrics = new WatchMetrics();
+    private final WatchHandler watch;
+    private final ReplicateHandler replicate;
+    private final LoopServers loops;
+    private final Loop self;
+    private final MapHandler map;
+    private final Probes probes;
+    private final OpenApi openApi = new OpenApi("worker");
+    private final HttpListener listener;
+
+    /**
+     * @param context the worker's event loop
+     * @param scrape returns the metrics in the Prometheus text format
+     * @param scanPositions resolves the Redis SCAN cursors that this worker issued
+     */
+    public WorkerHttp(
+            Vertx vertx,
+            Context context,
+            WorkerService service,
+            HttpSettings settings,
+            ClientMemory memory,
+            Supplier<String> scrape,
+            RequestMeter meter,
+            LongFunction<Optional<Bytes>> scanPositions,
+            LoopServers loops) {
+        this.service = service;
+        this.access = settings.access();
+        this.kv = new KvHandler(service, settings);
+        this.prefixes = new KvPrefixHandler(service, settings);
+        this.collections = new CollectionHandler(service, settings);
+        this.search = new SearchHandler(service, settings);
+        this.batch = new BatchHandler(service, settings);
+        this.session = new SessionHandler(service, settings);
+        this.watch = new WatchHandler(service, settings, new WatchScheduler(vertx, context, watchMetrics));
+        this.replicate = new ReplicateHandler(service, settings);
+        this.loops = loops;
+        this.self = new Loop(context, service, scanPositions);
+        this.map = new MapHandler(service::map, settings.access());
+        this.probes = new Probes(settings.certificates(), scrape);
+        this.listener = new HttpListener(vertx, context, settings, memory, WorkerHttp::permission, this::route, meter);
+    }
+
+    /** Starts listening. Completes with the port, or fails with a message for the operator. */
+    public Future<Integer> start() {
+        loops.add(self);
+        return listener.start().onFailure(_ -> loops.remove(self));
+    }
+
+    /** Stops accepting requests, waits up to the grace period for those in flight, and closes. */
+    public Future<Void> close(Duration grace) {
+        loops.remove(self);
+        return listener.close(grace);
+    }
+
+    /** May be called from any thread. */
+    public WatchMetrics watches() {
+        return watchMetrics;
+    }
+
+    /** Paths that are not listed here require the admin permission. */
+    static Permission permission(Exchange exchange) {
+        String path = exchange.path();
+        if (path.startsWith(KvHandler.PREFIX)
+                || path.startsWith(CollectionHandler.PREFIX)
+                || path.startsWith(ReplicateHandler.PREFIX)) {
+            return Permission.AUTHENTICATED;
+        }
+        return switch (path) {
+            case "/map", "/health", "/livez", "/readyz", "/rolloutz", "/trafficz", "/openapi.json" -> Permission.NONE;
+            case "/scan-position", "/stats", "/counts" -> Permission.NODE;
+            case "/kv", "/batch", "/sessions", "/watch", "/indexes", "/search", "/keys" -> Permission.AUTHENTICATED;
+            case "/metrics", "/activity" -> Permission.MONITOR;
+            default -> Permission.ADMIN;
+        };
+    }
+
+    private void route(Exchange exchange) {
+        if (access.gate().isLoading() && permission(exchange) == Permission.AUTHENTICATED) {
+            throw ProblemException.of(Problem.NOT_READY, Gate.REASON);
+        }
+        String path = exchange.path();
+        if (path.startsWith(KvHandler.PREFIX)) {
+            kv.handle(exchange);
+            return;
+        }
+        if (path.startsWith(CollectionHandler.PREFIX)) {
+            collections.handle(exchange);
+            return;
+        }
+        if (path.startsWith(ReplicateHandler.PREFIX)) {
+            Routes.post(exchange, "/replicate", replicate::handle);
+            return;
+        }
+        switch (path) {
+            case "/kv" -> prefixes.handle(exchange);
+            case "/batch" -> Routes.post(exchange, path, batch::handle);
+            case "/sessions" -> Routes.post(exchange, path, session::handle);
+            case "/watch" -> watch.handle(exchange);
+            case "/indexes" -> Routes.get(exchange, search::indexes);
+            case "/search" -> Routes.post(exchange, path, search::search);
+            case "/keys" -> Routes.get(exchange, this::keys);
+            case "/scan-position" -> Routes.get(exchange, this::scanPosition);
+            case "/pull" -> Routes.post(exchange, path, this::pull);
+            case "/compact" -> compact(exchange);
+            case "/stats" -> Routes.get(exchange, this::stats);
+            case "/counts" -> Routes.get(exchange, get -> DatabaseCounts.respond(get, service));
+            case "/activity" -> Routes.get(exchange, this::activity);
+            case "/map" -> Routes.get(exchange, map::handle);
+            case "/health" ->
+                Routes.get(exchange, get -> status(get, WorkerService::status, status -> health(get, status)));
+            case "/livez" -> Routes.get(exchange, probes::live);
+            case "/readyz" ->
+                Routes.get(
+                        exchange,
+                        get -> status(get, WorkerService::status, status -> probes.ready(get, status.checks())));
+            case "/rolloutz" -> Routes.get(exchange, get -> probe(get, WorkerService::rolloutChecks));
+            case "/trafficz" -> Routes.get(exchange, get -> probe(get, WorkerService::trafficChecks));
+            case "/metrics" -> Routes.get(exchange, probes::metrics);
+            case "/openapi.json" -> Routes.get(exchange, openApi::handle);
+            default -> Routes.notFound(exchange, PATHS);
+        }
+    }
+
+    private <T> void askLoops(Exchange exchange, BiConsumer<Loop, Consumer<T>> query, Consumer<List<T>> callback) {
+        loops.ask(self, query)
+                .onSuccess(exchange.guarded(callback)::accept)
+                .onFailure(_ -> exchange.reject(
+                        ProblemException.of(Problem.INTERNAL, "A loop of this worker did not respond. Try again.")));
+    }
+
+    private <T> void readLoops(Exchange exchange, Function<Loop, T> read, Consumer<List<T>> callback) {
+        askLoops(exchange, (loop, reply) -> reply.accept(read.apply(loop)), callback);
+    }
+
+    private void status(
+            Exchange exchange, Function<WorkerService, WorkerStatus> ofLoop, Consumer<WorkerStatus> callback) {
+        readLoops(
+                exchange,
+                loop -> ofLoop.apply(loop.service()),
+                all -> callback.accept(loops.combine(all, service.map())));
+    }
+
+    private void probe(Exchange exchange, Function<WorkerService, SequencedMap<String, Boolean>> checks) {
+        status(
+                exchange,
+                loop -> withChecks(loop.status(), checks.apply(loop)),
+                status -> probes.ready(exchange, status.checks()));
+    }
+
+    private static WorkerStatus withChecks(WorkerStatus status, SequencedMap<String, Boolean> checks) {
+        return new WorkerStatus(
+                status.worker(),
+                status.cluster(),
+                status.incarnation(),
+                status.partitionsHeld(),
+                status.partitionsLed(),
+                status.draining(),
+                checks,
+                status.software());
+    }
+
+    private void stats(Exchange exchange) {
+        int number = exchange.query(List.of("loop")).number("loop", 1, LoopId.MAX_LOOPS, 1);
+        readLoops(
+                exchange,
+                loop -> Optional.of(loop.service())
+                        .filter(each -> LoopId.of(each.status().worker()).number() == number)
+                        .map(WorkerService::sample),
+                samples -> MonitorJson.respond(
+                        exchange,
+                        samples.stream()
+                                .flatMap(Optional::stream)
+                                .findFirst()
+                                .orElseThrow(
+                                        () -> ProblemException.badRequest("Loop " + number + " is not running."))));
+    }
+
+    private void activity(Exchange exchange) {
+        exchange.query(List.of());
+        Permissions reader = exchange.permissions();
+        readLoops(
+                exchange,
+                loop -> Activity.of(loop.service(), reader),
+                all -> MonitorJson.respond(
+                        exchange, all.size() == 1 ? all.getFirst() : Activity.merged(all, List.of())));
+    }
+
+    private void health(Exchange exchange, WorkerStatus status) {
+        exchange.json(200, json -> {
+            json.writeStringProperty("status", "worker up");
+            json.writeStringProperty("id", status.worker());
+            ResponseJson.orNull(json, "cluster", status.cluster());
+            json.writeNumberProperty("incarnation", Incarnation.starts(status.incarnation()));
+            json.writeNumberProperty("partitionsHeld", status.partitionsHeld());
+            json.writeNumberProperty("partitionsLed", status.partitionsLed());
+            json.writeBooleanProperty("draining", status.draining());
+            json.writeBooleanProperty("ready", status.ready());
+            json.writeNumberProperty("mapVersion", service.map().version());
+            ResponseJson.software(json, status.software());
+        });
+    }
+
+    /** Returns one page of the keys stored on this worker. */
+    private void keys(Exchange exchange) {
+        KeyQuery query = KeyPages.query(exchange.query(KeyPages.PARAMETERS));
+        if (!exchange.permissions().canRead(query.prefix())) {
+            throw ProblemException.of(access.deny(exchange.caller(), exchange.method() + " " + exchange.path()));
+        }
+        if (access.auditsAllRequests()) {
+            String prefix = query.prefix().asUtf8().orElseGet(query.prefix()::toString);
+            access.audit("asked", exchange.caller(), "list " + prefix, "served");
+        }
+        this.<KeyPage>askLoops(exchange, (loop, reply) -> loop.service().keys(query, reply), pages -> {
+            List<Bytes> keys = pages.stream()
+                    .flatMap(page -> page.keys().stream())
+                    .sorted()
+                    .distinct()
+                    .toList();
+            boolean more = keys.size() > query.limit() || pages.stream().anyMatch(KeyPage::more);
+            KeyPages.respond(
+                    exchange, new KeyPage(keys.stream().limit(query.limit()).toList(), more), _ -> {});
+        });
+    }
+
+    /** Resolves one of this worker's Redis SCAN cursors for another worker. */
+    private void scanPosition(Exchange exchange) {
+        String cursor = exchange.query(List.of("cursor")).text("cursor").orElse("");
+        if (!cursor.matches("\\d{1,18}")) {
+            throw ProblemException.badRequest("cursor must be a number returned by SCAN.");
+        }
+        readLoops(
+                exchange,
+                loop -> loop.scanPositions().apply(Long.parseLong(cursor)),
+                found -> respondWithPosition(exchange, found));
+    }
+
+    private static void respondWithPosition(Exchange exchange, List<Optional<Bytes>> found) {
+        Bytes position = found.stream()
+                .flatMap(Optional::stream)
+                .findFirst()
+                .orElseThrow(() -> ProblemException.of(
+                        Problem.POSITION_GONE, "This worker no longer has that cursor. Restart the SCAN from 0."));
+        exchange.json(
+                200,
+                json -> json.writeStringProperty(
+                        "position", Base64.getUrlEncoder().encodeToString(position.toArray())));
+    }
+
+    private void compact(Exchange exchange) {
+        exchange.route(exchange.path());
+        if (!List.of("GET", "POST").contains(exchange.method())) {
+            Routes.methodNotAllowed(exchange, "GET, POST");
+            return;
+        }
+        boolean starts = exchange.method().equals("POST");
+        readLoops(
+                exchange,
+                loop -> loop.service().compact(starts),
+                running -> exchange.json(200, json -> json.writeBooleanProperty("running", running.contains(true))));
+    }
+
+    private void pull(Exchange exchange) {
+        this.<PullReport>askLoops(
+                exchange,
+                (loop, reply) -> loop.service().pull(reply),
+                reports -> exchange.json(200, json -> write(json, reports)));
+    }
+
+    private static void write(JsonGenerator json, List<PullReport> reports) {
+        json.writeNumberProperty(
+                "partitions", reports.stream().mapToLong(PullReport::partitions).sum());
+        json.writeNumberProperty(
+                "behind", reports.stream().mapToLong(PullReport::behind).sum());
+        json.writeNumberProperty(
+                "repaired", reports.stream().mapToLong(PullReport::repaired).sum());
+        json.writeNumberProperty(
+                "snapshots", reports.stream().mapToLong(PullReport::snapshots).sum());
+        json.writeNumberProperty(
+                "bytes", reports.stream().mapToLong(PullReport::bytes).sum());
+        json.writeNumberProperty(
+                "millis", reports.stream().mapToLong(PullReport::millis).max().orElseThrow());
+    }
+}

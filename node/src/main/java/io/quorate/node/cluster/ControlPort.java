@@ -1,0 +1,144 @@
+package io.quorate.node.cluster;
+
+import io.quorate.platform.failure.CommandFailedException;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.OutputStreamWriter;
+import java.io.Reader;
+import java.io.Writer;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The loopback port on which {@code up} accepts stop, start and down requests. A connection carries one JSON line in
+ * each direction; a request with the wrong token gets no response.
+ */
+final class ControlPort implements AutoCloseable {
+    private static final int MAX_LINE_CHARS = 4_096;
+    private static final int READ_MILLIS = 5_000;
+    private static final int BACKLOG = 16;
+    private static final int TOKEN_BYTES = 32;
+
+    record Request(String token, String action, String id) {}
+
+    record Response(boolean done, String line) {}
+
+    @FunctionalInterface
+    interface Handler {
+        /** Performs the action and returns a line for the user. */
+        String handle(String action, String id) throws CommandFailedException;
+    }
+
+    private final ServerSocket server;
+    private final String token;
+    private final Handler handler;
+
+    private ControlPort(ServerSocket server, String token, Handler handler) {
+        this.server = server;
+        this.token = token;
+        this.handler = handler;
+    }
+
+    static ControlPort open(Handler handler) throws IOException {
+        byte[] secret = new byte[TOKEN_BYTES];
+        new java.security.SecureRandom().nextBytes(secret);
+        ServerSocket server = new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress());
+        ControlPort port = new ControlPort(server, HexFormat.of().formatHex(secret), handler);
+        Thread.ofVirtual().name("control-port").start(port::accept);
+        return port;
+    }
+
+    int port() {
+        return server.getLocalPort();
+    }
+
+    String token() {
+        return token;
+    }
+
+    private void accept() {
+        while (!server.isClosed()) {
+            try {
+                Socket socket = server.accept();
+                Thread.ofVirtual().name("control").start(() -> serve(socket));
+            } catch (IOException closed) {
+                return;
+            }
+        }
+    }
+
+    private void serve(Socket socket) {
+        try (socket) {
+            socket.setSoTimeout(READ_MILLIS);
+            Request request = JsonMapper.shared().readValue(readLine(socket), Request.class);
+            boolean authenticated = MessageDigest.isEqual(
+                    request.token().getBytes(StandardCharsets.UTF_8), token.getBytes(StandardCharsets.UTF_8));
+            if (authenticated) {
+                write(socket, respond(request));
+            }
+        } catch (IOException | JacksonException unreadable) {
+            org.slf4j.LoggerFactory.getLogger(ControlPort.class).debug("Could not read a control request", unreadable);
+        }
+    }
+
+    private Response respond(Request request) {
+        try {
+            return new Response(true, handler.handle(request.action(), request.id()));
+        } catch (CommandFailedException rejected) {
+            return new Response(false, String.valueOf(rejected.getMessage()));
+        }
+    }
+
+    private static void write(Socket socket, Object message) throws IOException {
+        Writer writer = new OutputStreamWriter(socket.getOutputStream(), StandardCharsets.UTF_8);
+        writer.write(JsonMapper.shared().writeValueAsString(message) + "\n");
+        writer.flush();
+    }
+
+    private static String readLine(Socket socket) throws IOException {
+        Reader reader = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
+        StringBuilder line = new StringBuilder();
+        int next = reader.read();
+        while (next >= 0 && next != '\n' && line.length() < MAX_LINE_CHARS) {
+            line.append((char) next);
+            next = reader.read();
+        }
+        return line.toString();
+    }
+
+    /** Sends a request to the running {@code up} and returns the line of its response. */
+    static String call(ControlFile control, String action, String id, int timeoutMillis) throws CommandFailedException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), control.port())) {
+            socket.setSoTimeout(timeoutMillis);
+            write(socket, new Request(control.token(), action, id));
+            String line = readLine(socket);
+            if (line.isEmpty()) {
+                throw new IOException("connection closed");
+            }
+            Response response = JsonMapper.shared().readValue(line, Response.class);
+            if (!response.done()) {
+                throw new CommandFailedException(response.line());
+            }
+            return response.line();
+        } catch (IOException | JacksonException e) {
+            throw new CommandFailedException("'quorate up' (process "
+                    + control.process().pid() + ") is not responding (" + e.getMessage() + "). Try again.");
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            server.close();
+        } catch (IOException e) {
+            org.slf4j.LoggerFactory.getLogger(ControlPort.class).debug("Could not close the control port", e);
+        }
+    }
+}

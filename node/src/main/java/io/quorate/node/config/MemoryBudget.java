@@ -1,0 +1,185 @@
+package io.quorate.node.config;
+
+import com.sun.management.OperatingSystemMXBean;
+import io.quorate.core.replica.rules.WorkerSettings;
+import java.lang.management.ManagementFactory;
+import java.util.Optional;
+
+/**
+ * The memory budget of one worker. All of a worker's byte limits are derived from it, so that their sum fits into the
+ * process.
+ *
+ * <p>At most half of the heap is budgeted, because the garbage collector needs the other half. Memory outside the heap
+ * is for RocksDB, buffers and the JVM itself.
+ *
+ * @param tableBytes for memtables and read caches; at most MEMORY
+ * @param workBytes for requests, log entries and messages in flight
+ * @param storeBytes for RocksDB, outside the heap
+ * @param cacheBytes the size of memtables and read caches above which the caches are evicted
+ * @param retainedBytes for the applied entries of each replica, as part of {@code workBytes}
+ * @param spareBytes the rest of the budget, for entries that the peers of a large replica lack
+ */
+public record MemoryBudget(
+        long tableBytes, long workBytes, long storeBytes, long cacheBytes, long retainedBytes, long spareBytes) {
+    private static final long PROCESS_OVERHEAD_BYTES = 24L << 20;
+
+    /** With a smaller budget, a single value of the maximum size would not fit. */
+    private static final long MIN_WORKER_BYTES = 8L << 20;
+
+    private static final long MAX_WORK_BYTES = 256L << 20;
+    private static final long MIN_STORE_BYTES = 8L << 20;
+
+    /** The default of MEMORY is this fraction of the machine, within these limits. */
+    private static final int MACHINE_DIVISOR = 32;
+
+    public static final long MIN_DEFAULT_BYTES = 128L << 20;
+    private static final long MAX_DEFAULT_BYTES = 1L << 30;
+
+    /** RocksDB gets a quarter of the memory outside the heap, and at most a quarter of the limit on direct memory. */
+    private static final int STORE_DIVISOR = 4;
+
+    /** The default heap of a worker in its own process. */
+    private static final long DEFAULT_HEAP_BYTES = 512L << 20;
+
+    /** The launcher's maximum heap, as a part of the machine. */
+    private static final double HEAP_FRACTION = 0.4;
+
+    private static final double MAX_TABLE_FRACTION = 0.625;
+
+    /** The workers of one process divide the default caches among them, into at most this many parts. */
+    private static final int MAX_SHARING_WORKERS = 4;
+
+    /** With less room for unflushed writes, large values would arrive faster than a checkpoint makes room for them. */
+    private static final int MAX_WRITE_BUFFER_PARTS = 2;
+
+    /** Returns the budget of each worker in this process. */
+    public static MemoryBudget inThisProcess(int workers, Settings settings) throws InvalidSettingsException {
+        long heapBytes = Runtime.getRuntime().maxMemory();
+        if (settings.isGiven(Setting.MEMORY)) {
+            return ofHeap(heapBytes, workers, settings.bytes(Setting.MEMORY));
+        }
+        long defaultBytes = defaultBytes(machineBytes(), share(heapBytes, workers));
+        return ofHeap(heapBytes, workers, defaultBytes).sharedBy(workers, defaultBytes);
+    }
+
+    /** The default grows only into the part of a worker's share of the heap that its requests cannot use. */
+    static long defaultBytes(long machineBytes, long shareBytes) {
+        long wantedBytes = Math.min(machineBytes / MACHINE_DIVISOR, shareBytes - MAX_WORK_BYTES);
+        return Math.clamp(wantedBytes, MIN_DEFAULT_BYTES, MAX_DEFAULT_BYTES);
+    }
+
+    private static long share(long heapBytes, int workers) {
+        return (heapBytes / 2 - PROCESS_OVERHEAD_BYTES) / workers;
+    }
+
+    /** Returns the memory that the heap of a worker is sized for, if each has its own process on this machine. */
+    public static long requestedOfProcess(int workers, Optional<String> setting) {
+        return setting.map(Settings::bytes)
+                .orElseGet(
+                        () -> defaultBytes(machineBytes() / Math.min(workers, MAX_WRITE_BUFFER_PARTS), Long.MAX_VALUE));
+    }
+
+    /** Returns the budget of each loop of a worker that has the process to itself. They divide an explicit MEMORY. */
+    public static MemoryBudget ofLoop(int loops, Settings settings) throws InvalidSettingsException {
+        return settings.isGiven(Setting.MEMORY)
+                ? ofHeap(
+                        Runtime.getRuntime().maxMemory(),
+                        loops,
+                        Math.max(MIN_WORKER_BYTES, settings.bytes(Setting.MEMORY) / loops))
+                : inThisProcess(loops, settings);
+    }
+
+    /** Limits the caches to a part of those that a worker would have in a process of its own. */
+    MemoryBudget sharedBy(int workers, long defaultBytes) {
+        int parts = Math.min(workers, MAX_SHARING_WORKERS);
+        long tables = Math.min(tableBytes, defaultBytes / Math.min(parts, MAX_WRITE_BUFFER_PARTS));
+        return new MemoryBudget(
+                tables,
+                workBytes,
+                storeBytes,
+                Math.min(cacheBytes, defaultBytes / parts),
+                retainedBytes / parts,
+                spareBytes + tableBytes - tables);
+    }
+
+    /** Returns the budget of each worker when every worker has its own process on this machine. */
+    public static MemoryBudget ofProcess(int workers, long requestedBytes) throws InvalidSettingsException {
+        return ofHeap(heapOfProcess(workers, requestedBytes), 1, requestedBytes);
+    }
+
+    /** Returns the memory of the machine, or the container's limit if that is lower. */
+    private static long machineBytes() {
+        return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+    }
+
+    /** The record cache counts against the JVM's limit on direct memory, which defaults to that on the heap. */
+    private static MemoryBudget ofHeap(long heapBytes, int workers, long requestedBytes)
+            throws InvalidSettingsException {
+        long directBytes =
+                Long.parseLong(JvmOptions.value("MaxDirectMemorySize").orElse("0"));
+        return of(heapBytes, directBytes > 0 ? directBytes : heapBytes, machineBytes(), workers, requestedBytes);
+    }
+
+    /** Returns the limit on direct memory that gives a worker process the store caches of a worker in a shared process. */
+    public static long directOfProcess(int workers, long heapBytes) {
+        return Math.max(heapBytes, (long) (machineBytes() * HEAP_FRACTION) / workers);
+    }
+
+    static MemoryBudget of(long heapBytes, long directBytes, long machineBytes, int workers, long requestedBytes)
+            throws InvalidSettingsException {
+        long share = share(heapBytes, workers);
+        if (share < MIN_WORKER_BYTES) {
+            throw new InvalidSettingsException("A heap of " + mebibytes(heapBytes) + " is too small for " + workers
+                    + (workers == 1 ? " worker" : " workers") + ". Give the JVM at least "
+                    + mebibytes(heapFor(workers, MIN_WORKER_BYTES)) + ": "
+                    + heapOption(heapFor(workers, MIN_WORKER_BYTES)) + ".");
+        }
+        long tables = Math.min(requestedBytes, (long) (share * MAX_TABLE_FRACTION));
+        long work = Math.min(MAX_WORK_BYTES, share - tables);
+        long offHeap = Math.clamp(machineBytes - heapBytes, 0, directBytes);
+        return new MemoryBudget(
+                tables,
+                work,
+                Math.max(MIN_STORE_BYTES, offHeap / STORE_DIVISOR / workers),
+                tables,
+                WorkerSettings.STANDARD.retainedBytes(),
+                share - tables - work);
+    }
+
+    /** Returns a warning if MEMORY does not fit into the heap. */
+    public Optional<String> heapWarning(int workers, long requestedBytes) {
+        long heap = heapFor(workers, (long) Math.ceil(requestedBytes / MAX_TABLE_FRACTION));
+        return tableBytes >= requestedBytes
+                ? Optional.empty()
+                : Optional.of("MEMORY is " + mebibytes(requestedBytes) + ", but the JVM heap limits it to "
+                        + mebibytes(tableBytes) + (workers == 1 ? "" : " per worker") + ". To use the full amount, set "
+                        + heapOption(heap) + ".");
+    }
+
+    private static String heapOption(long heapBytes) {
+        return "QUORATE_JAVA_OPTS=-Xmx" + Math.ceilDiv(heapBytes, 1L << 20) + "m";
+    }
+
+    /** Returns the heap size that gives each worker the specified share. */
+    private static long heapFor(int workers, long share) {
+        return 2 * (workers * share + PROCESS_OVERHEAD_BYTES);
+    }
+
+    /**
+     * Returns the heap size of each worker process: enough for MEMORY, but in total at most half of the machine's
+     * memory.
+     */
+    public static long heapOfProcess(int workers, long requestedBytes) {
+        return heapOfProcess(machineBytes(), workers, requestedBytes);
+    }
+
+    static long heapOfProcess(long machineBytes, int workers, long requestedBytes) {
+        long needed = heapFor(1, (long) Math.ceil(requestedBytes / MAX_TABLE_FRACTION));
+        long max = Math.max(heapFor(1, MIN_WORKER_BYTES), machineBytes / 2 / workers);
+        return Math.min(max, Math.max(DEFAULT_HEAP_BYTES, needed));
+    }
+
+    private static String mebibytes(long bytes) {
+        return (bytes >> 20) + " MiB";
+    }
+}

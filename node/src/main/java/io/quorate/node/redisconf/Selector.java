@@ -1,0 +1,202 @@
+package io.quorate.node.redisconf;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Limits;
+import io.quorate.core.access.Grant;
+import io.quorate.core.access.Grant.Kind;
+import io.quorate.core.access.RedisRules;
+import io.quorate.core.redis.Databases;
+import io.quorate.node.config.InvalidSettingsException;
+import io.quorate.redis.command.AclCategories;
+import io.quorate.resp.command.CommandTable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** One set of commands with its keys, channels and databases: the main rules of an ACL user, or those in parentheses. */
+final class Selector {
+    /** Commands of Redis, Valkey or their modules that Quorate lacks. Any other unknown name is probably misspelled. */
+    private static final String MISSING_COMMANDS =
+            "\\w+\\.[.\\w]+|bit(convert|rangeintarray|roarop)|s?p?(expire(at|time)?|ttl)"
+                    + "|ar(count|del|delrange|get|getrange|grep|info|insert|lastitems|len|mget|mset|next|op|ring|scan|seek|set)"
+                    + "|v(add|card|dim|emb|getattr|info|ismember|links|randmember|range|rem|setattr|sim)|ph(path\\w+|prefixes|[gs]et)"
+                    + "|backup|bless|b?lmovem|b?zmove|zmovemember|debug|delex|digest|failover|himport|hotkeys|increx|migrate|pfdebug"
+                    + "|pfselftest|replicaof|restore-asking|saddex|sdiffcard|sflush|slaveof|spersist|sunioncard|swapdb"
+                    + "|trimslots|xackdel|xcfgset|xdelex|xidmprecord|xnack";
+
+    /** The categories of the data types that Quorate lacks. */
+    private static final Set<String> EMPTY_CATEGORIES =
+            Set.of("array bloom cms cuckoo pathhash ratelimit tdigest timeseries topk vectorset".split(" "));
+
+    private static final String PREFIX = "[^*?\\[\\\\]*\\*";
+
+    private final Line line;
+    private final List<Integer> stored;
+    private final List<String> keys = new ArrayList<>();
+    private final List<String> channels = new ArrayList<>();
+    private final List<String> commands = new ArrayList<>();
+    private Optional<List<Integer>> databases = Optional.empty();
+
+    /** @param stored the stored number of each database of the configuration */
+    Selector(Line line, boolean hasAllChannels, List<Integer> stored) {
+        this.line = line;
+        this.stored = stored;
+        channels.addAll(hasAllChannels ? List.of("&*") : List.of());
+    }
+
+    /** Returns false if the rule is not one of a selector. */
+    boolean apply(String rule) throws InvalidSettingsException {
+        String word = rule.toLowerCase(Locale.ROOT);
+        switch (word) {
+            case "allkeys", "~*" -> replace(keys, "~*");
+            case "resetkeys" -> keys.clear();
+            case "allchannels", "&*" -> replace(channels, "&*");
+            case "resetchannels" -> channels.clear();
+            case "allcommands", "+@all" -> replace(commands, "+@all");
+            case "nocommands", "-@all" -> commands.clear();
+            case "alldbs" -> databases = Optional.empty();
+            case "resetdbs" -> databases = Optional.of(List.of());
+            case String _
+            when word.matches("db=\\d{1,9}(,\\d{1,9}){0,255}") ->
+                databases = Optional.of(Stream.of(word.substring("db=".length()).split(","))
+                        .map(Integer::valueOf)
+                        .filter(number -> number < stored.size())
+                        .toList());
+            case String _ when word.matches("(%(r|w|rw|wr))?~\\S*") -> addKeys(rule.split("~", 2));
+            case String _ when word.matches("&\\S*") -> channels.add(rule);
+            case String _ when word.matches("[+-]\\S*") -> addCommand(word);
+            default -> {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static void replace(List<String> rules, String only) {
+        rules.clear();
+        rules.add(only);
+    }
+
+    /** Permissions for the same pattern add up. */
+    private void addKeys(String[] parts) {
+        String access = parts[0].length() == 2 ? parts[0].toUpperCase(Locale.ROOT) : "";
+        boolean hadOther = keys.remove((access.equals("%R") ? "%W~" : "%R~") + parts[1]);
+        keys.add((hadOther ? "~" : access + "~") + parts[1]);
+    }
+
+    private void addCommand(String rule) throws InvalidSettingsException {
+        String name = rule.substring(1).split("\\|", 2)[0];
+        boolean isKnown = name.startsWith("@")
+                || name.matches(MISSING_COMMANDS)
+                || CommandTable.find(Bytes.utf8(name)).isPresent();
+        if (isKnown && RedisRules.parse(rule).isPresent()) {
+            commands.add(rule);
+        } else if (!name.startsWith("_ft") && !EMPTY_CATEGORIES.contains(name.replaceFirst("^@", ""))) {
+            throw line.error("has the rule " + rule + ", which names no command or category. Correct or remove it.");
+        }
+    }
+
+    boolean hasCommands() {
+        return commands.stream().anyMatch(rule -> rule.startsWith("+"));
+    }
+
+    boolean allowsEverything() {
+        return keys.contains("~*")
+                && channels.contains("&*")
+                && commands.equals(List.of("+@all"))
+                && databases.isEmpty();
+    }
+
+    Optional<List<Integer>> databases() {
+        return databases;
+    }
+
+    /** Whether {@link #prefixGrants} cover all its keys. */
+    boolean hasOnlyPrefixes() {
+        return keys.stream().allMatch(rule -> rule.matches("(%R)?~" + PREFIX));
+    }
+
+    /** The sharded database has no prefix, and so no place in a rule that applies to the same keys in each database. */
+    private IntStream storedDatabases() {
+        return databases
+                .map(numbers -> numbers.stream().map(stored::get))
+                .orElseGet(stored::stream)
+                .mapToInt(Integer::intValue)
+                .filter(number -> number != 0);
+    }
+
+    /** Returns grants for the patterns that are prefixes, those of the first database first. */
+    List<Grant> prefixGrants() {
+        List<Grant> grants = new ArrayList<>();
+        for (int database : storedDatabases().toArray()) {
+            for (String rule : keys.stream()
+                    .filter(each -> each.matches("(%R)?~" + PREFIX))
+                    .toList()) {
+                String prefix = rule.substring(rule.indexOf('~') + 1, rule.length() - 1);
+                boolean isEverything = prefix.isEmpty() && databases.isEmpty();
+                grants.add(new Grant(
+                        rule.startsWith("%R") ? Kind.READ : Kind.WRITE,
+                        isEverything ? "" : Databases.prefix(database).asUtf8().orElseThrow() + prefix));
+            }
+        }
+        return grants.stream().distinct().toList();
+    }
+
+    /** @param withKeys whether the grant names its keys itself, which needs feature level 8 */
+    Grant redisGrant(boolean withKeys) throws InvalidSettingsException {
+        List<String> words = new ArrayList<>(channels);
+        if (withKeys) {
+            words.addAll(keys);
+            words.add(
+                    databases.isEmpty()
+                            ? "alldbs"
+                            : storedDatabases()
+                                    .mapToObj(Integer::toString)
+                                    .collect(Collectors.joining(",", "db=", "")));
+        }
+        words.addAll(commandRules());
+        String text = String.join(" ", words);
+        if (Bytes.utf8(text).length() > Limits.MAX_KEY_BYTES) {
+            throw line.error(
+                    "has more than " + Limits.MAX_KEY_BYTES + " bytes of rules. Use categories such as @read.");
+        }
+        return new Grant(Kind.REDIS, text);
+    }
+
+    /** A selector with only some databases can neither select nor flush the others. */
+    private List<String> commandRules() {
+        List<String> rules = new ArrayList<>(commands.contains("+@all") ? List.of() : List.of("-@all"));
+        rules.addAll(commands);
+        databases.ifPresent(numbers -> {
+            List<String> selects = numbers.stream()
+                    .filter(number -> allows(rules, "SELECT " + number))
+                    .map(number -> "+select|" + number)
+                    .toList();
+            rules.addAll(
+                    numbers.contains(0)
+                            ? List.of("-flushall", "-select")
+                            : List.of("-flushall", "-flushdb", "-select"));
+            rules.addAll(selects);
+        });
+        return rules;
+    }
+
+    /** @param command in upper case, and possibly with a subcommand */
+    boolean allows(String command) {
+        return allows(commandRules(), command);
+    }
+
+    private static boolean allows(List<String> rules, String command) {
+        String[] words = (command + " ").split(" ", -1);
+        return CommandTable.find(Bytes.utf8(words[0]))
+                .filter(spec -> RedisRules.parse(String.join(" ", rules))
+                        .orElseThrow()
+                        .allows(words[0], words[1], category -> AclCategories.contains(category, spec, words[1])))
+                .isPresent();
+    }
+}

@@ -1,0 +1,226 @@
+package io.quorate.node.redisconf;
+
+import io.quorate.core.access.AccessRules;
+import io.quorate.core.access.Grant;
+import io.quorate.core.access.Grant.Kind;
+import io.quorate.core.redis.ReservedKeys;
+import io.quorate.node.access.DeclaredUser;
+import io.quorate.node.access.Secrets;
+import io.quorate.node.config.InvalidSettingsException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Translates the rules of one ACL user. Each {@link Selector} becomes a {@code redis:} grant, unless the user may do
+ * everything, and prefixes become grants of their own. The result never allows more than the rules do in Redis.
+ */
+final class UserRules {
+    /** What all users of a configuration share. The roles are Valkey's, by name. */
+    record Context(
+            boolean hasAllChannels, boolean hasCertificates, List<Integer> storedDatabases, Map<String, Line> roles) {}
+
+    private static final List<String> ADMIN_COMMANDS = List.of(
+            "ACL DRYRUN",
+            "ACL GETUSER",
+            "ACL LIST",
+            "ACL USERS",
+            "CLIENT KILL",
+            "CONFIG RESETSTAT",
+            "CONFIG REWRITE",
+            "CONFIG SET",
+            "FLUSHALL",
+            "FLUSHDB",
+            "SCRIPT FLUSH",
+            "SHUTDOWN");
+
+    private static final List<String> MONITOR_COMMANDS = List.of(
+            "CLIENT LIST",
+            "COMMANDLOG GET",
+            "LATENCY HISTOGRAM",
+            "LATENCY LATEST",
+            "MONITOR",
+            "SLOWLOG GET",
+            "SLOWLOG LEN");
+
+    private static final List<String> FUNCTION_COMMANDS =
+            List.of("FUNCTION DELETE", "FUNCTION DUMP", "FUNCTION FLUSH", "FUNCTION LOAD", "FUNCTION RESTORE");
+
+    /** Keeps a user enabled who has only a certificate. Nobody can find a password with this SHA-256 digest. */
+    private static final String DIGEST_OF_NO_PASSWORD = "0".repeat(64);
+
+    private static final int MAX_SELECTORS = 32;
+
+    /** Leaves room for the grants for Redis commands, functions, monitoring and administration. */
+    private static final int MAX_PREFIXES = AccessRules.MAX_LIST_LENGTH - 4;
+
+    private final Line line;
+    private final Context context;
+    private final Set<String> digests = new LinkedHashSet<>();
+    private final List<Selector> selectors = new ArrayList<>();
+    private final List<String> roles = new ArrayList<>();
+    private boolean isOn;
+    private boolean acceptsAnyPassword;
+
+    /** @param line {@code user NAME RULE...} or {@code role NAME RULE...} */
+    private UserRules(Line line, Context context) throws InvalidSettingsException {
+        this.line = line;
+        this.context = context;
+        reset();
+        List<String> words = line.values();
+        for (int position = 1; position < words.size(); position++) {
+            StringBuilder rule = new StringBuilder(words.get(position));
+            while (rule.indexOf("(") == 0 && !words.get(position).endsWith(")") && position + 1 < words.size()) {
+                rule.append(' ').append(words.get(++position));
+            }
+            apply(rule.toString(), position);
+        }
+    }
+
+    static DeclaredUser translate(Line line, Context context) throws InvalidSettingsException {
+        if (line.values().isEmpty() || !AccessRules.isName(line.values().getFirst())) {
+            throw line.error(
+                    "needs a name of 1 to 64 letters, digits, '.', '_', '@' or '-', starting with a letter or digit.");
+        }
+        UserRules user = new UserRules(line, context);
+        String name = line.values().getFirst();
+        if (!user.isOn) {
+            return new DeclaredUser(name, List.of(), false, List.of());
+        }
+        if (user.digests.size() > DeclaredUser.MAX_PASSWORDS) {
+            throw line.error("has more than " + DeclaredUser.MAX_PASSWORDS + " passwords. Remove the unused ones.");
+        }
+        if (context.hasCertificates() && user.digests.isEmpty() && !user.acceptsAnyPassword) {
+            user.digests.add(DIGEST_OF_NO_PASSWORD);
+        }
+        for (String role : user.roles) {
+            Line definition = context.roles().get(role);
+            if (definition == null) {
+                throw line.error("has the role " + role + ", which no line defines.");
+            }
+            user.selectors.addAll(new UserRules(definition, context).selectors);
+        }
+        return new DeclaredUser(name, List.copyOf(user.digests), user.acceptsAnyPassword, user.grants());
+    }
+
+    private void reset() {
+        isOn = false;
+        resetPasswords(false);
+        roles.clear();
+        selectors.clear();
+        addSelector();
+    }
+
+    private Selector addSelector() {
+        selectors.add(new Selector(line, context.hasAllChannels(), context.storedDatabases()));
+        return selectors.getLast();
+    }
+
+    private void resetPasswords(boolean acceptsAny) {
+        digests.clear();
+        acceptsAnyPassword = acceptsAny;
+    }
+
+    private void apply(String rule, int position) throws InvalidSettingsException {
+        switch (rule.toLowerCase(Locale.ROOT)) {
+            case "on" -> isOn = true;
+            case "off" -> isOn = false;
+            case "reset" -> reset();
+            case "nopass" -> resetPasswords(true);
+            case "resetpass" -> resetPasswords(false);
+            case "clearselectors" -> selectors.subList(1, selectors.size()).clear();
+            case "resetroles" -> roles.clear();
+            case "", "sanitize-payload", "skip-sanitize-payload" -> {}
+            case String word
+            when word.startsWith("role=") -> {
+                roles.clear();
+                roles.addAll(List.of(rule.substring("role=".length()).split(",")));
+            }
+            case String word
+            when word.startsWith(">") || word.startsWith("#") -> {
+                digests.add(digest(rule));
+                acceptsAnyPassword = false;
+            }
+            case String word
+            when word.startsWith("<") || word.startsWith("!") -> {
+                if (!digests.remove(digest(rule))) {
+                    throw line.error("removes a password that the user does not have.");
+                }
+            }
+            case String word
+            when word.startsWith("(") && word.endsWith(")") -> {
+                Selector selector = addSelector();
+                for (String inner : rule.substring(1, rule.length() - 1).split(" ", -1)) {
+                    applyTo(selector, inner, position);
+                }
+            }
+            default -> applyTo(selectors.getFirst(), rule, position);
+        }
+    }
+
+    /** The error does not quote the word, which may be a password without its '>'. */
+    private void applyTo(Selector selector, String rule, int position) throws InvalidSettingsException {
+        if (!rule.isEmpty() && !selector.apply(rule)) {
+            throw line.error("has an unknown word as its rule " + position + ".");
+        }
+    }
+
+    private String digest(String rule) throws InvalidSettingsException {
+        if (rule.startsWith(">") || rule.startsWith("<")) {
+            return Secrets.digest(rule.substring(1));
+        }
+        if (!rule.matches(".[0-9a-f]{64}")) {
+            throw line.error("has a password hash that is not 64 lowercase hexadecimal digits.");
+        }
+        return rule.substring(1);
+    }
+
+    private List<Grant> grants() throws InvalidSettingsException {
+        if (selectors.stream().anyMatch(Selector::allowsEverything)) {
+            return AccessRules.ALL_GRANTS;
+        }
+        List<Selector> used = selectors.stream().anyMatch(Selector::hasCommands)
+                ? selectors.stream().filter(Selector::hasCommands).toList()
+                : List.of(selectors.getFirst());
+        if (used.size() > MAX_SELECTORS
+                || used.stream().map(Selector::databases).distinct().count() > 1) {
+            throw line.error(
+                    "has more than " + MAX_SELECTORS + " selectors, or some with different databases, which cannot"
+                            + " be enforced. Split it into several users.");
+        }
+        List<Grant> prefixes = used.size() == 1 ? used.getFirst().prefixGrants() : readable(used);
+        boolean needsPatterns = used.size() > 1 || !used.getFirst().hasOnlyPrefixes() || prefixes.size() > MAX_PREFIXES;
+        Set<Grant> grants = new LinkedHashSet<>();
+        for (Selector selector : used) {
+            grants.add(selector.redisGrant(needsPatterns));
+        }
+        prefixes.stream().limit(MAX_PREFIXES + 1 - used.size()).forEach(grants::add);
+        if (allowsAny(used, FUNCTION_COMMANDS) && !grants.contains(new Grant(Kind.WRITE, ""))) {
+            grants.add(new Grant(Kind.WRITE, ReservedKeys.FUNCTIONS.asUtf8().orElseThrow()));
+        }
+        if (allowsAny(used, MONITOR_COMMANDS)) {
+            grants.add(new Grant(Kind.MONITOR, ""));
+        }
+        if (allowsAny(used, ADMIN_COMMANDS)) {
+            grants.add(new Grant(Kind.ADMIN, ""));
+        }
+        return List.copyOf(grants);
+    }
+
+    /** A grant for a prefix serves the commands of all selectors, so it may show only what the user can read anyway. */
+    private static List<Grant> readable(List<Selector> selectors) {
+        return selectors.stream()
+                .filter(selector -> selector.allows("GET") && selector.allows("HGETALL"))
+                .flatMap(selector -> selector.prefixGrants().stream())
+                .map(grant -> new Grant(Kind.READ, grant.prefix()))
+                .toList();
+    }
+
+    /** These commands need a further grant, which the user gets only if the rules allow one of them. */
+    private static boolean allowsAny(List<Selector> selectors, List<String> commands) {
+        return selectors.stream().anyMatch(selector -> commands.stream().anyMatch(selector::allows));
+    }
+}

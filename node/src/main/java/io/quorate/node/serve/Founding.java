@@ -1,0 +1,182 @@
+package io.quorate.node.serve;
+
+import io.quorate.core.cluster.LoopId;
+import io.quorate.node.access.Authenticator;
+import io.quorate.node.config.Setting;
+import io.quorate.node.wiring.worker.WorkerDisk;
+import io.quorate.platform.failure.StartupException;
+import io.quorate.platform.text.Urls;
+import io.quorate.platform.threads.Pause;
+import io.quorate.platform.tls.ClusterSecret;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+
+/**
+ * Decides whether a node that belongs to no cluster creates one (ADR 111).
+ *
+ * <p>With JOIN, only the node that is listed first does, once all others have replied that they belong to none. Without
+ * it, a node does unless another one {@linkplain PeerCalls calls} it or a {@link MemberMarker} exists. Both show that it has lost
+ * its data.
+ */
+final class Founding {
+    private static final Logger LOG = LoggerFactory.getLogger(Founding.class);
+
+    /** Two intervals between the reconnects of a peer. */
+    private static final Duration LOCAL_WAIT = Duration.ofMillis(200);
+
+    /** Other machines may also have to repeat a lost SYN, or to look the name up again. */
+    private static final Duration REMOTE_WAIT = Duration.ofMillis(2_500);
+
+    private static final long QUERY_PAUSE_MILLIS = 200;
+
+    private Founding() {}
+
+    /** Returns the node in the locked data directory. One that belongs to no cluster yet is decided and stored. */
+    static NodeFile identify(ServePlan plan) throws IOException, StartupException {
+        Optional<NodeFile> stored = NodeFile.read(plan.directory());
+        if (stored.isPresent()) {
+            check(plan, stored.get());
+            return isUndecided(plan, stored.get()) ? decideAgain(plan, stored.get()) : stored.get();
+        }
+        NodeFile node = decide(plan, plan.settings().given(Setting.ID));
+        node.write(plan.directory());
+        return node;
+    }
+
+    /** Whether the node has only waited for a cluster so far, for example because of a mistake in JOIN. */
+    private static boolean isUndecided(ServePlan plan, NodeFile node) throws StartupException {
+        return !node.isFounder()
+                && (node.controllers().isEmpty() || isForced(plan))
+                && !WorkerDisk.hasJoined(plan.workerDirectory());
+    }
+
+    private static NodeFile decideAgain(ServePlan plan, NodeFile earlier) throws IOException, StartupException {
+        NodeFile node = decide(plan, Optional.of(earlier.id()));
+        if (!node.isFounder()) {
+            node = earlier.withControllers(node.controllers());
+        } else if (Files.exists(plan.controllerDirectory())) {
+            // That controller would still wait to be added.
+            Files.move(plan.controllerDirectory(), plan.directory().resolve("unused-" + earlier.controllerId()));
+        }
+        node.write(plan.directory());
+        return node;
+    }
+
+    private static boolean isForced(ServePlan plan) {
+        return plan.settings()
+                .given(Setting.JOIN)
+                .filter("no"::equalsIgnoreCase)
+                .isPresent();
+    }
+
+    private static void check(ServePlan plan, NodeFile node) throws StartupException {
+        if (!plan.settings().given(Setting.ID).orElse(node.id()).equals(node.id())) {
+            throw new StartupException("The data directory " + plan.directory() + " belongs to node " + node.id()
+                    + ", not " + plan.settings().text(Setting.ID)
+                    + ". Correct ID, or choose another directory with --data-dir or DATA_DIR.");
+        }
+        if (node.isAlone() && !mayFound(plan)) {
+            throw new StartupException("The node in " + plan.directory() + " has created a cluster of its own, and"
+                    + " clusters cannot merge. To join another one, choose an empty directory with --data-dir. To keep"
+                    + " this one, omit --join, or list " + plan.address() + " first.");
+        }
+    }
+
+    private static boolean mayFound(ServePlan plan) {
+        return plan.seeds().isEmpty() || plan.isOwn(plan.seeds().getFirst());
+    }
+
+    private static NodeFile decide(ServePlan plan, Optional<String> id) throws StartupException {
+        if (!mayFound(plan) || isForced(plan)) {
+            return NodeFile.create(id, mayFound(plan));
+        }
+        if (plan.seeds().size() > 1) {
+            return NodeFile.create(id, areOthersEmpty(plan));
+        }
+        String bound = plan.settings().text(Setting.HOST);
+        Optional<PeerCalls.Call> call = PeerCalls.await(
+                bound, plan.workerPeerPort(), Authenticator.isExposed(bound) ? REMOTE_WAIT : LOCAL_WAIT);
+        List<String> markers = MemberMarker.found(plan);
+        if (call.isEmpty() && !markers.isEmpty()) {
+            throw new StartupException(
+                    "The data directory " + plan.directory() + " is empty, but had a node of a larger"
+                            + " cluster, whose other nodes are not running. They may have the only copy of the data, so this node"
+                            + " creates no cluster. Start them, and then this node with --join. If they have no majority of"
+                            + " the votes, see docs/growth.md#recovery. For a new, empty cluster, remove "
+                            + String.join(" and ", markers) + ".");
+        }
+        return call.map(caller -> called(plan, id, caller)).orElseGet(() -> NodeFile.create(id, true));
+    }
+
+    /**
+     * Under the ID that the caller expects, the node is told the controllers' addresses. Over TLS it learns no ID, and
+     * can only assume that the caller has the same ports.
+     */
+    private static NodeFile called(ServePlan plan, Optional<String> id, PeerCalls.Call call) {
+        LOG.warn(
+                "This node has an empty disk, but a node on {} expects a member of its cluster here, so it joins that"
+                        + " cluster. If that fails, start it with --join URL and the cluster's secret."
+                        + " '--join no' creates a new cluster.",
+                call.host());
+        Optional<String> expected =
+                call.greeting().targetId().map(loop -> LoopId.processOf(loop).id());
+        return NodeFile.create(id.or(() -> expected), false)
+                .withControllers(List.of("http://" + call.host() + ":" + plan.advertisedPort()));
+    }
+
+    /** Waits for every reply, because a node that is down may have the only copy of the data. */
+    private static boolean areOthersEmpty(ServePlan plan) throws StartupException {
+        List<String> others = plan.seeds().subList(1, plan.seeds().size());
+        NodeClient client = NodeSecurity.client(plan);
+        StartDeadline deadline = new StartDeadline(plan, System.nanoTime());
+        List<String> silent = new ArrayList<>(others);
+        LOG.info(
+                "This node creates the cluster when these have replied that they are empty: {}",
+                String.join(", ", others));
+        while (!silent.isEmpty()) {
+            for (String other : List.copyOf(silent)) {
+                JsonNode health = health(client, other);
+                if (health.hasNonNull("cluster")) {
+                    LOG.info("{} belongs to a cluster, so this node joins it", other);
+                    return false;
+                } else if (health.has("cluster")) {
+                    silent.remove(other);
+                }
+            }
+            if (!silent.isEmpty() && deadline.hasPassed(System.nanoTime())) {
+                throw new StartupException("No node has answered at " + String.join(", ", silent) + deadline.ending()
+                        + "This node is empty, and creates no cluster while another may have the data. Start that node,"
+                        + " and then this one again.");
+            }
+            if (!silent.isEmpty() && !Pause.millis(QUERY_PAUSE_MILLIS)) {
+                throw new StartupException("Interrupted while waiting for " + String.join(", ", silent) + ".");
+            }
+        }
+        return true;
+    }
+
+    private static JsonNode health(NodeClient client, String node) throws StartupException {
+        try {
+            return client.get(workerOf(node), "/health").json();
+        } catch (IOException silent) {
+            if (ClusterSecret.MISMATCH.equals(silent.getMessage())) {
+                throw new StartupException("The node at " + node + " has a different secret. Give all nodes the same.");
+            }
+            return MissingNode.getInstance();
+        }
+    }
+
+    /** The controller of a node without a vote knows no cluster, but its worker does. */
+    private static String workerOf(String node) {
+        int port = Urls.components(node).getPort();
+        return node.replaceFirst(":\\d+$", ":" + (port + 1));
+    }
+}

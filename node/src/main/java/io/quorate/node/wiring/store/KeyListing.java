@@ -1,0 +1,65 @@
+package io.quorate.node.wiring.store;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.KeyedRecord;
+import io.quorate.api.ScanDetail;
+import io.quorate.api.ScanRequest;
+import io.quorate.core.port.CorruptionException;
+import io.quorate.core.port.KeyValueStore;
+import io.quorate.core.port.WorkerService.KeyPage;
+import io.quorate.core.port.WorkerService.KeyQuery;
+import io.quorate.core.replica.table.MemoryRange;
+import io.quorate.core.replica.table.ScannedPage;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/** Lists a page of a worker's keys by merging the memtables over the store. */
+public final class KeyListing {
+    private final KeyValueStore store;
+    private final KeyQuery query;
+    private final TreeSet<Bytes> keys = new TreeSet<>();
+    private boolean more;
+
+    private KeyListing(KeyValueStore store, KeyQuery query) {
+        this.store = store;
+        this.query = query;
+    }
+
+    /** @param ranges the in-memory entries with the prefix, by partition, captured before the store is read */
+    public static KeyPage page(KeyValueStore store, Map<Integer, MemoryRange> ranges, KeyQuery query) {
+        KeyListing listing = new KeyListing(store, query);
+        ranges.forEach((partition, range) -> {
+            try {
+                listing.add(partition, range);
+            } catch (CorruptionException corruption) {
+                // A corrupted replica serves nothing until it is repaired from its leader.
+                return;
+            }
+        });
+        return new KeyPage(listing.keys.stream().toList(), listing.more);
+    }
+
+    private void add(int partition, MemoryRange range) {
+        Optional<Bytes> from = Optional.of(query.after().map(Bytes::successor).orElse(Bytes.EMPTY));
+        int found = 0;
+        while (from.isPresent() && found < query.limit()) {
+            ScanRequest request = new ScanRequest(
+                    partition,
+                    query.prefix(),
+                    from.get(),
+                    query.limit() - found,
+                    ScanRequest.MAX_BYTES,
+                    ScanDetail.KEYS);
+            ScannedPage page = range.page(request, (start, limit) -> store.recordsFrom(partition, start, limit));
+            page.records().stream().map(KeyedRecord::key).forEach(keys::add);
+            found += page.count();
+            from = page.next();
+        }
+        more |= from.isPresent();
+        while (keys.size() > query.limit()) {
+            keys.pollLast();
+            more = true;
+        }
+    }
+}

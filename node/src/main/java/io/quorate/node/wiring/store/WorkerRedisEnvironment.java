@@ -1,0 +1,264 @@
+package io.quorate.node.wiring.store;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Limits;
+import io.quorate.core.access.Caller;
+import io.quorate.core.access.Permissions;
+import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.SizeLimit;
+import io.quorate.core.log.Space;
+import io.quorate.core.log.SystemKeys;
+import io.quorate.core.port.AccessService;
+import io.quorate.core.port.CorruptionException;
+import io.quorate.core.port.KeyValueStore;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.RedisEnvironment;
+import io.quorate.core.redis.ScriptEngine;
+import io.quorate.node.wiring.Release;
+import io.quorate.platform.heap.HeapLimits;
+import io.quorate.resp.ServerCalls;
+import io.quorate.resp.execution.CommandRewrites;
+import io.quorate.resp.execution.SharedState;
+import io.quorate.resp.execution.SnapshotLink;
+import io.quorate.resp.peers.ScanPositions.Position;
+import io.quorate.resp.peers.SharedCursors;
+import io.quorate.resp.peers.SharedScripts;
+import io.quorate.resp.pubsub.SubscriptionCounts;
+import io.quorate.resp.stats.KeyspaceStats;
+import io.quorate.resp.stats.Migrations;
+import io.quorate.storage.store.json.JsonStore;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+
+/**
+ * Gives a worker's leaders its scripts, subscription counts, access rules and a fast path to its store. Confined to the
+ * event loop.
+ */
+public final class WorkerRedisEnvironment implements RedisEnvironment {
+
+    /** What the leaders of a worker have counted. Thread-safe. */
+    public static final class Counters {
+        public final LongAdder budgetsExceeded = new LongAdder();
+        public final LongAdder reclaimedPages = new LongAdder();
+        public final LongAdder evictedKeys = new LongAdder();
+        public final LongAdder partitionLocks = new LongAdder();
+    }
+
+    final SharedScripts sharedScripts;
+
+    private final ScriptEngine scripts;
+    private final SharedCursors cursors;
+    private final SubscriptionCounts counts;
+    private final KeyspaceStats stats;
+    private final Migrations migrations;
+    private final KeyValueStore store;
+    private final AccessService access;
+    private final Counters counters;
+    private final WorkerRedisConfig config;
+    private final ServerCalls serverCalls;
+    private final CommandRewrites rewrites;
+    private final SnapshotLink snapshots;
+    private final long maxMessageBytes;
+
+    public WorkerRedisEnvironment(
+            KeyValueStore store,
+            AccessService access,
+            SharedState shared,
+            Counters counters,
+            WorkerRedisConfig config,
+            Supplier<ClusterMap> map,
+            SnapshotLink snapshots,
+            long maxMessageBytes) {
+        this.snapshots = snapshots;
+        this.maxMessageBytes = maxMessageBytes;
+        this.config = config;
+        this.serverCalls = new ServerCalls(shared.subscriptions().counts(), map, Release.SOFTWARE.version());
+        this.sharedScripts = shared.scripts();
+        this.scripts = shared.scripts().engine();
+        this.counts = shared.subscriptions().counts();
+        this.cursors = shared.cursors();
+        this.stats = shared.keyspace();
+        this.migrations = shared.migrations();
+        this.rewrites = shared.rewrites();
+        this.store = store;
+        this.access = access;
+        this.counters = counters;
+    }
+
+    @Override
+    public Optional<Arguments> rewritten(Arguments call) {
+        return rewrites.apply(call, isLoading());
+    }
+
+    @Override
+    public long subscribers(Bytes channel, boolean isShard) {
+        return counts.countReceivers(channel, isShard);
+    }
+
+    @Override
+    public Optional<ScriptEngine.Program> program(RedisBatch.Script script) {
+        Optional<ScriptEngine.Program> cached = scripts.find(script.sha1());
+        try {
+            return cached.isPresent() || script.source().isEmpty()
+                    ? cached
+                    : Optional.of(scripts.load(script.source().get()));
+        } catch (CommandException doesNotCompile) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public long lastSaveSeconds() {
+        return snapshots.status().lastSave().getEpochSecond();
+    }
+
+    @Override
+    public boolean allowsFlush() {
+        return config.current().allowFlush() || isLoading();
+    }
+
+    @Override
+    public boolean isLoading() {
+        return access.gate().isLoading();
+    }
+
+    @Override
+    public List<SizeLimit> sizeLimits() {
+        return access.gate().isLoading() ? List.of() : config.sizeLimits();
+    }
+
+    @Override
+    public boolean isCounting(int partition) {
+        return store.isCounting(partition);
+    }
+
+    @Override
+    public void evicted(long keys) {
+        stats.evicted(keys);
+        counters.evictedKeys.add(keys);
+    }
+
+    @Override
+    public Optional<ServerReply> serve(Arguments command, Permissions permissions) {
+        return serverCalls.serve(command, permissions);
+    }
+
+    @Override
+    public Optional<Bytes> scanPosition(int database, long cursor) {
+        return cursors.find(database, cursor).map(Position::from);
+    }
+
+    @Override
+    public Optional<Long> scanCursor(int database, long previous, Optional<Bytes> next) {
+        return cursors.isEnabled()
+                ? Optional.of(cursors.advance(database, previous, next.map(key -> new Position(0, key, (short) 0))))
+                : Optional.empty();
+    }
+
+    @Override
+    public Permissions permissions(String user) {
+        return access.of(caller(user));
+    }
+
+    @Override
+    public void denied(String user, String command) {
+        access.deny(caller(user), command);
+    }
+
+    @Override
+    public void lookedUp(long hits, long misses) {
+        stats.lookedUp(hits, misses);
+    }
+
+    @Override
+    public void expired(long keys, long fields) {
+        stats.expired(keys, fields);
+    }
+
+    @Override
+    public void changed(int keys) {
+        stats.changed(keys);
+    }
+
+    @Override
+    public void reclaimed(long pages) {
+        counters.reclaimedPages.add(pages);
+    }
+
+    @Override
+    public void budgetExceeded() {
+        counters.budgetsExceeded.increment();
+    }
+
+    @Override
+    public void partitionLocked() {
+        counters.partitionLocks.increment();
+    }
+
+    @Override
+    public int randomSeed() {
+        return ThreadLocalRandom.current().nextInt();
+    }
+
+    private static Caller caller(String user) {
+        return user.isEmpty() ? Caller.ANONYMOUS : Caller.delegated(user, "");
+    }
+
+    @Override
+    public boolean acceptsCollections() {
+        return !(store instanceof JsonStore);
+    }
+
+    @Override
+    public int chunkStringsAboveBytes() {
+        return acceptsCollections() ? config.chunkStringsAboveBytes() : Limits.MAX_VALUE_BYTES;
+    }
+
+    @Override
+    public int maxArgumentBytes() {
+        return HeapLimits.MAX_ARGUMENT_BYTES;
+    }
+
+    @Override
+    public long maxMessageBytes() {
+        return maxMessageBytes;
+    }
+
+    @Override
+    public boolean storesPages(int partition) {
+        try {
+            return store.hasPages(partition);
+        } catch (CorruptionException reportedByReads) {
+            return true;
+        }
+    }
+
+    @Override
+    public boolean storesReadOnly(int partition) {
+        return readNow(partition, Space.SYSTEM, SystemKeys.READ_ONLY)
+                .map(stored -> stored.record().isPresent())
+                .orElse(true);
+    }
+
+    @Override
+    public void readOnly(int partition, List<Integer> databases) {
+        migrations.readOnly(partition, databases);
+    }
+
+    /**
+     * Reads on the event loop while the store's caches have the data, which saves two context switches for each key.
+     */
+    @Override
+    public Optional<Stored> readNow(int partition, Space space, Bytes key) {
+        try {
+            return store.readCached(partition, space, key);
+        } catch (CorruptionException reportedByAsyncRead) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,417 @@
+package io.quorate.node.wiring.worker;
+
+import io.quorate.api.Partitioner;
+import io.quorate.core.access.AccessRules;
+import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.cluster.LoopId;
+import io.quorate.core.cluster.NodeController;
+import io.quorate.core.cluster.Software;
+import io.quorate.core.cluster.Watermark;
+import io.quorate.core.cluster.WorkerAddress;
+import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.HeartbeatResponse;
+import io.quorate.core.message.Message;
+import io.quorate.core.message.PartitionReport;
+import io.quorate.core.worker.health.HeartbeatSchedule;
+import io.quorate.http.outgoing.HeartbeatClient;
+import io.quorate.node.access.Authenticator;
+import io.quorate.node.config.Setting;
+import io.quorate.node.wiring.ControlLoop;
+import io.quorate.node.wiring.SettingsCopy;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends heartbeats to the controller, periodically and immediately after a problem, and handles the responses. At most
+ * one heartbeat is in flight. Runs on the event loop, and uses its client on the {@link ControlLoop}.
+ */
+final class HeartbeatSender {
+    private static final Logger LOG = LoggerFactory.getLogger(HeartbeatSender.class);
+    private static final int MAX_REPORTS = 1_024;
+    private static final long DUPLICATE_TIMEOUT_NANOS = 10_000_000_000L;
+
+    /** The controller of a node starts together with its worker, which meanwhile retries quickly and logs nothing. */
+    private static final int START_RETRIES = 100;
+
+    private static final long START_RETRY_MILLIS = 20;
+
+    /** Receives the responses that concern the worker itself. */
+    interface Listener {
+        /** The controller has registered this incarnation, or raised the feature level. Returns whether that was persisted. */
+        boolean registered(UUID cluster, int level);
+
+        void accessChanged(AccessRules rules);
+
+        /** The controller has permanently rejected the worker. */
+        void rejected(HeartbeatResponse.Rejected rejection);
+    }
+
+    private final Vertx vertx;
+    private final HeartbeatClient client;
+    private final Context clientContext;
+    private final CompactHeartbeats compact;
+    private final WorkerLoop loop;
+    private final WorkerOptions options;
+    private final WorkerAddress address;
+    private final Supplier<Identity> identity;
+    private final WorkerHealth health;
+    private final Authenticator authenticator;
+    private final Supplier<Software> software;
+    private final HeartbeatSchedule schedule;
+    private final SettingsCopy settingsCopy;
+    private final Listener listener;
+    private final TreeSet<String> unreachable = new TreeSet<>();
+    private long timer = -1;
+    private long sequence;
+    private int startRetries = START_RETRIES;
+    private boolean full = true;
+    private boolean inFlight;
+    private boolean resend;
+    private boolean warned;
+    private long duplicateSinceNanos;
+    private boolean stopped;
+    private boolean wasMemberAtStart;
+    private boolean writeQuorumChecked;
+    private String loggedReason = "";
+    private String levelProblem = "";
+
+    HeartbeatSender(
+            Vertx vertx,
+            HeartbeatClient client,
+            CompactHeartbeats compact,
+            WorkerLoop loop,
+            WorkerOptions options,
+            WorkerAddress address,
+            Supplier<Identity> identity,
+            WorkerHealth health,
+            Authenticator authenticator,
+            Supplier<Software> software,
+            Listener listener) {
+        this.vertx = vertx;
+        this.client = client;
+        this.clientContext = ControlLoop.newContext(vertx);
+        this.compact = compact;
+        this.loop = loop;
+        this.options = options;
+        this.address = address;
+        this.identity = identity;
+        this.health = health;
+        this.authenticator = authenticator;
+        this.software = software;
+        this.schedule = new HeartbeatSchedule(options.settings().millis(Setting.HEARTBEAT_INTERVAL));
+        this.listener = listener;
+        this.settingsCopy = new SettingsCopy(options.dataDir());
+    }
+
+    void start() {
+        schedule(1);
+    }
+
+    private void tick() {
+        long interval = options.settings().millis(Setting.HEARTBEAT_INTERVAL);
+        if (compact.hasTimedOut(loop.now().monotonicNanos())) {
+            inFlight = false;
+        }
+        if (schedule.dueInMillis(loop.core(), loop.now()) <= interval / 2) {
+            send();
+        }
+        long dueMillis = schedule.dueInMillis(loop.core(), loop.now());
+        schedule(inFlight ? Math.max(interval, compact.isInFlight() ? dueMillis : 0) : dueMillis);
+    }
+
+    private void schedule(long delayMillis) {
+        timer = vertx.setTimer(Math.max(1, delayMillis), _ -> loop.runEssential(this::tick));
+    }
+
+    /** Ends an announced idle interval early if the core has changes to report. */
+    void checkForChanges() {
+        if (!stopped && schedule.endPause(loop.core()) && vertx.cancelTimer(timer)) {
+            schedule(schedule.dueInMillis(loop.core(), loop.now()));
+        }
+    }
+
+    /** Sends a heartbeat now, or right after the one in flight. */
+    void sendNow() {
+        resend = true;
+        loop.post(_ -> {
+            if (resend) {
+                send();
+            }
+        });
+    }
+
+    /** Immediately reports a worker that refuses connections, which speeds up failover. */
+    void connectionRefused(String worker) {
+        if (unreachable.add(worker)) {
+            sendNow();
+        }
+    }
+
+    void reached(String worker) {
+        unreachable.remove(worker);
+    }
+
+    private void send() {
+        if (!stopped && !inFlight) {
+            inFlight = true;
+            resend = false;
+            loop.runEssential(() -> {
+                Heartbeat heartbeat = heartbeat();
+                if (!compact.send(heartbeat, loop.now().monotonicNanos())) {
+                    useClient(() -> client.send(heartbeat, reply -> loop.post(_ -> handleResponse(reply))));
+                }
+            });
+        }
+    }
+
+    private void useClient(Runnable action) {
+        clientContext.runOnContext(_ -> loop.runEssential(action));
+    }
+
+    /** Updates the controller addresses from the active controller. */
+    void controllers(List<String> addresses) {
+        useClient(() -> client.updateControllers(addresses));
+        Objects.requireNonNull(options.process().controllersListener().get()).accept(addresses);
+        sendNow();
+    }
+
+    /** Handles an acknowledgement on the peer link, which says whether compact heartbeats are sufficient. */
+    void acknowledged(String controller, Message.HeartbeatAck ack) {
+        if (compact.acknowledged(controller, ack) && !stopped) {
+            inFlight = false;
+            if (ack.idleAllowed()) {
+                authenticator.renewRules(options.settings().millis(Setting.ACCESS_LIFETIME));
+                health.markControllerResponded();
+            }
+            if (resend || !ack.idleAllowed()) {
+                send();
+            }
+        }
+    }
+
+    private Heartbeat heartbeat() {
+        Identity self = identity.get();
+        wasMemberAtStart |= sequence == 0 && self.cluster().isPresent();
+        List<Integer> stalled = loop.core().stalled(loop.now());
+        boolean fullReport = full || loop.core().reports().isFullReportDue();
+        boolean idle = !fullReport
+                && !warned
+                && !health.draining()
+                && !health.redis().awaitsProfile()
+                && unreachable.isEmpty()
+                && stalled.isEmpty();
+        long quietMillis = schedule.sent(loop.core(), idle, loop.now());
+        List<PartitionReport> reports = fullReport
+                ? loop.core().reports().takeAll()
+                : loop.core().reports().take(MAX_REPORTS);
+        sequence++;
+        return new Heartbeat(
+                self.worker(),
+                self.cluster(),
+                self.disk(),
+                self.incarnation(),
+                address.withRedis(
+                        address.redis().withDatabase(health.redis().current().database())),
+                options.settings().text(Setting.ZONE),
+                health.draining(),
+                options.settings().givenNumber(Setting.WRITE_QUORUM),
+                loop.now().wallMillis(),
+                loop.core().map().version(),
+                quietMillis,
+                sequence,
+                fullReport,
+                reports,
+                List.copyOf(unreachable),
+                stalled,
+                software.get(),
+                self.stopped(),
+                health.diskLow(),
+                authenticator.rules().version(),
+                new Watermark(self.confirmed(), loop.core().durableSequence()),
+                options.process().loops(),
+                options.settings().given(Setting.PARTITIONER).flatMap(Partitioner::parse),
+                health.monitor().takeReport(!reports.isEmpty()),
+                health.redis().awaitsProfile(),
+                ownController());
+    }
+
+    /** Only the first loop speaks for a node. */
+    private Optional<NodeController> ownController() {
+        return options.process()
+                .node()
+                .controller()
+                .filter(_ -> LoopId.of(identity.get().worker()).isFirst());
+    }
+
+    private void handleResponse(HeartbeatClient.Reply reply) {
+        inFlight = false;
+        if (stopped) {
+            return;
+        }
+        options.process().node().replied(reply);
+        if (!(reply instanceof HeartbeatClient.Reply.Responded(String _, HeartbeatResponse.Accepted _))) {
+            loop.core().reports().lost();
+            compact.lost();
+            health.monitor().heartbeatFailed();
+        }
+        if (reply instanceof HeartbeatClient.Reply.Responded(String _, HeartbeatResponse.NotReady(String reason))
+                && !reason.equals(loggedReason)) {
+            // A new reason may be the one that needs an operator.
+            loggedReason = reason;
+            warned = false;
+        }
+        describeFailure(reply).ifPresent(failure -> {
+            if (startRetries > 0 && ownController().isPresent()) {
+                startRetries--;
+                vertx.setTimer(START_RETRY_MILLIS, _ -> sendNow());
+            } else {
+                warnOnce(failure);
+            }
+        });
+        if (reply instanceof HeartbeatClient.Reply.Responded(String controller, HeartbeatResponse response)) {
+            handleAnswer(controller, response);
+        }
+        if (resend) {
+            send();
+        }
+    }
+
+    private void handleAnswer(String controller, HeartbeatResponse response) {
+        switch (response) {
+            case HeartbeatResponse.Accepted ack -> acknowledged(controller, ack);
+            case HeartbeatResponse.NotActive _, HeartbeatResponse.NotReady _ -> {}
+            case HeartbeatResponse.Rejected rejection -> rejected(rejection);
+        }
+    }
+
+    /** Returns the log message for a heartbeat that was neither accepted nor permanently rejected. */
+    static Optional<String> describeFailure(HeartbeatClient.Reply reply) {
+        return switch (reply) {
+            case HeartbeatClient.Reply.NoResponse(String detail) ->
+                Optional.of("no controller is reachable (" + detail + "); still serving and retrying");
+            case HeartbeatClient.Reply.Responded(String _, HeartbeatResponse.NotActive _) ->
+                Optional.of("no controller is active; still serving and retrying. If this persists, run 'quorate"
+                        + " status' to find the missing controllers.");
+            case HeartbeatClient.Reply.Responded(String controller, HeartbeatResponse.NotReady(String reason)) ->
+                Optional.of("the controller at " + controller + " has not accepted this worker yet: " + reason
+                        + "; retrying");
+            case HeartbeatClient.Reply.Responded _ -> Optional.empty();
+        };
+    }
+
+    /** A worker that returns with a new disk looks like a duplicate until its previous incarnation times out. */
+    private void rejected(HeartbeatResponse.Rejected rejection) {
+        long now = loop.now().monotonicNanos();
+        boolean duplicate = rejection.kind() == HeartbeatResponse.Rejected.Kind.DUPLICATE_ID;
+        if (wasMemberAtStart && rejection.detail().startsWith(HeartbeatResponse.Rejected.PROFILE_REFUSED)) {
+            // The profile may have been turned off since this worker was configured.
+            LOG.warn("{} The worker continues without the profile; unset REDIS_PROFILE.", rejection.detail());
+            health.redis().forgoProfile();
+            resend = true;
+        } else if (rejection.kind() == HeartbeatResponse.Rejected.Kind.OTHER_CLUSTER
+                && identity.get().confirmed() == identity.get().incarnation()) {
+            // The worker's own controller has accepted it since it started, and may return.
+            if (!rejection.detail().equals(loggedReason)) {
+                loggedReason = rejection.detail();
+                warned = false;
+            }
+            warnOnce(rejection.detail() + "; still serving and retrying");
+        } else if (!duplicate) {
+            listener.rejected(rejection);
+        } else if (duplicateSinceNanos == 0) {
+            duplicateSinceNanos = now;
+            LOG.warn("{}; retrying for {} s", rejection.detail(), DUPLICATE_TIMEOUT_NANOS / 1_000_000_000);
+        } else if (now - duplicateSinceNanos > DUPLICATE_TIMEOUT_NANOS) {
+            listener.rejected(rejection);
+        }
+    }
+
+    private void acknowledged(String controller, HeartbeatResponse.Accepted ack) {
+        full = ack.fullReportWanted();
+        options.process().node().acceptedBy(controller);
+        health.monitor().heartbeatAccepted(ack.degraded());
+        health.markControllerResponded();
+        duplicateSinceNanos = 0;
+        if (warned || startRetries > 0) {
+            startRetries = 0;
+            LOG.info(
+                    "Worker {} is sending heartbeats to the controller at {}",
+                    identity.get().worker(),
+                    controller);
+            warned = false;
+        }
+        if (health.redis().update(ack.redis())) {
+            // Only a full heartbeat advertises the mapping.
+            full = true;
+            resend = true;
+        }
+        ack.access().ifPresent(listener::accessChanged);
+        authenticator.renewRules(options.settings().millis(Setting.ACCESS_LIFETIME));
+        if (!identity.get().equals(identity.get().registered(ack.cluster(), ack.level()))) {
+            if (!listener.registered(ack.cluster(), ack.level())) {
+                return;
+            }
+            // The controller resends its directives when it receives the confirmation.
+            resend = true;
+        }
+        if (ack.level() < FeatureLevel.V0_3) {
+            ack.levelProblem().ifPresent(problem -> reportLevelProblem(ack.level(), problem));
+        }
+        ack.map().ifPresent(this::checkWriteQuorum);
+        if (ownController().isPresent()) {
+            ClusterMap map = ack.map().orElse(loop.core().map());
+            settingsCopy.update(ack, map, authenticator.rules());
+            if (map.processes() > 1) {
+                options.process().node().hasOthers().complete(true);
+            }
+        }
+        loop.input(core -> {
+            core.level(ack.level());
+            core.registered(loop.now());
+            ack.map().ifPresent(map -> core.map(map, loop.now()));
+        });
+    }
+
+    private void checkWriteQuorum(ClusterMap map) {
+        int given = options.settings().givenNumber(Setting.WRITE_QUORUM).orElse(map.writeQuorum());
+        if (!writeQuorumChecked && given != map.writeQuorum()) {
+            LOG.warn(
+                    "WRITE_QUORUM is {} on this worker but {} in the cluster, whose value applies: unset it, or change the cluster with \"quorate config set write-quorum {}\"",
+                    given,
+                    map.writeQuorum(),
+                    given);
+        }
+        writeQuorumChecked = true;
+    }
+
+    private void reportLevelProblem(int level, String problem) {
+        if (!problem.equals(levelProblem)) {
+            levelProblem = problem;
+            LOG.info("The cluster is at feature level {}, too low for Redis commands. {}", level, problem);
+            loop.input(core -> core.levelProblem(problem, loop.now()));
+        }
+    }
+
+    /** Logs only the first of consecutive heartbeat failures. Reads and writes are unaffected by them. */
+    private void warnOnce(String line) {
+        if (!warned) {
+            LOG.warn("Worker {}: {}", identity.get().worker(), line);
+            warned = true;
+        }
+    }
+
+    void stop() {
+        stopped = true;
+        vertx.cancelTimer(timer);
+        useClient(client::close);
+    }
+}

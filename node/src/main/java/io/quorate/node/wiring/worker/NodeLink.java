@@ -1,0 +1,68 @@
+package io.quorate.node.wiring.worker;
+
+import io.quorate.core.cluster.NodeController;
+import io.quorate.core.message.HeartbeatResponse;
+import io.quorate.http.outgoing.HeartbeatClient;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** What the worker and the controller of one node tell each other about votes. Thread-safe. */
+public final class NodeLink {
+    /** The outcome of the worker's last heartbeat. */
+    public sealed interface Contact {
+        /** No active controller has answered. */
+        record None(String failure) implements Contact {}
+
+        /** The active controller does not accept the worker yet. */
+        record Held(String reason) implements Contact {}
+
+        record Accepted() implements Contact {}
+    }
+
+    private final CompletableFuture<Boolean> hasOthers = new CompletableFuture<>();
+    private volatile Contact contact = new Contact.None("none has ended");
+    private volatile Optional<NodeController> controller = Optional.empty();
+    private volatile Optional<String> activeController = Optional.empty();
+
+    /** Makes the worker announce this controller in its heartbeats. Call it before the worker starts. */
+    public void announce(NodeController own) {
+        controller = Optional.of(own);
+    }
+
+    /** Empty unless the worker is part of a node. */
+    Optional<NodeController> controller() {
+        return controller;
+    }
+
+    void acceptedBy(String address) {
+        activeController = Optional.of(address);
+    }
+
+    /** Returns the URL of the controller that last accepted a heartbeat, which one without a vote cannot know otherwise. */
+    public Optional<String> activeController() {
+        return activeController;
+    }
+
+    void replied(HeartbeatClient.Reply reply) {
+        contact = switch (reply) {
+            case HeartbeatClient.Reply.NoResponse(String detail) -> new Contact.None(detail);
+            case HeartbeatClient.Reply.Responded(String address, HeartbeatResponse response) ->
+                switch (response) {
+                    case HeartbeatResponse.NotActive _ ->
+                        new Contact.None("the controller at " + address + " is not active");
+                    case HeartbeatResponse.NotReady(String reason) -> new Contact.Held(reason);
+                    case HeartbeatResponse.Rejected rejected -> new Contact.Held(rejected.detail());
+                    case HeartbeatResponse.Accepted _ -> new Contact.Accepted();
+                };
+        };
+    }
+
+    public Contact contact() {
+        return contact;
+    }
+
+    /** Completes when the worker has learned that its cluster has another node. */
+    public CompletableFuture<Boolean> hasOthers() {
+        return hasOthers;
+    }
+}

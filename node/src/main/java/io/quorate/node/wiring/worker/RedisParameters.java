@@ -1,0 +1,161 @@
+package io.quorate.node.wiring.worker;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.cluster.SizeLimit;
+import io.quorate.core.message.ClientReply;
+import io.quorate.core.message.ClientRequest;
+import io.quorate.core.redis.Reply;
+import io.quorate.http.controller.AdminApi;
+import io.quorate.http.controller.AdminJson;
+import io.quorate.http.message.MediaTypes;
+import io.quorate.http.outgoing.Dialer;
+import io.quorate.http.outgoing.NodeHttpClient;
+import io.quorate.resp.command.NotificationConfig;
+import io.quorate.resp.execution.ServerOptions;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes the parameters of Redis that the cluster stores: the default limit at the active controller, and the keyspace
+ * notifications in the partitions. Confined to the worker's event loop.
+ */
+public final class RedisParameters implements ServerOptions.DefaultLimit {
+    /** Values of the parameters. As a change, those that are absent stay as they are. */
+    public record Values(Optional<Long> maxBytes, Optional<SizeLimit.Policy> policy, Optional<String> eventFlags) {}
+
+    private static final String UNREACHABLE = "no controller is reachable";
+    private static final long TIMEOUT_MILLIS = 5_000;
+    private static final long MAX_RESPONSE_BYTES = 16 << 10;
+
+    /** A committed limit arrives with a heartbeat, unless another change has replaced it. */
+    private static final int MAX_POLLS = 200;
+
+    private static final long POLL_MILLIS = 10;
+
+    private final Vertx vertx;
+    private final Dialer dialer;
+    private final WorkerLoop loop;
+    private final WorkerHealth health;
+    private final Supplier<List<String>> controllers;
+    private final Runnable sendHeartbeat;
+    private @Nullable NodeHttpClient http;
+
+    /** @param controllers the URLs of the controllers, the active one first; empty while they are unknown */
+    RedisParameters(
+            Vertx vertx,
+            Dialer dialer,
+            WorkerLoop loop,
+            WorkerHealth health,
+            Supplier<List<String>> controllers,
+            Runnable sendHeartbeat) {
+        this.controllers = controllers;
+        this.vertx = vertx;
+        this.dialer = dialer;
+        this.loop = loop;
+        this.health = health;
+        this.sendHeartbeat = sendHeartbeat;
+    }
+
+    /** Succeeds once this worker has the new limit. */
+    @Override
+    public void change(
+            Optional<Long> maxBytes, Optional<SizeLimit.Policy> policy, Consumer<Optional<String>> callback) {
+        List<String> addresses = controllers.get();
+        if (addresses.isEmpty()) {
+            callback.accept(Optional.of(UNREACHABLE));
+            return;
+        }
+        if (http == null) {
+            http = new NodeHttpClient(vertx, dialer, TIMEOUT_MILLIS, MAX_RESPONSE_BYTES);
+        }
+        String body = AdminJson.write(new AdminApi.DefaultLimitUpdate(maxBytes, policy.map(SizeLimit.Policy::label)));
+        Map<String, String> headers = Map.of("Content-Type", MediaTypes.JSON);
+        http.send(
+                new NodeHttpClient.Request(
+                        "POST", addresses.getFirst(), "/default-limit", headers, Bytes.utf8(body), TIMEOUT_MILLIS),
+                result -> {
+                    switch (result) {
+                        case NodeHttpClient.Result.Response response
+                        when response.status() == 200 -> {
+                            sendHeartbeat.run();
+                            awaitLimit(new Values(maxBytes, policy, Optional.empty()), MAX_POLLS, callback);
+                        }
+                        case NodeHttpClient.Result.Response response ->
+                            callback.accept(Optional.of(
+                                    "the controller responded with " + response.status() + response.detail()));
+                        case NodeHttpClient.Result.NotSent _, NodeHttpClient.Result.Lost _ ->
+                            callback.accept(Optional.of(UNREACHABLE));
+                    }
+                });
+    }
+
+    private void awaitLimit(Values wanted, int polls, Consumer<Optional<String>> callback) {
+        var config = health.redis().current();
+        if (polls == 0 || config.equals(config.withDefaultLimit(wanted.maxBytes(), wanted.policy()))) {
+            callback.accept(Optional.empty());
+        } else {
+            vertx.setTimer(POLL_MILLIS, _ -> awaitLimit(wanted, polls - 1, callback));
+        }
+    }
+
+    /**
+     * Makes a change on behalf of the node, and completes with all current values. After a failure, it may be repeated. The
+     * result stays incomplete if the worker stops. Thread-safe.
+     */
+    public CompletableFuture<Values> apply(Values change) {
+        CompletableFuture<Values> result = new CompletableFuture<>();
+        loop.post(_ -> {
+            if (change.maxBytes().isEmpty() && change.policy().isEmpty()) {
+                changeNotifications(change.eventFlags(), result);
+            } else {
+                change(
+                        change.maxBytes(),
+                        change.policy(),
+                        problem -> problem.ifPresentOrElse(
+                                text -> result.completeExceptionally(new IOException(text)),
+                                () -> changeNotifications(change.eventFlags(), result)));
+            }
+        });
+        return result;
+    }
+
+    private void changeNotifications(Optional<String> flags, CompletableFuture<Values> result) {
+        Consumer<String> complete = current -> {
+            SizeLimit limit = health.redis().current().defaultLimit();
+            result.complete(
+                    new Values(Optional.of(limit.maxBytes()), Optional.of(limit.policy()), Optional.of(current)));
+        };
+        int partitions = loop.core().map().partitions();
+        if (partitions == 0) {
+            result.completeExceptionally(new IOException("the cluster has no partitions yet"));
+            return;
+        }
+        NotificationConfig config = new NotificationConfig(
+                partitions,
+                (batch, done) -> loop.request(
+                        "",
+                        new ClientRequest.Redis(batch),
+                        TIMEOUT_MILLIS,
+                        reply -> done.accept(((ClientReply.Executed) reply).outcome())),
+                reply -> {
+                    if (reply instanceof Reply.ErrorReply) {
+                        result.completeExceptionally(new IOException("a partition is unavailable"));
+                    } else {
+                        flags.ifPresent(complete);
+                    }
+                });
+        flags.ifPresentOrElse(config::set, () -> config.read(events -> complete.accept(events.flags())));
+    }
+
+    Future<Void> close() {
+        return http == null ? Future.succeededFuture() : http.close();
+    }
+}

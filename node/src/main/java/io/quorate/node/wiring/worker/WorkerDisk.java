@@ -1,0 +1,343 @@
+package io.quorate.node.wiring.worker;
+
+import io.quorate.core.cluster.Incarnation;
+import io.quorate.core.cluster.LoopId;
+import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.ProcessId;
+import io.quorate.core.port.KeyValueStore;
+import io.quorate.core.replica.state.Recovery;
+import io.quorate.core.wire.LogRecordCodecV1;
+import io.quorate.node.config.Setting;
+import io.quorate.node.wiring.DataDirectory;
+import io.quorate.node.wiring.SettingsCopy;
+import io.quorate.platform.failure.StartupException;
+import io.quorate.platform.files.Directories;
+import io.quorate.platform.files.DurableFiles;
+import io.quorate.platform.heap.HeapLimits;
+import io.quorate.platform.net.DescriptorBudget;
+import io.quorate.platform.threads.BackgroundThreads;
+import io.quorate.search.LuceneSearch;
+import io.quorate.storage.log.LogListener;
+import io.quorate.storage.log.LogOpener;
+import io.quorate.storage.log.LogSettings;
+import io.quorate.storage.log.RecoveredLog;
+import io.quorate.storage.log.SharedLog;
+import io.quorate.storage.store.CorruptStoreException;
+import io.quorate.storage.store.StoreOpenException;
+import io.quorate.storage.store.json.JsonStore;
+import io.quorate.storage.store.rocksdb.RocksStore;
+import io.quorate.storage.store.rocksdb.shared.RocksMemory;
+import io.quorate.storage.store.rocksdb.shared.RocksSettings;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A worker's open data directory: identity, store, log and recovered state.
+ *
+ * <p>If the log or the store's metadata is corrupt, the files are quarantined and the worker starts empty with a new
+ * disk UUID. It is then a new member, so its lost data never counts towards a quorum. A node that is alone stops
+ * instead.
+ */
+public final class WorkerDisk {
+    private static final Logger LOG = LoggerFactory.getLogger(WorkerDisk.class);
+
+    /** The replay of the log and the catching up come first. */
+    private static final Duration PREWARM_DELAY = Duration.ofSeconds(5);
+
+    private static final int MAX_ATTEMPTS = 2;
+
+    private static final Set<String> NOT_QUARANTINED =
+            Set.of("LOCK", DataDirectory.TLS_REQUIRED, DataDirectory.LOOPS, ".quorate");
+
+    private final DataDirectory directory;
+    private final IdentityFile identityFile;
+    private final KeyValueStore store;
+    private final LuceneSearch search;
+    private final SharedLog log;
+    private final Recovery recovery;
+    private final long lastSequence;
+    private Identity identity;
+
+    private WorkerDisk(
+            DataDirectory directory,
+            IdentityFile identityFile,
+            Identity identity,
+            KeyValueStore store,
+            RecoveredLog.Clean log,
+            Recovery recovery,
+            WorkerOptions options) {
+        this.search = new LuceneSearch(
+                directory.internal("search"),
+                new LuceneSearch.Settings(
+                        HeapLimits.MAX_ARGUMENT_BYTES,
+                        HeapLimits.SEARCH_BYTES,
+                        options.settings().bytes(Setting.DISK_RESERVE)),
+                BackgroundThreads.named(identity.worker() + "-index"));
+        this.directory = directory;
+        this.identityFile = identityFile;
+        this.identity = identity;
+        this.store = store;
+        this.log = log.log();
+        this.lastSequence = log.lastSequence();
+        this.recovery = recovery;
+    }
+
+    /** Locks the directory, durably increments the incarnation, opens the store and replays the log. */
+    static WorkerDisk open(WorkerOptions options, LogListener listener) throws StartupException {
+        DataDirectory directory = DataDirectory.open(options.dataDir());
+        try {
+            for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
+                Optional<WorkerDisk> disk = attempt(directory, options, listener);
+                if (disk.isPresent()) {
+                    return disk.get();
+                }
+            }
+            throw new StartupException("The log in " + options.dataDir() + " is corrupt and could not be quarantined.");
+        } catch (IOException | StoreOpenException e) {
+            closeQuietly(directory);
+            throw new StartupException(String.valueOf(e.getMessage()), e);
+        } catch (StartupException e) {
+            closeQuietly(directory);
+            throw e;
+        }
+    }
+
+    /** Returns the ID of the worker to which any loop in the data directory belongs, or else a generated one. */
+    public static ProcessId storedOrNewId(Path dataDir) throws StartupException {
+        for (int number = 1; number <= LoopId.MAX_LOOPS; number++) {
+            Optional<Identity> stored =
+                    new IdentityFile(DataDirectory.internal(DataDirectory.ofLoop(dataDir, number), "identity")).read();
+            if (stored.isPresent()) {
+                return LoopId.processOf(stored.get().worker());
+            }
+        }
+        return new ProcessId("w-" + UUID.randomUUID().toString().substring(0, 8));
+    }
+
+    /** Whether a cluster has ever accepted the worker in this directory. */
+    public static boolean hasJoined(Path dataDir) throws StartupException {
+        return new IdentityFile(DataDirectory.internal(dataDir, "identity"))
+                .read()
+                .flatMap(Identity::cluster)
+                .isPresent();
+    }
+
+    /** Whether the directory may have data: a cluster has accepted the worker, with this disk or a quarantined one. */
+    public static boolean hasBeenUsed(Path dataDir) throws StartupException, IOException {
+        Path internal = DataDirectory.internal(dataDir, "");
+        return hasJoined(dataDir)
+                || (Files.isDirectory(internal)
+                        && DurableFiles.list(internal).stream()
+                                .anyMatch(file ->
+                                        String.valueOf(file.getFileName()).startsWith("aside-")));
+    }
+
+    /** Recovers the directory of a loop that is not running, and returns whether it stores any replica. */
+    public static boolean holdsReplicas(WorkerOptions options) throws StartupException {
+        WorkerDisk disk = open(options, new LogRelay());
+        try {
+            disk.close();
+        } catch (IOException e) {
+            throw new StartupException("Cannot close the data directory " + options.dataDir() + ": " + e, e);
+        }
+        return !disk.recovery().held().isEmpty();
+    }
+
+    private static void closeQuietly(DataDirectory directory) {
+        try {
+            directory.close();
+        } catch (IOException e) {
+            LOG.debug("Failed to unlock the data directory; the lock is released at exit", e);
+        }
+    }
+
+    private static Optional<WorkerDisk> attempt(DataDirectory directory, WorkerOptions options, LogListener listener)
+            throws StartupException, IOException, StoreOpenException {
+        IdentityFile file = new IdentityFile(directory.internal("identity"));
+        Identity identity = identify(file, options).nextIncarnation(new SecureRandom().nextInt(Incarnation.NONCES));
+        file.write(identity);
+        Files.createDirectories(directory.internal("log"));
+        KeyValueStore store;
+        try {
+            store = openStore(directory, options);
+        } catch (CorruptStoreException corrupted) {
+            startEmpty(options, directory, identity, String.valueOf(corrupted.getMessage()));
+            return Optional.empty();
+        }
+        Recovery recovery = new Recovery();
+        store.replicas().values().forEach(recovery::stored);
+        RecoveredLog opened = LogOpener.open(
+                directory.internal("log"),
+                LogSettings.standard(),
+                (sequence, record) -> recovery.read(sequence, LogRecordCodecV1.decode(record)),
+                listener);
+        return switch (opened) {
+            case RecoveredLog.Clean clean ->
+                Optional.of(new WorkerDisk(directory, file, identity, store, clean, recovery, options));
+            case RecoveredLog.UnsupportedVersion unsupported -> {
+                store.close();
+                throw new StartupException(unsupported.reason());
+            }
+            case RecoveredLog.Corrupt corrupt -> {
+                store.close();
+                startEmpty(options, directory, identity, corrupt.reason());
+                yield Optional.empty();
+            }
+        };
+    }
+
+    private static void startEmpty(WorkerOptions options, DataDirectory directory, Identity identity, String reason)
+            throws IOException, StartupException {
+        boolean isOnlyCopy = identity.cluster().isPresent()
+                && options.process().node().controller().isPresent()
+                && !new SettingsCopy(options.process().dataDir()).exists();
+        if (isOnlyCopy) {
+            throw new StartupException(
+                    reason + " The data is corrupt, and stays in place, because no other node has a copy.");
+        }
+        LOG.error(
+                "{} Quarantining the files in .quorate/aside-* and starting empty; the replicas will be rebuilt"
+                        + " from other workers.",
+                reason);
+        quarantine(directory, identity);
+    }
+
+    private static Identity identify(IdentityFile file, WorkerOptions options) throws StartupException {
+        Optional<Identity> stored = file.read();
+        if (stored.isEmpty()) {
+            LoopId id = options.id().isPresent() ? options.id().get() : new LoopId(storedOrNewId(options.dataDir()), 1);
+            return new Identity(id.toString(), UUID.randomUUID(), 0, Optional.empty(), options.storage());
+        }
+        Identity identity = stored.get();
+        if (options.id().filter(id -> !id.toString().equals(identity.worker())).isPresent()) {
+            throw new StartupException("The data directory " + options.dataDir() + " belongs to worker "
+                    + identity.worker() + ", not " + options.id().orElseThrow()
+                    + ". Correct ID, or choose another directory with --data-dir or DATA_DIR.");
+        }
+        if (identity.storage() != options.storage()) {
+            throw new StartupException("The data directory " + options.dataDir() + " was created with STORAGE="
+                    + identity.storage().name().toLowerCase(java.util.Locale.ROOT)
+                    + ". Use that setting, or choose another directory with --data-dir or DATA_DIR.");
+        }
+        return identity;
+    }
+
+    private static KeyValueStore openStore(DataDirectory directory, WorkerOptions options) throws StoreOpenException {
+        return switch (options.storage()) {
+            case ROCKSDB -> {
+                RocksSettings settings = RocksSettings.within(options.memory().storeBytes())
+                        .withDescriptors(DescriptorBudget.PROCESS.storeFiles());
+                RocksStore store = RocksStore.open(directory.internal("rocksdb"), RocksMemory.allocate(settings));
+                store.prewarm(PREWARM_DELAY);
+                yield store;
+            }
+            case JSON -> JsonStore.open(directory.root());
+        };
+    }
+
+    /**
+     * Moves all data into a quarantine directory, so that the next attempt starts empty.
+     *
+     * <p>The identity file moves first: any data that a crash leaves behind then belongs to a new disk UUID, which is
+     * not a member of any partition.
+     */
+    private static void quarantine(DataDirectory directory, Identity identity) throws IOException {
+        Path target = directory.internal("aside-" + identity.disk() + "-" + identity.incarnation());
+        Files.createDirectories(target);
+        Files.move(directory.internal("identity"), target.resolve("identity"));
+        Directories.sync(target);
+        Directories.sync(directory.internal("."));
+        moveAll(directory.internal("."), target);
+        Path keys = target.resolve("keys");
+        Files.createDirectories(keys);
+        moveAll(directory.root(), keys);
+    }
+
+    private static void moveAll(Path from, Path to) throws IOException {
+        try (var entries = Files.list(from)) {
+            for (Path entry : entries.toList()) {
+                String name = String.valueOf(entry.getFileName());
+                if (!NOT_QUARANTINED.contains(name)
+                        && !name.startsWith("aside-")
+                        && !name.startsWith(DataDirectory.AUDIT)) {
+                    Files.move(entry, to.resolve(name));
+                }
+            }
+        }
+    }
+
+    /** Closes and quarantines a stale disk. The worker must then be restarted. */
+    void closeAndQuarantine() throws IOException {
+        close();
+        try (DataDirectory again = DataDirectory.open(directory.root())) {
+            quarantine(again, identity);
+        } catch (StartupException e) {
+            throw new IOException(e);
+        }
+    }
+
+    Identity identity() {
+        return identity;
+    }
+
+    Member member() {
+        return new Member(identity.worker(), identity.disk());
+    }
+
+    /** Resolves a name under {@code .quorate}. */
+    Path internal(String name) {
+        return directory.internal(name);
+    }
+
+    KeyValueStore store() {
+        return store;
+    }
+
+    LuceneSearch search() {
+        return search;
+    }
+
+    SharedLog log() {
+        return log;
+    }
+
+    Recovery recovery() {
+        return recovery;
+    }
+
+    long lastSequence() {
+        return lastSequence;
+    }
+
+    long append(ByteBuffer record) {
+        return log.append(record);
+    }
+
+    /** Durably records that the cluster has registered this incarnation. */
+    void registered(UUID cluster, int level) throws IOException {
+        Identity registered = identity.registered(cluster, level);
+        identityFile.write(registered);
+        identity = registered;
+    }
+
+    /** Durably records a graceful shutdown. */
+    void stopped() throws IOException {
+        identity = identity.stoppedCleanly();
+        identityFile.write(identity);
+    }
+
+    void close() throws IOException {
+        log.close();
+        store.close();
+        directory.close();
+    }
+}

@@ -1,0 +1,14 @@
+package io.quorate.node.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class HugePagesTest {
+    @Test
+    void areEnabledOnlyIfTheKernelSupportsThem() {
+        assertThat(HugePages.options("always [madvise] never\n")).containsExactly("-XX:+UseTransparentHugePages");
+        assertThat(HugePages.options("[always] madvise never\n")).containsExactly("-XX:+UseTransparentHugePages");
+        assertThat(HugePages.options("always madvise [never]\n")).isEmpty();
+    }
+}

@@ -1,0 +1,160 @@
+package io.quorate.node.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import io.quorate.node.config.PropertiesFile;
+import io.quorate.node.config.Role;
+import io.quorate.node.config.Settings;
+import io.quorate.transfer.load.RedisFiles;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FoundingTest {
+    private static final String OWN = "http://127.0.0.1:8000";
+    private static final String OTHER = "http://127.0.0.1:8100";
+
+    @TempDir
+    Path directory;
+
+    private ServePlan plan(String join) throws Exception {
+        return ServePlan.of(Settings.of(Role.NODE, Map.of(), Map.of("JOIN", join), PropertiesFile.NONE), directory);
+    }
+
+    @Test
+    void aNodeThatIsNotListedFirstNeverCreatesACluster() throws Exception {
+        NodeFile node = Founding.identify(plan(OTHER + "," + OWN));
+
+        assertThat(node.isFounder()).isFalse();
+        assertThat(Founding.identify(plan(OTHER))).isEqualTo(node);
+    }
+
+    @Test
+    void theFirstListedNodeCreatesAClusterOnlyWhenAllOthersHaveRepliedThatTheyAreEmpty() throws Exception {
+        AtomicReference<String> health = new AtomicReference<>("{}");
+        Semaphore asked = new Semaphore(0);
+        HttpServer worker = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        worker.createContext("/health", exchange -> {
+            byte[] body = String.valueOf(health.get()).getBytes(StandardCharsets.UTF_8);
+            asked.release();
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
+        worker.start();
+        try {
+            ServePlan plan =
+                    plan(OWN + ",http://127.0.0.1:" + (worker.getAddress().getPort() - 1));
+            FutureTask<NodeFile> first = new FutureTask<>(() -> Founding.identify(plan));
+            Thread.startVirtualThread(first);
+            assertThat(asked.tryAcquire(2, 1, TimeUnit.MINUTES)).isTrue();
+            assertThat(first.isDone()).isFalse();
+
+            health.set("{\"cluster\":\"c\"}");
+            assertThat(first.get().isFounder()).isFalse();
+
+            health.set("{\"cluster\":null}");
+            assertThat(Founding.identify(plan).isFounder()).isTrue();
+        } finally {
+            worker.stop(0);
+        }
+    }
+
+    @Test
+    void aNodeThatHasOnlyWaitedCanCreateAClusterWithAnotherController() throws Exception {
+        NodeFile waiting = Founding.identify(plan(OTHER));
+        Files.createDirectory(directory.resolve("controller"));
+
+        NodeFile founder = Founding.identify(plan("no"));
+
+        assertThat(founder.isFounder()).isTrue();
+        assertThat(founder.id()).isEqualTo(waiting.id());
+        assertThat(founder.controllerId()).isNotEqualTo(waiting.controllerId());
+        assertThat(directory.resolve("controller")).doesNotExist();
+    }
+
+    @Test
+    void aNodeThatWasCalledDoesNotCreateAClusterAtItsNextStart() throws Exception {
+        NodeFile called = new NodeFile("n", "n.1", false, List.of(OTHER));
+        called.write(directory);
+
+        assertThat(Founding.identify(plan(""))).isEqualTo(called);
+    }
+
+    @Test
+    void aSingleNodeRefusesToJoinAnotherClusterButAMemberAcceptsAnyUrl() throws Exception {
+        NodeFile founder = Founding.identify(plan("no"));
+        assertThatThrownBy(() -> Founding.identify(plan(OTHER))).hasMessageContaining("clusters cannot merge");
+
+        founder.withControllers(List.of(OWN, OTHER)).write(directory);
+        assertThat(Founding.identify(plan(OTHER)).isFounder()).isTrue();
+    }
+
+    @Test
+    void anEmptiedMemberCreatesNoClusterWhileTheOthersAreStopped() throws Exception {
+        Path emptied = Files.createDirectory(directory.resolve("first"));
+        String port;
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = Integer.toString(free.getLocalPort() - 1_001);
+        }
+        ServePlan plan =
+                ServePlan.of(Settings.of(Role.NODE, Map.of(), Map.of("PORT", port), PropertiesFile.NONE), emptied);
+        MemberMarker.write(plan);
+
+        assertThatThrownBy(() -> Founding.identify(plan)).hasMessageContaining("creates no cluster");
+        assertThat(emptied).isEmptyDirectory();
+
+        Files.delete(directory.resolve(".first.member"));
+        assertThat(Founding.identify(plan).isFounder()).isTrue();
+
+        RedisFiles files = RedisFiles.in(directory.resolve("redis"));
+        ServePlan nested = ServePlan.of(plan.settings(), Files.createDirectories(files.dataDirectory()))
+                .with(files);
+        MemberMarker.write(nested);
+        Files.delete(files.directory().resolve(".quorate.member"));
+        assertThatThrownBy(() -> Founding.identify(nested))
+                .as("all of Redis's directory was emptied")
+                .hasMessageContaining(".redis.quorate.member");
+    }
+
+    @Test
+    void onlyAPeersGreetingCountsAsACall() throws Exception {
+        byte[] probe = "GET / HTTP/1.1".getBytes(StandardCharsets.UTF_8);
+        try (ServerSocket server = new ServerSocket(0, 2, InetAddress.getLoopbackAddress())) {
+            call(server, probe);
+            assertThatThrownBy(() ->
+                            PeerCalls.await(server, Duration.ofMillis(200)).orElseThrow())
+                    .isInstanceOfAny(SocketTimeoutException.class, NoSuchElementException.class);
+
+            call(server, Arrays.copyOf(new byte[] {0x16, 3}, probe.length));
+            assertThat(PeerCalls.await(server, Duration.ofMinutes(1)))
+                    .map(PeerCalls.Call::host)
+                    .contains("127.0.0.1");
+        }
+    }
+
+    private static void call(ServerSocket server, byte[] greeting) throws IOException {
+        try (Socket socket = new Socket(server.getInetAddress(), server.getLocalPort())) {
+            socket.getOutputStream().write(greeting);
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package io.quorate.node.wiring.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.cluster.LoopId;
+import io.quorate.core.cluster.Member;
+import io.quorate.core.port.ReplicaMeta;
+import io.quorate.node.access.AuditLog;
+import io.quorate.node.config.MemoryBudget;
+import io.quorate.node.config.PropertiesFile;
+import io.quorate.node.config.Role;
+import io.quorate.node.config.Settings;
+import io.quorate.storage.backup.BackupSecrets;
+import io.quorate.storage.log.LogListener;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class WorkerDiskTest {
+    private static final LogListener NOBODY = new LogListener() {
+        @Override
+        public void durable(long sequence) {}
+
+        @Override
+        public void failed(Throwable cause) {
+            throw new IllegalStateException(cause);
+        }
+    };
+
+    private static WorkerDisk open(Path directory) throws Exception {
+        return WorkerDisk.open(options(directory), NOBODY);
+    }
+
+    static WorkerOptions options(Path directory) throws Exception {
+        return new WorkerOptions(
+                Settings.of(Role.WORKER, Map.of(), Map.of(), PropertiesFile.NONE),
+                Optional.of(LoopId.of("w1")),
+                directory,
+                List.of("http://127.0.0.1:1"),
+                "127.0.0.1",
+                0,
+                0,
+                OptionalInt.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                StorageKind.ROCKSDB,
+                new MemoryBudget(16 << 20, 16 << 20, 16 << 20, 16 << 20, 1 << 20, 0),
+                Set.of(),
+                Optional.empty(),
+                Optional.empty(),
+                AuditLog.Scope.OFF,
+                BackupSecrets.NONE,
+                new WorkerOptions.Shared(directory, 1));
+    }
+
+    @Test
+    void aWorkerWithACorruptStoreQuarantinesItAndStartsEmpty(@TempDir Path directory) throws Exception {
+        WorkerDisk first = open(directory);
+        Member before = first.member();
+        first.store().write(ReplicaMeta.dropped(3, 0, 7), List.of());
+        first.close();
+        Path own = directory.resolve(".quorate");
+        try (Stream<Path> files = Files.list(own.resolve("rocksdb"))) {
+            for (Path manifest :
+                    files.filter(file -> file.toString().contains("MANIFEST")).toList()) {
+                Files.writeString(manifest, "damaged");
+            }
+        }
+
+        WorkerDisk second = open(directory);
+
+        assertThat(second.member().worker()).isEqualTo("w1");
+        assertThat(second.member()).isNotEqualTo(before);
+        assertThat(second.store().replicas()).isEmpty();
+        second.close();
+        try (Stream<Path> files = Files.list(own)) {
+            assertThat(files.filter(file -> file.toString().contains("aside-" + before.disk())))
+                    .singleElement()
+                    .satisfies(aside -> assertThat(aside.resolve("rocksdb").resolve("CURRENT"))
+                            .exists());
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package io.quorate.platform.files;
+
+import io.quorate.api.Bytes;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** File operations with explicit durability. */
+public final class DurableFiles {
+    /** The suffix of a temporary file. */
+    public static final String TEMPORARY_SUFFIX = ".new";
+
+    /** Group access is controlled by the permissions of the directory. */
+    private static final FileAttribute<?> OWNER_AND_GROUP = Directories.permissions("rw-r-----");
+
+    private DurableFiles() {}
+
+    /** Writes and syncs up to a few hundred files. The caller must sync the directory. */
+    public static void writeAll(Map<Path, Bytes> contents) throws IOException {
+        List<FileChannel> files = new ArrayList<>();
+        try {
+            // Write all files before syncing any, so that one file system journal commit covers many.
+            for (Map.Entry<Path, Bytes> each : contents.entrySet()) {
+                FileChannel file = FileChannel.open(
+                        each.getKey(),
+                        Set.of(
+                                StandardOpenOption.CREATE,
+                                StandardOpenOption.TRUNCATE_EXISTING,
+                                StandardOpenOption.WRITE),
+                        OWNER_AND_GROUP);
+                files.add(file);
+                write(file, each.getValue());
+            }
+            for (FileChannel file : files) {
+                file.force(true);
+            }
+        } finally {
+            files.forEach(Closing::quietly);
+        }
+    }
+
+    /** Writes and syncs a file. The caller must sync the directory. */
+    public static void write(Path file, Bytes content) throws IOException {
+        writeAll(Map.of(file, content));
+    }
+
+    /** Replaces a file atomically. The caller must sync the directory. */
+    public static void replace(Path file, Bytes content) throws IOException {
+        Path temporary = file.resolveSibling(file.getFileName() + TEMPORARY_SUFFIX);
+        write(temporary, content);
+        move(temporary, file);
+    }
+
+    /** Appends to a file and syncs it. */
+    public static void append(Path file, Bytes content) throws IOException {
+        try (FileChannel channel = FileChannel.open(
+                file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.APPEND)) {
+            write(channel, content);
+            channel.force(true);
+        }
+    }
+
+    /** Renames a file atomically, replacing the target. */
+    public static void move(Path from, Path to) throws IOException {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    /** Returns the sorted entries of a directory. */
+    public static List<Path> list(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.sorted().toList();
+        }
+    }
+
+    /** Deletes a directory and its files, if it exists. Not recursive. */
+    public static void deleteDirectory(Path directory) throws IOException {
+        if (Files.exists(directory)) {
+            for (Path file : list(directory)) {
+                Files.delete(file);
+            }
+            Files.delete(directory);
+        }
+    }
+
+    private static void write(FileChannel file, Bytes content) throws IOException {
+        ByteBuffer buffer = content.asBuffer();
+        while (buffer.hasRemaining()) {
+            file.write(buffer);
+        }
+    }
+}

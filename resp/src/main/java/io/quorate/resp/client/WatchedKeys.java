@@ -1,0 +1,49 @@
+package io.quorate.resp.client;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Revision;
+import io.quorate.resp.execution.RedisLimits;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The keys watched for the next transaction. */
+public final class WatchedKeys {
+    private final Map<Bytes, Revision> revisions = new LinkedHashMap<>();
+    private final Set<Integer> partitions = new LinkedHashSet<>();
+    private int requested;
+    long memoryBytes;
+    private boolean failed;
+
+    public Set<Integer> partitions() {
+        return partitions;
+    }
+
+    /** Counts keys whose revisions have been requested; returns false if there are too many. */
+    public boolean add(Set<Integer> inPartitions, List<Bytes> keys, boolean mayBeLarge) {
+        if (!mayBeLarge && requested + keys.size() > RedisLimits.MAX_WATCHED) {
+            return false;
+        }
+        partitions.addAll(inPartitions);
+        requested += keys.size();
+        memoryBytes += keys.stream()
+                .mapToLong(key -> key.length() + Transaction.ENTRY_BYTES)
+                .sum();
+        return true;
+    }
+
+    /** Records that a watched key could not be read, so the transaction must abort. */
+    public void fail() {
+        failed = true;
+    }
+
+    public boolean hasFailed() {
+        return failed;
+    }
+
+    public Map<Bytes, Revision> revisions() {
+        return revisions;
+    }
+}

@@ -1,0 +1,171 @@
+package io.quorate.resp.command;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Command;
+import io.quorate.api.Limits;
+import io.quorate.api.Outcome;
+import io.quorate.api.Partitioning;
+import io.quorate.api.WriteRequest;
+import io.quorate.core.redis.Databases;
+import io.quorate.resp.client.ClientState;
+import io.quorate.resp.execution.GatewayClient;
+import io.quorate.resp.execution.WriteTracker;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
+
+/**
+ * WAIT and WAITAOF: finds the number of followers that have persisted this connection's writes, as the minimum over its
+ * partitions. Where too few have acknowledged, it writes a no-op entry and waits for that, because a replica that has
+ * an entry has all earlier ones. Without a write since the last such command, only these entries count, so that a follower
+ * that has failed meanwhile does not.
+ */
+final class AckWait {
+    private static final int MAX_IN_FLIGHT = 16;
+    private static final long PAUSE_MILLIS = 20;
+
+    /** Random keys miss a partition this many times per partition with a probability below 10^-13. */
+    private static final int CANDIDATES_PER_PARTITION = 32;
+
+    private final ClientState client;
+    private final GatewayClient gateway;
+
+    private final long wanted;
+    private final boolean hasTimeout;
+    private final long deadlineNanos;
+    private final LongConsumer callback;
+    private final Deque<WriteTracker.LastWrite> remaining = new ArrayDeque<>();
+    private final Map<Integer, Optional<Bytes>> probeKeys = new HashMap<>();
+    private WriteTracker writes;
+    private int inFlight;
+
+    /** Whether the requested number has been asked for. */
+    private boolean isRepeated;
+
+    /**
+     * @param wanted the number of replicas, excluding the leader
+     * @param timeoutMillis 0 to wait indefinitely
+     */
+    AckWait(ClientState client, long wanted, long timeoutMillis, LongConsumer callback) {
+        this.client = client;
+        this.gateway = client.gateway();
+        this.writes = gateway.writes();
+        this.wanted = Math.min(wanted, Integer.MAX_VALUE);
+        this.hasTimeout = timeoutMillis > 0;
+        this.deadlineNanos =
+                System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Math.min(timeoutMillis, TimeUnit.DAYS.toMillis(1)));
+        this.callback = callback;
+    }
+
+    void start() {
+        if (writes.takeHasWritten()) {
+            repeat();
+            return;
+        }
+        IntStream partitions = writes.all().isEmpty()
+                ? partitionsOfDatabase()
+                : writes.all().stream().mapToInt(WriteTracker.LastWrite::partition);
+        writes = new WriteTracker();
+        partitions.filter(each -> probeKey(each).isPresent()).forEach(each -> writes.applied(each, 1, gateway.map()));
+        writes.all().stream().filter(write -> write.replicas() > 1).forEach(remaining::addLast);
+        advance();
+    }
+
+    private IntStream partitionsOfDatabase() {
+        Partitioning partitioning = gateway.partitioning().orElseThrow();
+        return client.database() == 0
+                ? IntStream.range(0, partitioning.partitions())
+                : IntStream.of(partitioning.of(Databases.prefix(client.database())));
+    }
+
+    private void repeat() {
+        isRepeated = true;
+        writes.all().stream().filter(this::needsMoreAcks).forEach(remaining::addLast);
+        if (remaining.isEmpty() || remainingMillis() <= 0) {
+            callback.accept(minAcks());
+        } else {
+            advance();
+        }
+    }
+
+    /** The requested number is capped at the number of replicas. Without a key to probe, no more can be learned. */
+    private boolean needsMoreAcks(WriteTracker.LastWrite write) {
+        return write.acks() < Math.min(wanted + 1, write.replicas())
+                && probeKey(write.partition()).isPresent();
+    }
+
+    private long minAcks() {
+        return writes.all().stream().mapToLong(write -> write.acks() - 1L).min().orElse(0);
+    }
+
+    private long remainingMillis() {
+        return hasTimeout
+                ? TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime())
+                : gateway.settings().requestTimeoutMillis();
+    }
+
+    private void advance() {
+        while (inFlight < MAX_IN_FLIGHT && !remaining.isEmpty() && remainingMillis() > 0) {
+            inFlight++;
+            probe(remaining.removeFirst());
+        }
+        if (inFlight == 0) {
+            remaining.clear();
+            if (!isRepeated) {
+                repeat();
+            } else if (remainingMillis() > 0
+                    && gateway.disconnect().isOpen()
+                    && (hasTimeout || !gateway.disconnect().isInputClosed())
+                    && writes.all().stream().anyMatch(this::needsMoreAcks)) {
+                gateway.after(Math.min(PAUSE_MILLIS, remainingMillis()), this::repeat);
+            } else {
+                callback.accept(minAcks());
+            }
+        }
+    }
+
+    private void probe(WriteTracker.LastWrite write) {
+        // The quorum comes first, because a request for more may have no outcome before the timeout.
+        int acks = write.acks() < write.quorum()
+                ? write.quorum()
+                : wanted + 1 >= write.replicas() ? WriteRequest.ALL : (int) wanted + 1;
+        Bytes key = probeKey(write.partition()).orElseThrow();
+        WriteRequest request = WriteRequest.of(new Command.Get(key)).withAcks(acks);
+        long timeoutMillis = Math.min(remainingMillis(), gateway.settings().requestTimeoutMillis());
+        gateway.write(request, timeoutMillis, outcome -> {
+            inFlight--;
+            if (outcome instanceof Outcome.Applied applied) {
+                writes.applied(write.partition(), applied);
+            } else if (!client.permissions().canRead(key)) {
+                probeKeys.remove(write.partition());
+            }
+            advance();
+        });
+    }
+
+    private Optional<Bytes> probeKey(int partition) {
+        return probeKeys.computeIfAbsent(
+                partition,
+                _ -> client.permissions().readablePrefixes().stream()
+                        .flatMap(prefix -> keyIn(partition, prefix).stream())
+                        .findFirst());
+    }
+
+    /** Returns a key of the partition with this prefix. It is unlikely to exist, so that no value is transferred. */
+    private Optional<Bytes> keyIn(int partition, Bytes prefix) {
+        Partitioning partitioning = gateway.partitioning().orElseThrow();
+        String start = prefix.asUtf8().orElseThrow() + "\0wait";
+        int candidates = partitioning.ofAll(prefix).isPresent()
+                ? 1
+                : CANDIDATES_PER_PARTITION * gateway.map().partitions();
+        return IntStream.range(0, candidates)
+                .mapToObj(number -> Bytes.utf8(start + number))
+                .filter(key -> key.length() <= Limits.MAX_KEY_BYTES && partitioning.of(key) == partition)
+                .findFirst();
+    }
+}

@@ -1,0 +1,113 @@
+package io.quorate.resp.command;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.activity.MigrationState;
+import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.LeaderCommand;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.wire.CopyCommandsV1;
+import io.quorate.redis.command.CommandFamily;
+import io.quorate.redis.command.CommandSpec;
+import io.quorate.redis.delivery.DeliveryCommands;
+import io.quorate.redis.json.JsonCommands;
+import io.quorate.resp.client.ClientState;
+import io.quorate.resp.client.Preparation;
+import io.quorate.resp.client.Prepared;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The commands that {@code quorate migrate} sends (ADR 87). They are not for applications, so COMMAND omits them. */
+final class MigrationCommands {
+    private MigrationCommands() {}
+
+    static List<CommandSpec<Preparation>> all() {
+        LeaderCommand atLeader = (arguments, _) -> {
+            throw Errors.unknownCommand(arguments);
+        };
+        CommandSpec<LeaderCommand> settle =
+                CommandFamily.KEY.writes("QUORATE.SETTLE", 1, "", atLeader).withKeys(0, 0, 0);
+        return List.of(
+                ofPartition(CommandFamily.KEY.reads(CopyCommandsV1.CHANGES, 3, "", atLeader)),
+                ofPartition(CommandFamily.KEY.writes(CopyCommandsV1.READ_ONLY, -3, "", atLeader)),
+                JsonCommands.REPLAY.withHandler((arguments, client) -> {
+                    if (!client.isLoader()) {
+                        throw Errors.unknownCommand(arguments);
+                    }
+                    return new Prepared.Keyed(JsonCommands.REPLAY, arguments, Optional.empty());
+                }),
+                settle.withHandler((arguments, client) -> {
+                    require(arguments, client, client.database(), true);
+                    return new Prepared.Keyed(settle, DeliveryCommands.sweepAll(), Optional.empty());
+                }),
+                CommandFamily.SERVER.keyless(
+                        "QUORATE.LEVEL",
+                        1,
+                        "",
+                        (_, client) -> new Prepared.Immediate(
+                                () -> new Reply.Int(client.gateway().service().level()))),
+                CommandFamily.SERVER.keyless("QUORATE.REPORT", 5, "", MigrationCommands::report));
+    }
+
+    private static CommandSpec<Preparation> ofPartition(CommandSpec<LeaderCommand> spec) {
+        return spec.withHandler((arguments, client) -> {
+            List<Bytes> words = new ArrayList<>(List.of(Bytes.utf8(spec.name())));
+            for (int at = 1; at < arguments.count(); at++) {
+                words.add(at == 2 ? arguments.at(at) : storedKey(arguments, at, client, spec.mayWrite()));
+            }
+            boolean isUpgraded = client.gateway().service().level() >= FeatureLevel.V0_6;
+            List<String> modes = isUpgraded ? List.of("ON", "OFF", CopyCommandsV1.NO_WAIT) : List.of("ON", "OFF");
+            if (spec.mayWrite()
+                    && (!modes.contains(arguments.keyword(2))
+                            || arguments.count() > 2 + (isUpgraded ? Databases.COUNT : 1))) {
+                throw Errors.syntax();
+            }
+            return new Prepared.Keyed(spec, new Arguments(words), Optional.empty());
+        });
+    }
+
+    private static Bytes storedKey(Arguments arguments, int at, ClientState client, boolean writes)
+            throws CommandException {
+        Bytes key = Databases.stored(client.database(), arguments.at(at));
+        Databases.checkKey(key, 0);
+        require(arguments, client, Databases.of(key), writes);
+        return key;
+    }
+
+    /** {@code QUORATE.REPORT direction phase lagMillis keys}. */
+    private static Prepared report(Arguments arguments, ClientState client) throws CommandException {
+        require(arguments, client, client.database(), false);
+        var report = new MigrationState.Report(
+                arguments.keyword(1).toLowerCase(Locale.ROOT),
+                arguments.keyword(2).toLowerCase(Locale.ROOT),
+                arguments.integer(3),
+                arguments.integer(4));
+        if (!MigrationState.DIRECTIONS.contains(report.direction())
+                || !MigrationState.PHASES.contains(report.phase())) {
+            throw Errors.syntax();
+        }
+        return Prepared.ofAction(() -> client.shared().migrations().report(client.id(), report));
+    }
+
+    /** Each command needs the permission for a whole database. */
+    private static void require(Arguments arguments, ClientState client, int database, boolean writes)
+            throws CommandException {
+        Bytes prefix = Databases.prefix(database);
+        client.gateway().requirePartitioning();
+        if (!(writes
+                ? client.permissions().canWrite(prefix)
+                : client.permissions().canRead(prefix))) {
+            throw new CommandException(
+                    Errors.of(client.deny(arguments.keyword(0))).text());
+        }
+        if (!client.gateway().leadersCountAndMatch() || client.transaction().isPresent()) {
+            throw new CommandException("ERR " + arguments.keyword(0)
+                    + " requires release 0.5.0 on every node, and cannot be part of a transaction");
+        }
+    }
+}

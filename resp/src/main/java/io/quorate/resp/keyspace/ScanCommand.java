@@ -1,0 +1,212 @@
+package io.quorate.resp.keyspace;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.KeyedRecord;
+import io.quorate.api.ScanDetail;
+import io.quorate.api.ScanOutcome;
+import io.quorate.api.ScanRequest;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Reply;
+import io.quorate.redis.key.ScanOptions;
+import io.quorate.resp.client.ClientState;
+import io.quorate.resp.client.Prepared;
+import io.quorate.resp.discovery.ServerMode;
+import io.quorate.resp.execution.RedisSettings;
+import io.quorate.resp.peers.ScanPositions;
+import io.quorate.resp.peers.SharedCursors;
+import io.quorate.resp.scan.DatabaseScans;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Consumer;
+
+/**
+ * SCAN: iterates over the partitions in sequence, and over each partition in key order. A key that exists throughout
+ * the iteration is returned exactly once, unless a cursor is unknown. The iteration then starts again.
+ */
+public final class ScanCommand {
+
+    /** Limits the pages per call beyond those that COUNT needs, so that a scan of empty partitions returns promptly. */
+    private static final int MAX_SPARE_PAGES = 64;
+
+    /** A larger reply grows only while the clients have memory to spare. */
+    private static final long UNCOUNTED_BYTES = 2L * ScanRequest.MAX_BYTES;
+
+    private static final Reply.ErrorReply SLOTS_MOVED = Errors.failure(
+            "ERR slots have moved between the masters, so this SCAN could miss keys: begin again with 0 at every master, or use CLUSTERSCAN");
+
+    private final ClientState client;
+
+    private final short layout;
+    private final DatabaseScans scans;
+
+    private final SharedCursors cursors;
+
+    private final long cursor;
+    private final ScanOptions options;
+    private final Consumer<Reply> callback;
+    private final List<Reply> found = new ArrayList<>();
+    private int left;
+    private int pagesLeft;
+    private long bytes;
+
+    private ScanCommand(
+            ClientState client,
+            DatabaseScans scans,
+            long cursor,
+            ScanOptions options,
+            short layout,
+            Consumer<Reply> callback) {
+        this.cursors = client.shared().cursors();
+
+        this.cursor = cursor;
+        this.client = client;
+        this.layout = layout;
+        this.scans = scans;
+
+        this.options = options;
+        this.callback = callback;
+        this.left = options.count();
+        this.pagesLeft = MAX_SPARE_PAGES + options.count() / ScanRequest.MAX_LIMIT;
+    }
+
+    static Prepared of(Arguments arguments, ClientState client) throws CommandException {
+        RedisSettings settings = client.settings();
+        short layout = settings.mode() == ServerMode.CLUSTER
+                ? settings.discovery().topology(ServerMode.CLUSTER).layout()
+                : 0;
+        return of(arguments, client, client.scans(client.settings().slots()), layout);
+    }
+
+    /** @param layout see {@link ScanPositions.Position} */
+    public static Prepared of(Arguments arguments, ClientState client, DatabaseScans scans, short layout)
+            throws CommandException {
+        long cursor =
+                ScanOptions.cursor(arguments.at(1), client.shared().cursors().isEnabled());
+        ScanOptions options = ScanOptions.of(arguments);
+        if (!scans.isPossible(options.glob().prefix())) {
+            return Prepared.ofReply(reply(0, List.of()));
+        }
+        Prepared.Work scan = callback -> new ScanCommand(client, scans, cursor, options, layout, callback).find();
+        return Prepared.inTurn(client.registry().pages, client, scan);
+    }
+
+    private void find() {
+        if (cursor <= 0) {
+            resume(Optional.empty());
+        } else if (SharedCursors.isInRange(cursor)) {
+            cursors.fetch(client.database(), cursor, this::resume);
+        } else if (ScanPositions.belongsTo(client.gateway().service().status().worker(), cursor)) {
+            resume(client.positions().find(cursor));
+        } else {
+            Deque<String> addresses = new ArrayDeque<>();
+            client.gateway().map().workers().forEach((worker, address) -> {
+                if (ScanPositions.belongsTo(worker, cursor)) {
+                    addresses.add(address.http());
+                }
+            });
+            fetchPosition(addresses);
+        }
+    }
+
+    private void fetchPosition(Deque<String> addresses) {
+        if (addresses.isEmpty()) {
+            resume(Optional.empty());
+            return;
+        }
+        client.positions().source().fetch(addresses.removeFirst(), cursor, position -> {
+            if (position.isPresent()) {
+                resume(position.map(ScanPositions.Position::decoded));
+            } else {
+                fetchPosition(addresses);
+            }
+        });
+    }
+
+    /** Without a position, it starts at the first partition, or at the only one that a hash tag in the prefix allows. */
+    private void resume(Optional<ScanPositions.Position> known) {
+        var start = new ScanPositions.Position(
+                scans.partitionOf(options.glob().prefix()).orElse(0), Bytes.EMPTY, layout);
+        ScanPositions.Position position = known.orElse(start);
+        if (position.layout() == layout) {
+            scanPartition(position);
+            return;
+        }
+        if (SharedCursors.isInRange(cursor)) {
+            // A program that has stored the cursor will send it again.
+            cursors.move(client.database(), cursor, start);
+        }
+        callback.accept(SLOTS_MOVED);
+    }
+
+    private void scanPartition(ScanPositions.Position position) {
+        ScanRequest request = new ScanRequest(
+                position.partition(),
+                options.glob().prefix(),
+                position.from(),
+                Math.min(left, ScanRequest.MAX_LIMIT),
+                ScanRequest.MAX_BYTES,
+                ScanDetail.KEYS);
+        scans.scan(request, outcome -> {
+            switch (outcome) {
+                case ScanOutcome.NotServed failure when found.isEmpty() -> callback.accept(Errors.of(failure));
+                // The keys that were found before the failure are returned.
+                case ScanOutcome.NotServed _ -> reply(Optional.of(position));
+                case ScanOutcome.Page page ->
+                    scans.forEachMatch(page.records(), options.glob(), this::add, () -> advance(position, page));
+            }
+        });
+    }
+
+    private void add(KeyedRecord match) {
+        if (options.admits(match.record().value())) {
+            found.add(new Reply.Bulk(match.key()));
+            bytes += match.key().length() + Reply.ELEMENT_BYTES;
+        }
+    }
+
+    private void advance(ScanPositions.Position position, ScanOutcome.Page page) {
+        left -= page.count();
+        pagesLeft--;
+        client.listingBytes = bytes > UNCOUNTED_BYTES ? bytes : 0;
+        boolean isFull = client.listingBytes > 0 && !client.memory().mayKeep();
+        Optional<ScanPositions.Position> next = next(position, page.next());
+        // The leader has reached its limit of deleted or expired keys, and the next page may take as long.
+        boolean isFruitless = page.count() == 0
+                && page.next().filter(key -> !scans.isBoundary(key)).isPresent();
+        if (left <= 0 || isFruitless || isFull || pagesLeft == 0 || scans.isAbandoned() || next.isEmpty()) {
+            reply(next);
+        } else {
+            scanPartition(next.get());
+        }
+    }
+
+    private Optional<ScanPositions.Position> next(ScanPositions.Position position, Optional<Bytes> inPartition) {
+        int partition = position.partition();
+        if (inPartition.isPresent()) {
+            return inPartition.map(from -> new ScanPositions.Position(partition, from, layout));
+        }
+        OptionalInt next = scans.nextPartition(partition + 1);
+        boolean last =
+                next.isEmpty() || scans.partitionOf(options.glob().prefix()).isPresent();
+        return last ? Optional.empty() : Optional.of(new ScanPositions.Position(next.getAsInt(), Bytes.EMPTY, layout));
+    }
+
+    private void reply(Optional<ScanPositions.Position> next) {
+        client.listingBytes = 0;
+        String self = client.gateway().service().status().worker();
+        long nextCursor = cursors.isEnabled()
+                ? cursors.advance(client.database(), cursor, next)
+                : next.map(position -> client.positions().store(self, position)).orElse(0L);
+        callback.accept(reply(nextCursor, found));
+    }
+
+    private static Reply reply(long cursor, List<Reply> keys) {
+        return Reply.array(Reply.bulk(Long.toString(cursor)), new Reply.Array(keys));
+    }
+}

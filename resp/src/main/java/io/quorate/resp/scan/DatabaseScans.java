@@ -1,0 +1,291 @@
+package io.quorate.resp.scan;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Consistency;
+import io.quorate.api.KeyedRecord;
+import io.quorate.api.Limits;
+import io.quorate.api.Partitioner;
+import io.quorate.api.Partitioning;
+import io.quorate.api.ReadOutcome;
+import io.quorate.api.Revision;
+import io.quorate.api.ScanDetail;
+import io.quorate.api.ScanOutcome;
+import io.quorate.api.ScanRequest;
+import io.quorate.core.access.Permissions;
+import io.quorate.core.message.ClientReply;
+import io.quorate.core.message.ClientRequest;
+import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.Glob;
+import io.quorate.core.scan.AtomicPage;
+import io.quorate.core.scan.MergedScan;
+import io.quorate.core.scan.PartitionScans;
+import io.quorate.resp.execution.GatewayClient;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * Scans the keys of one database as its clients see them: without the prefix of the database, and without markers. A
+ * database other than 0 appears as a cluster with one partition.
+ *
+ * <p>Database 0 excludes the marked databases. A leader ends a page before every marker, so only a page that starts
+ * under a database's prefix can have such keys. The marker is looked up before that page is read.
+ */
+public final class DatabaseScans implements AtomicPage.Host {
+    /** The steps of matching, a few milliseconds, after which the event loop does other work. */
+    private static final long SLICE_STEPS = 1_000_000;
+
+    private static final ScanOutcome.Page NO_KEYS = new ScanOutcome.Page(
+            List.of(), 0, Optional.empty(), new ReadOutcome.Served("", "", Consistency.LINEARIZABLE, Revision.NONE));
+
+    private final GatewayClient gateway;
+    private final int database;
+    private final Permissions permissions;
+    private final Optional<BitSet> slots;
+    private final SortedSet<Integer> skipped = new TreeSet<>();
+
+    /** Whether the current attempt of an {@link AtomicPage} runs without pausing transactions. */
+    private boolean avoidsTransactions;
+
+    /** What the leader matches the keys of the current {@link #page} with; empty if it returns all. */
+    private Bytes pattern = Bytes.EMPTY;
+
+    /** @param slots limits database 0 to the keys of these slots */
+    public DatabaseScans(GatewayClient gateway, int database, Permissions permissions, Optional<BitSet> slots) {
+        this.slots = slots;
+        this.gateway = gateway;
+        this.database = database;
+        this.permissions = permissions;
+    }
+
+    /** Returns the first partition from this one on that can have keys of the slots. */
+    public OptionalInt nextPartition(int from) {
+        return IntStream.range(from, database > 0 ? 1 : gateway.map().partitions())
+                .filter(partition -> share(partition) > 0)
+                .findFirst();
+    }
+
+    /** Returns the fraction of a partition's slots that are scanned. With SHA-256, every partition has all slots. */
+    double share(int partition) {
+        if (slots.isEmpty()) {
+            return 1;
+        }
+        int width = gateway.map().partitioner() == Partitioner.CRC16
+                ? Partitioning.SLOTS / gateway.map().partitions()
+                : Partitioning.SLOTS;
+        int first = partition * width % Partitioning.SLOTS;
+        return (double) slots.get().get(first, first + width).cardinality() / width;
+    }
+
+    public Partitioning partitioning() {
+        return database > 0 ? new Partitioning(1) : gateway.map().partitioning();
+    }
+
+    /** Returns the partition of all keys with this prefix, if there is only one. */
+    public OptionalInt partitionOf(Bytes prefix) {
+        return database > 0
+                ? OptionalInt.of(0)
+                : gateway.partitioning().orElseThrow().ofAll(prefix);
+    }
+
+    /** Whether a key can have this prefix. */
+    public boolean isPossible(Bytes prefix) {
+        return Databases.prefix(database).length() + prefix.length() <= Limits.MAX_KEY_BYTES;
+    }
+
+    /** Whether a page of database 0 ends at this key because another database begins or ends there. */
+    public boolean isBoundary(Bytes key) {
+        return database == 0
+                && IntStream.range(1, Databases.COUNT)
+                        .anyMatch(other -> key.equals(Databases.prefix(other)) || key.equals(Databases.end(other)));
+    }
+
+    /** The marked databases that the scans have excluded so far. */
+    SortedSet<Integer> skipped() {
+        return skipped;
+    }
+
+    /** Matches in slices, because one long key can take milliseconds. It skips the rest once the client has gone. */
+    public void forEachMatch(List<KeyedRecord> records, Glob glob, Consumer<KeyedRecord> action, Runnable onEnd) {
+        long steps = 0;
+        for (int index = 0; index < records.size() && !isAbandoned(); index++) {
+            if (steps > SLICE_STEPS) {
+                List<KeyedRecord> rest = records.subList(index, records.size());
+                gateway.after(1, () -> forEachMatch(List.copyOf(rest), glob, action, onEnd));
+                return;
+            }
+            steps += glob.maxSteps(records.get(index).key());
+            if (glob.matches(records.get(index).key())) {
+                action.accept(records.get(index));
+            }
+        }
+        onEnd.run();
+    }
+
+    /** Reads the keys of a page of the largest size that shows no transaction in part. Some may not match. */
+    public void page(Glob glob, Bytes from, Consumer<ScanOutcome> callback) {
+        Bytes prefix = glob.prefix();
+        OptionalInt only = partitionOf(prefix);
+        if (only.isPresent()) {
+            // The prefix of a database has no special characters. In database 0, the markers must stay visible.
+            pattern = database > 0 && gateway.leadersCountAndMatch() && isPossible(glob.pattern())
+                    ? Databases.stored(database, glob.pattern())
+                    : Bytes.EMPTY;
+            int limit = ScanRequest.MAX_LIMIT;
+            scan(
+                    new ScanRequest(only.getAsInt(), prefix, from, limit, ScanRequest.MAX_BYTES, ScanDetail.KEYS),
+                    callback);
+            return;
+        }
+        Supplier<MergedScan> scans =
+                () -> new MergedScan(partitioning(), prefix, from, ScanRequest.MAX_LIMIT, ScanDetail.KEYS);
+        new AtomicPage(this, partitioning(), prefix, scans, scan -> callback.accept(outcome(scan)))
+                .start(TimeUnit.MILLISECONDS.toNanos(gateway.settings().commandTimeoutMillis()));
+    }
+
+    private static ScanOutcome outcome(MergedScan scan) {
+        return scan.failure().isPresent()
+                ? scan.failure().get()
+                : new ScanOutcome.Page(scan.records(), scan.records().size(), scan.next(), NO_KEYS.served());
+    }
+
+    @Override
+    public void send(ClientRequest request, Consumer<ClientReply> callback) {
+        if (request instanceof ClientRequest.Scan scan) {
+            avoidsTransactions = scan.avoidsTransactions();
+            scan(scan.request(), outcome -> callback.accept(new ClientReply.Scanned(outcome)));
+        } else {
+            gateway.send(request, callback);
+        }
+    }
+
+    @Override
+    public long nanos() {
+        return System.nanoTime();
+    }
+
+    @Override
+    public void later(Runnable step) {
+        gateway.after(RETRY_MILLIS, step);
+    }
+
+    @Override
+    public boolean isAbandoned() {
+        return !gateway.disconnect().isOpen();
+    }
+
+    /** Issues partition scans until the whole scan has ended. */
+    public void scan(PartitionScans scans, Runnable onEnd) {
+        advance(scans, new boolean[1], onEnd);
+    }
+
+    private void advance(PartitionScans scans, boolean[] hasEnded, Runnable onEnd) {
+        for (ScanRequest request : scans.nextRequests()) {
+            scan(request, outcome -> {
+                scans.onReply(request.partition(), outcome);
+                advance(scans, hasEnded, onEnd);
+            });
+        }
+        if (scans.isFinished() && !hasEnded[0]) {
+            hasEnded[0] = true;
+            onEnd.run();
+        }
+    }
+
+    /** Reads a page, which may be empty although it is not the last. The request's prefix must be possible. */
+    public void scan(ScanRequest request, Consumer<ScanOutcome> callback) {
+        double share = share(request.partition());
+        if (share == 1) {
+            scanDatabase(request, callback);
+        } else if (share == 0) {
+            gateway.after(1, () -> callback.accept(NO_KEYS));
+        } else {
+            var keys = new ScanRequest(
+                    request.partition(),
+                    request.prefix(),
+                    request.from(),
+                    request.limit(),
+                    request.maxBytes(),
+                    ScanDetail.KEYS);
+            scanDatabase(
+                    keys,
+                    outcome -> callback.accept(outcome instanceof ScanOutcome.Page page ? inSlots(page) : outcome));
+        }
+    }
+
+    private ScanOutcome inSlots(ScanOutcome.Page page) {
+        List<KeyedRecord> records = page.records().stream()
+                .filter(each -> slots.orElseThrow().get(Partitioning.slot(each.key())))
+                .toList();
+        return new ScanOutcome.Page(records, records.size(), page.next(), page.served());
+    }
+
+    private void scanDatabase(ScanRequest request, Consumer<ScanOutcome> callback) {
+        if (database > 0) {
+            scanStored(
+                    stored(request),
+                    outcome ->
+                            callback.accept(outcome instanceof ScanOutcome.Page page ? withoutPrefix(page) : outcome));
+            return;
+        }
+        int other = Databases.of(request.start());
+        // A user who cannot read the marker has named these keys with their prefix, and has a grant for them.
+        if (other > 0 && permissions.canRead(Databases.prefix(other))) {
+            scanUnlessMarked(other, request, callback);
+        } else {
+            scanStored(request, callback);
+        }
+    }
+
+    private void scanUnlessMarked(int other, ScanRequest request, Consumer<ScanOutcome> callback) {
+        Bytes marker = Databases.prefix(other);
+        scanStored(new ScanRequest(request.partition(), marker, marker, 1, 1, ScanDetail.VALUES), outcome -> {
+            if (!(outcome instanceof ScanOutcome.Page page)) {
+                callback.accept(outcome);
+            } else if (page.records().stream()
+                    .anyMatch(first ->
+                            Databases.isMarker(first.key(), first.record().value()))) {
+                skipped.add(other);
+                Optional<Bytes> next =
+                        Optional.of(Databases.end(other)).filter(end -> end.startsWith(request.prefix()));
+                callback.accept(new ScanOutcome.Page(List.of(), 0, next, page.served()));
+            } else {
+                scanStored(request, callback);
+            }
+        });
+    }
+
+    private void scanStored(ScanRequest request, Consumer<ScanOutcome> callback) {
+        gateway.send(
+                new ClientRequest.Scan(request, avoidsTransactions, pattern),
+                reply -> callback.accept(((ClientReply.Scanned) reply).outcome()));
+    }
+
+    private ScanRequest stored(ScanRequest request) {
+        Bytes marker = Databases.prefix(database);
+        Bytes from = request.from().isEmpty() ? marker.successor() : Databases.stored(database, request.from());
+        return new ScanRequest(
+                gateway.partitioning().orElseThrow().of(marker),
+                Databases.stored(database, request.prefix()),
+                // A cursor from another database can be too long.
+                from.slice(0, Math.min(from.length(), Limits.MAX_KEY_BYTES + 1)),
+                request.limit(),
+                request.maxBytes(),
+                request.detail());
+    }
+
+    private ScanOutcome withoutPrefix(ScanOutcome.Page page) {
+        List<KeyedRecord> records = page.records().stream()
+                .map(each -> new KeyedRecord(Databases.clientKey(database, each.key()), each.record()))
+                .toList();
+        return new ScanOutcome.Page(
+                records, page.count(), page.next().map(next -> Databases.clientKey(database, next)), page.served());
+    }
+}

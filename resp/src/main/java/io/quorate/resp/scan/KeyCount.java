@@ -1,0 +1,265 @@
+package io.quorate.resp.scan;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Partitioning;
+import io.quorate.api.ScanDetail;
+import io.quorate.api.ScanOutcome;
+import io.quorate.core.access.Permissions;
+import io.quorate.core.message.ClientRequest;
+import io.quorate.core.message.KeyCounts;
+import io.quorate.core.redis.Databases;
+import io.quorate.core.scan.CountRequests;
+import io.quorate.core.scan.CountScan;
+import io.quorate.resp.discovery.ServerMode;
+import io.quorate.resp.execution.GatewayClient;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The key counts of DBSIZE and INFO. They are those that the leaders maintain (ADR 70), or else the result of a scan.
+ *
+ * <p>Some clients request the counts of all databases on every connection and then ignore them. So an instance runs one
+ * count at a time for all who wait, and one that takes longer than they wait at most a tenth of the time. Confined to the event loop.
+ */
+public final class KeyCount {
+    /** How long an INFO that has not asked for the counts by name waits for them. */
+    public static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final int IDLE_FACTOR = 10;
+
+    /** @param expiring the number of keys with a TTL */
+    public record Count(int database, long keys, long expiring) {
+        Count plus(Count other) {
+            return new Count(database, keys + other.keys, expiring + other.expiring);
+        }
+    }
+
+    /** Runs a scan when its turn has come, and passes its result on. */
+    public interface Turn {
+        void run(Consumer<Consumer<Optional<List<Count>>>> scan, Consumer<Optional<List<Count>>> callback);
+    }
+
+    private final LongSupplier nanos;
+
+    /** Those who wait for the next count. */
+    private final Set<Waiter> waiting = new LinkedHashSet<>();
+
+    private boolean isCounting;
+    private long tookNanos;
+    private long endedNanos;
+
+    /** An INFO that has no reply yet, unless its callback is null. */
+    private static final class Waiter {
+        final GatewayClient gateway;
+
+        @Nullable Consumer<Optional<List<Count>>> callback;
+
+        Waiter(GatewayClient gateway, Consumer<Optional<List<Count>>> callback) {
+            this.gateway = gateway;
+            this.callback = callback;
+        }
+
+        void answer(Optional<List<Count>> counts) {
+            var once = callback;
+            callback = null;
+            if (once != null) {
+                once.accept(counts);
+            }
+        }
+    }
+
+    public KeyCount(LongSupplier nanos) {
+        this.nanos = nanos;
+    }
+
+    /**
+     * Asks the leaders for the counts of databases, in their order. Database 0 is followed by all that have a marker.
+     *
+     * @param databases database 0 alone, or others
+     * @param scan runs instead if the counts cannot answer
+     */
+    public static void maintained(
+            GatewayClient gateway,
+            List<Integer> databases,
+            boolean awaitsLocks,
+            Consumer<List<Count>> onCounted,
+            Consumer<ScanOutcome.NotServed> onFailure,
+            Runnable scan) {
+        Optional<List<ClientRequest.Count>> requests = requests(gateway, databases, awaitsLocks);
+        if (requests.isEmpty()) {
+            scan.run();
+            return;
+        }
+        CountRequests.send(
+                requests.get(),
+                gateway::send,
+                replies -> replies.failure()
+                        .ifPresentOrElse(
+                                onFailure,
+                                () -> replies.counts()
+                                        .flatMap(counts -> byDatabase(gateway, databases, counts))
+                                        .ifPresentOrElse(onCounted, scan)));
+    }
+
+    /** Returns empty below feature level 6, and if the port shows only some slots of a partition. */
+    private static Optional<List<ClientRequest.Count>> requests(
+            GatewayClient gateway, List<Integer> databases, boolean awaitsLocks) {
+        if (!gateway.leadersCountAndMatch() || gateway.partitioning().isEmpty()) {
+            return Optional.empty();
+        }
+        Partitioning partitioning = gateway.partitioning().get();
+        if (databases.getFirst() > 0) {
+            return Optional.of(databases.stream()
+                    .map(each -> new ClientRequest.Count(partitioning.of(Databases.prefix(each)), each, awaitsLocks))
+                    .toList());
+        }
+        var scans = new DatabaseScans(
+                gateway, 0, Permissions.ALL, gateway.settings().slots());
+        int[] shown = IntStream.range(0, partitioning.partitions())
+                .filter(partition -> scans.share(partition) > 0)
+                .toArray();
+        return IntStream.of(shown).anyMatch(partition -> scans.share(partition) < 1)
+                ? Optional.empty()
+                : Optional.of(IntStream.of(shown)
+                        .mapToObj(partition -> new ClientRequest.Count(partition, 0, awaitsLocks))
+                        .toList());
+    }
+
+    /** Returns empty if a requested database has keys but no marker, because one of them may have the marker's name. */
+    private static Optional<List<Count>> byDatabase(
+            GatewayClient gateway, List<Integer> databases, List<KeyCounts> counts) {
+        if (databases.getFirst() > 0 && counts.stream().anyMatch(each -> !each.isMarked() && each.keys() > 0)) {
+            return Optional.empty();
+        }
+        Map<Integer, Count> sums = new TreeMap<>();
+        databases.forEach(database -> sums.put(database, new Count(database, 0, 0)));
+        for (KeyCounts each : counts) {
+            if (sums.containsKey(each.owner())
+                    || (each.isMarked() && gateway.settings().mode() != ServerMode.CLUSTER)) {
+                sums.merge(each.owner(), new Count(each.owner(), each.keys(), each.expiring()), Count::plus);
+            }
+        }
+        return Optional.of(List.copyOf(sums.values()));
+    }
+
+    /** Counts all databases without a time limit; returns empty on failure. */
+    public void count(GatewayClient gateway, Turn turn, Consumer<Optional<List<Count>>> callback) {
+        countEach(gateway, List.of(0), turn, callback);
+    }
+
+    /**
+     * Counts databases for INFO without a time limit; returns empty on failure. Database 0 is followed by all databases
+     * that have a marker.
+     */
+    public static void countEach(
+            GatewayClient gateway, List<Integer> databases, Turn turn, Consumer<Optional<List<Count>>> callback) {
+        maintained(
+                gateway,
+                databases,
+                false,
+                counts -> callback.accept(Optional.of(counts)),
+                _ -> callback.accept(Optional.empty()),
+                () -> turn.run(done -> scanEach(gateway, databases, new ArrayList<>(), done), callback));
+    }
+
+    /**
+     * Scans databases one after another.
+     *
+     * @param counted the counts so far, to which the others are added
+     */
+    private static void scanEach(
+            GatewayClient gateway,
+            List<Integer> databases,
+            List<Count> counted,
+            Consumer<Optional<List<Count>>> callback) {
+        if (databases.isEmpty()) {
+            callback.accept(Optional.of(counted));
+            return;
+        }
+        int database = databases.getFirst();
+        DatabaseScans scans = new DatabaseScans(
+                gateway, database, Permissions.ALL, gateway.settings().slots());
+        CountScan scan = new CountScan(scans.partitioning(), Bytes.EMPTY, ScanDetail.KEYS);
+        scans.scan(scan, () -> {
+            if (scan.failure().isPresent()) {
+                callback.accept(Optional.empty());
+                return;
+            }
+            counted.add(new Count(database, scan.count(), scan.expiring()));
+            List<Integer> others = database == 0 && gateway.settings().mode() != ServerMode.CLUSTER
+                    ? List.copyOf(scans.skipped())
+                    : databases.subList(1, databases.size());
+            scanEach(gateway, others, counted, callback);
+        });
+    }
+
+    /** Returns the size that counts toward a database's limit; empty if its leader has none within {@link #WAIT_NANOS}. */
+    public static void bytes(GatewayClient gateway, int database, Consumer<Optional<Long>> callback) {
+        AtomicBoolean isAnswered = new AtomicBoolean();
+        Consumer<Optional<Long>> answer = bytes -> {
+            if (!isAnswered.getAndSet(true)) {
+                callback.accept(bytes);
+            }
+        };
+        gateway.after(TimeUnit.NANOSECONDS.toMillis(WAIT_NANOS), () -> answer.accept(Optional.empty()));
+        requests(gateway, List.of(database), false)
+                .ifPresent(requests -> CountRequests.send(
+                        requests,
+                        gateway::send,
+                        replies -> answer.accept(replies.counts()
+                                .map(counts -> counts.stream()
+                                        .filter(KeyCounts::isMarked)
+                                        .mapToLong(KeyCounts::bytes)
+                                        .sum()))));
+    }
+
+    /** Returns a count of all databases that began after this call; empty if there is none within {@link #WAIT_NANOS}. */
+    public void recent(GatewayClient gateway, Consumer<Optional<List<Count>>> callback) {
+        if (tookNanos > WAIT_NANOS && nanos.getAsLong() - endedNanos < IDLE_FACTOR * tookNanos) {
+            callback.accept(Optional.empty());
+            return;
+        }
+        Waiter waiter = new Waiter(gateway, callback);
+        waiting.add(waiter);
+        countNext();
+        if (waiter.callback != null) {
+            gateway.after(TimeUnit.NANOSECONDS.toMillis(WAIT_NANOS), () -> {
+                waiting.remove(waiter);
+                waiter.answer(Optional.empty());
+            });
+        }
+    }
+
+    private void countNext() {
+        if (isCounting || waiting.isEmpty()) {
+            return;
+        }
+        isCounting = true;
+        List<Waiter> served = List.copyOf(waiting);
+        waiting.clear();
+        long startNanos = nanos.getAsLong();
+        Consumer<Optional<List<Count>>> finish = counts -> {
+            isCounting = false;
+            served.forEach(each -> each.answer(counts));
+            countNext();
+        };
+        // Only a scan is costly. Maintained counts are slow while a leader is missing.
+        Turn timed = (scan, done) -> scan.accept(counts -> {
+            endedNanos = nanos.getAsLong();
+            tookNanos = counts.isPresent() ? endedNanos - startNanos : 0;
+            done.accept(counts);
+        });
+        countEach(served.getLast().gateway, List.of(0), timed, finish);
+    }
+}

@@ -1,0 +1,57 @@
+package io.quorate.resp.stats;
+
+import java.util.concurrent.atomic.LongAdder;
+
+/** What a worker's leaders have counted. Confined to the event loop. */
+public final class KeyspaceStats {
+    private long hits;
+    private long misses;
+    private long expiredKeys;
+    private long expiredFields;
+    private long evictedKeys;
+    private final LongAdder changes = new LongAdder();
+
+    public void lookedUp(long found, long missing) {
+        hits += found;
+        misses += missing;
+    }
+
+    public void expired(long keys, long fields) {
+        expiredKeys += keys;
+        expiredFields += fields;
+    }
+
+    public void evicted(long keys) {
+        evictedKeys += keys;
+    }
+
+    /** Counts the changes that any replica has applied. They are never reset. */
+    public void changed(int keys) {
+        changes.add(keys);
+    }
+
+    /** Thread-safe. */
+    public long changes() {
+        return changes.sum();
+    }
+
+    public void reset() {
+        evictedKeys = 0;
+        hits = 0;
+        misses = 0;
+        expiredKeys = 0;
+        expiredFields = 0;
+    }
+
+    /** Redis and Valkey have different names for the expired fields. */
+    public String info() {
+        return """
+                expired_keys:%d
+                expired_fields:%d
+                expired_subkeys:%d
+                evicted_keys:%d
+                keyspace_hits:%d
+                keyspace_misses:%d
+                """.formatted(expiredKeys, expiredFields, expiredFields, evictedKeys, hits, misses);
+    }
+}

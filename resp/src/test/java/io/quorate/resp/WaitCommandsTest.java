@@ -1,0 +1,75 @@
+package io.quorate.resp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Outcome;
+import io.quorate.api.Revision;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** WAIT and WAITAOF. */
+class WaitCommandsTest {
+
+    private final FakeKeyspace cluster = new FakeKeyspace();
+    private final FakeConnection connection = new FakeConnection(cluster);
+
+    @Test
+    void whatTheWriteQuorumSatisfiesNeedsNoRequest() {
+        connection.call("SET a v");
+        assertThat(connection.call("WAITAOF 1 1 0")).isEqualTo("*2 :1 :1");
+        assertThat(cluster.runs).hasSize(1);
+        assertThat(cluster.writes).isEmpty();
+    }
+
+    @Test
+    void withoutANewWriteOnlyTheFollowersThatAnswerNowAreCounted() {
+        connection.call("SELECT 1");
+        assertThat(connection.call("WAIT 0 0")).isEqualTo(":1");
+        assertThat(cluster.partition(probedKey())).isEqualTo(cluster.partition("{redis:1}"));
+        assertThat(connection.call("WAITAOF 1 1 0")).isEqualTo("*2 :1 :1");
+
+        connection.call("SET a v");
+        assertThat(connection.call("WAITAOF 1 2 0")).isEqualTo("*2 :1 :2");
+        cluster.nextWrites.add(new Outcome.Applied(new Revision(3, 9), false, 1, 3, 1, Optional.empty()));
+        assertThat(connection.call("WAIT 0 0")).isEqualTo(":0");
+    }
+
+    @Test
+    void aScriptWithoutDeclaredKeysIsWaitedFor() {
+        connection.call("SELECT 1");
+        connection.call("EVAL \"return redis.call('SET', 'a', 'v')\" 0");
+        assertThat(connection.call("WAITAOF 0 9223372036854775807 0")).isEqualTo("*2 :1 :2");
+        assertThat(cluster.partition(probedKey())).isEqualTo(cluster.partition("{redis:1}"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"app/, 0, app/a", "{redis:1}app/, 1, {redis:1}app/a"})
+    void aUserWaitsWithinItsGrants(String prefix, int database, String storedKey) {
+        FakeConnection user = new FakeConnection(
+                cluster,
+                FakeConnection.settings(7_001, false, false, FixedGrants.of("write:" + prefix)),
+                FakeConnection.newRegistry());
+        user.call("SELECT " + database);
+        assertThat(user.call("SET app/a v")).isEqualTo("+OK");
+        assertThat(user.call("WAIT 2 0")).isEqualTo(":2");
+        assertThat(probedKey()).startsWith(prefix);
+        assertThat(cluster.partition(probedKey())).isEqualTo(cluster.partition(storedKey));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            WAITAOF 2 0 0  | -ERR value is out of range, value must between 0 and 1
+            WAITAOF 1 -1 0 | -ERR value is out of range, must be positive
+            WAITAOF 1 0 x  | -ERR timeout is not an integer or out of range
+            """)
+    void invalidArgumentsAreRejected(String command, String reply) {
+        assertThat(connection.call(command)).isEqualTo(reply);
+    }
+
+    private String probedKey() {
+        assertThat(cluster.writes).hasSize(1);
+        return cluster.writes.getFirst().key().asUtf8().orElseThrow();
+    }
+}

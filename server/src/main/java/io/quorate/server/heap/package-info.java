@@ -1,5 +1,0 @@
-/** Limits that follow from the size of the heap, and the memory of clients. All adapters of a process share them. */
-@NullMarked
-package io.quorate.server.heap;
-
-import org.jspecify.annotations.NullMarked;

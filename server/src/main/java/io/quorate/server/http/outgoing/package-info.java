@@ -1,8 +1,0 @@
-/**
- * HTTP clients for requests between nodes: heartbeats, controller health and SCAN positions. All are built on {@code
- * NodeHttpClient}, whose failures distinguish a request that was never sent from one that may have arrived.
- */
-@NullMarked
-package io.quorate.server.http.outgoing;
-
-import org.jspecify.annotations.NullMarked;

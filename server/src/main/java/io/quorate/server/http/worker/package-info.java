@@ -1,5 +1,0 @@
-/** The worker's HTTP server; {@code WorkerHttp.route} maps paths to handlers. */
-@NullMarked
-package io.quorate.server.http.worker;
-
-import org.jspecify.annotations.NullMarked;

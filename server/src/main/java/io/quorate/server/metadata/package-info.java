@@ -1,8 +1,0 @@
-/**
- * The controllers' metadata log. This package has its settings and limits, {@code disk} has its files, and {@code
- * ratis} replicates it.
- */
-@NullMarked
-package io.quorate.server.metadata;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * Framing for peer connections: the frame format, an incremental decoder and the send queue.
- *
- * <p>docs/formats.md lists the versions of all formats.
- */
-@NullMarked
-package io.quorate.server.peer.frame;
-
-import org.jspecify.annotations.NullMarked;

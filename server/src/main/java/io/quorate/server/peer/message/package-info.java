@@ -1,5 +1,0 @@
-/** Puts the core's messages on peer links: small ones in batches, and large ones in fragments. */
-@NullMarked
-package io.quorate.server.peer.message;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Connections between nodes, which carry ordered streams of opaque payloads. This package has the interface, {@link
- * io.quorate.server.peer.PeerLinks}, and {@code link} has the implementation.
- */
-@NullMarked
-package io.quorate.server.peer;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The column families of the RocksDB store, and the layouts of their keys. */
-@NullMarked
-package io.quorate.server.store.rocksdb.layout;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What the RocksDB stores of one process share: the native library, the caches and the settings. */
-@NullMarked
-package io.quorate.server.store.rocksdb.shared;
-
-import org.jspecify.annotations.NullMarked;

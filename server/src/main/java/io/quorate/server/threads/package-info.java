@@ -1,5 +1,0 @@
-/** How Linux schedules the server's threads (ADR 73). Every adapter may use this package. */
-@NullMarked
-package io.quorate.server.threads;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Assembles nodes from the core, the adapters and an event loop. This package holds what {@code controller} and {@code
- * worker} share; those two do not depend on each other.
- */
-@NullMarked
-package io.quorate.server.wiring;
-
-import org.jspecify.annotations.NullMarked;

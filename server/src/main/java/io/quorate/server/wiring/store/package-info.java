@@ -1,5 +1,0 @@
-/** The threads on which a worker uses its store, and what Redis commands need on them. Start with {@code StoreExecutor}. */
-@NullMarked
-package io.quorate.server.wiring.store;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package io.quorate.server.metadata.ratis;
-
-class InMemoryMetadataLogTest extends MetadataLogContract {
-    @Override
-    GroupUnderTest group(int controllers, long snapshotEveryEntries) {
-        InMemoryMetadataGroup group = new InMemoryMetadataGroup(controllers, snapshotEveryEntries);
-        return new GroupUnderTest(controllers, group::open);
-    }
-}

@@ -1,0 +1,159 @@
+package io.quorate.storage.log;
+
+import io.quorate.storage.log.ChainReader.BlockLocation;
+import io.quorate.storage.log.SegmentReader.ReadWindow;
+import io.quorate.storage.log.block.BlockBuffer;
+import io.quorate.storage.log.block.BlockHeader;
+import io.quorate.storage.log.block.RecordVisitor;
+import io.quorate.storage.log.disk.DiskLogFiles;
+import io.quorate.storage.log.disk.LogFiles;
+import io.quorate.storage.log.disk.SegmentFile;
+import io.quorate.storage.log.disk.SegmentNames;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Recovers the log in a directory: replays it, discards a torn last block, and starts a new segment.
+ *
+ * <p>The last valid block is copied to the start of the new segment. This makes it durable even if it was read from the
+ * page cache, permanently supersedes the torn bytes before recovery is reported, and ensures that nothing is appended
+ * to a segment from before the restart. Segments that hold only that block are recycled afterwards.
+ */
+public final class LogOpener {
+    private final LogFiles files;
+    private final LogSettings settings;
+    private final LogListener listener;
+    private final LongSupplier newLogId;
+    private final LogCounters counters = new LogCounters();
+    private final ReadWindow window = new ReadWindow();
+
+    /** {@code newLogId} supplies the random ID of a new log. */
+    LogOpener(LogFiles files, LogSettings settings, LogListener listener, LongSupplier newLogId) {
+        this.files = files;
+        this.settings = settings;
+        this.listener = listener;
+        this.newLogId = newLogId;
+    }
+
+    /**
+     * Replays the log into the visitor and opens it for appends. Blocks until the replay is complete. The directory
+     * need not exist; the caller must ensure that only one process uses it.
+     *
+     * @throws IOException on an I/O error; the log's records are unchanged
+     */
+    public static RecoveredLog open(Path directory, LogSettings settings, RecordVisitor visitor, LogListener listener)
+            throws IOException {
+        LogFiles files = DiskLogFiles.in(directory, settings.directWrites());
+        try {
+            return new LogOpener(files, settings, listener, new SecureRandom()::nextLong)
+                    .open(visitor, SharedLog::start);
+        } catch (UncheckedIOException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    /** Replays the log and, if it is intact, passes it to {@code starter}. */
+    RecoveredLog open(RecordVisitor visitor, Consumer<SharedLog> starter) throws IOException {
+        return switch (new LogScan(files, visitor, window).scan()) {
+            case ScanResult.Unusable unusable -> unusable.outcome();
+            case ScanResult.New created -> opened(create(created), 1, 0, starter);
+            case ScanResult.Intact intact ->
+                opened(resume(intact), intact.segments().getFirst().firstSequence(), intact.tornBytes(), starter);
+        };
+    }
+
+    private RecoveredLog opened(
+            SharedLog.Start start, long firstSequence, long tornBytes, Consumer<SharedLog> starter) {
+        SharedLog log = new SharedLog(start, files, settings, listener);
+        starter.accept(log);
+        return new RecoveredLog.Clean(log, firstSequence, start.info().lastSequence(), tornBytes);
+    }
+
+    private SharedLog.Start create(ScanResult.New created) throws IOException {
+        for (long segmentId : created.unused()) {
+            files.delete(SegmentNames.segment(segmentId));
+        }
+        BlockBuffer first = new BlockBuffer(SegmentFile.ALIGNMENT_BYTES);
+        first.reset(1);
+        return start(allocator(), first, newLogId.getAsLong(), 1, List.of());
+    }
+
+    private SharedLog.Start resume(ScanResult.Intact intact) throws IOException {
+        BlockBuffer copy = copyOf(intact.last());
+        if (intact.last().offset() == 0) {
+            rewrite(intact.last(), copy);
+        }
+        SegmentAllocator allocator = allocator();
+        for (long segmentId : intact.unused()) {
+            allocator.recycle(segmentId);
+        }
+        List<SegmentInfo> older = new ArrayList<>(intact.segments());
+        List<Long> superseded = new ArrayList<>(intact.superseded());
+        SegmentInfo newest = older.removeLast();
+        if (intact.last().offset() == 0) {
+            superseded.add(newest.segmentId());
+        } else {
+            older.add(newest.withLastSequence(copy.firstSequence() - 1));
+        }
+        BlockHeader last = intact.last().header();
+        SharedLog.Start start = start(allocator, copy, last.logId(), last.number(), older);
+        for (long segmentId : superseded) {
+            allocator.recycle(segmentId);
+        }
+        return start;
+    }
+
+    private BlockBuffer copyOf(BlockLocation last) throws IOException {
+        int blockBytes = last.header().blockBytes();
+        if (blockBytes > settings.segmentBytes()) {
+            throw new IOException(
+                    "The last block of the log has " + blockBytes + " bytes and does not fit in a segment of "
+                            + settings.segmentBytes() + " bytes. Increase the segment size. Nothing was changed.");
+        }
+        BlockBuffer copy = new BlockBuffer(blockBytes);
+        try (SegmentReader segment = new SegmentReader(files, last.segmentId(), window)) {
+            segment.copy(last.header(), last.offset(), copy);
+        }
+        return copy;
+    }
+
+    /**
+     * A segment's only block may have been read from the page cache. If it were lost after the next segment has
+     * started, its segment would look corrupt until it is recycled.
+     */
+    private void rewrite(BlockLocation only, BlockBuffer copy) throws IOException {
+        BlockHeader header = only.header();
+        try (SegmentFile file = files.open(SegmentNames.segment(only.segmentId()))) {
+            file.write(copy.seal(only.segmentId(), header.logId(), header.number(), header.durableNumber()), 0);
+            file.sync();
+        }
+    }
+
+    private SegmentAllocator allocator() throws IOException {
+        List<String> names = files.names();
+        for (long segmentId : SegmentNames.fillings(names)) {
+            files.delete(SegmentNames.filling(segmentId));
+        }
+        files.sync(); // make the previous process's renames durable before assigning new file names
+        return new SegmentAllocator(
+                files, settings, counters, SegmentNames.nextSegmentId(names), SegmentNames.spares(names));
+    }
+
+    private SharedLog.Start start(
+            SegmentAllocator allocator, BlockBuffer first, long logId, long number, List<SegmentInfo> older)
+            throws IOException {
+        allocator.prepare();
+        OpenSegment segment = Objects.requireNonNull(allocator.take());
+        segment.write(first.seal(segment.segmentId(), logId, number, number - 1));
+        SegmentInfo info =
+                new SegmentInfo(segment.segmentId(), first.firstSequence(), first.lastSequence(), segment.sizeBytes());
+        return new SharedLog.Start(logId, number, segment, info, older, allocator, counters);
+    }
+}

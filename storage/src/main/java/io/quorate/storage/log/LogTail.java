@@ -1,0 +1,56 @@
+package io.quorate.storage.log;
+
+import io.quorate.storage.log.SegmentReader.UnreadableException;
+import io.quorate.storage.log.block.BlockHeader;
+import io.quorate.storage.log.disk.SegmentFile;
+import org.jspecify.annotations.Nullable;
+
+/** Examines the bytes after the last valid block, to distinguish a torn write from corruption. */
+final class LogTail {
+    private final long logId;
+    private final ChainReader chain;
+    private @Nullable BlockHeader proof;
+    private long tornBytes;
+
+    /** Once {@code chain} has been read to its end, its next block number identifies the missing block. */
+    LogTail(long logId, ChainReader chain) {
+        this.logId = logId;
+        this.chain = chain;
+    }
+
+    /**
+     * Scans a segment from an offset. A block is written only after the previous one is durable, so a later header that
+     * records the missing block as durable proves corruption. Without such a header the missing block is treated as a
+     * torn write that was never acknowledged. A header counts even if its payload is lost.
+     */
+    void examine(SegmentReader segment, long fromOffset) throws UnreadableException {
+        if (!segment.endsBefore(fromOffset)) {
+            tornBytes += tornBytes(segment, fromOffset);
+        }
+        for (long at = fromOffset; !segment.endsBefore(at); at += SegmentFile.ALIGNMENT_BYTES) {
+            BlockHeader header = segment.header(at);
+            if (header != null && header.logId() == logId && header.durableNumber() >= chain.nextNumber()) {
+                proof = header;
+            }
+        }
+    }
+
+    /** The header of a block that was written after the missing block was durable, or null. */
+    @Nullable BlockHeader proof() {
+        return proof;
+    }
+
+    /** The estimated size of the torn block. */
+    long tornBytes() {
+        return tornBytes;
+    }
+
+    private long tornBytes(SegmentReader segment, long offset) throws UnreadableException {
+        BlockHeader header = segment.header(offset);
+        if (header != null) {
+            return Math.min(header.blockBytes(), segment.sizeBytes() - offset);
+        }
+        boolean isStale = segment.prefix(offset) != null;
+        return isStale || segment.isZeroed(offset) ? 0 : SegmentFile.ALIGNMENT_BYTES;
+    }
+}

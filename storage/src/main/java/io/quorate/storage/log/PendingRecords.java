@@ -1,0 +1,143 @@
+package io.quorate.storage.log;
+
+import io.quorate.storage.log.block.BlockBuffer;
+import io.quorate.storage.log.block.BlockFormatV1;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Buffers records into blocks for group commit: the appender fills one buffer while the writer writes another.
+ *
+ * <p>Thread-safe. The lock is held for at most one record copy.
+ */
+final class PendingRecords {
+    private static final int SPARE_BUFFERS = 2;
+
+    private final LogSettings settings;
+    private final Runnable wakeWriter;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final ArrayDeque<BlockBuffer> full = new ArrayDeque<>();
+    private final ArrayDeque<BlockBuffer> spare = new ArrayDeque<>();
+    private final AtomicLong pendingBytes = new AtomicLong();
+    private BlockBuffer filling;
+    private long nextSequence;
+    private boolean writerIdle;
+    private @Nullable String rejection;
+
+    PendingRecords(LogSettings settings, long nextSequence, Runnable wakeWriter) {
+        this.settings = settings;
+        this.nextSequence = nextSequence;
+        this.wakeWriter = wakeWriter;
+        filling = new BlockBuffer(settings.blockBytes());
+        filling.reset(nextSequence);
+    }
+
+    /** Buffers a record and returns its sequence number. */
+    long append(ByteBuffer record) {
+        if (!record.hasRemaining() || record.remaining() > settings.maxRecordBytes()) {
+            throw new IllegalArgumentException(
+                    "Record has " + record.remaining() + " bytes, must be 1 to " + settings.maxRecordBytes());
+        }
+        long sequence;
+        lock.lock();
+        try {
+            if (rejection != null) {
+                throw new IllegalStateException(rejection);
+            }
+            if (!filling.fits(record.remaining())) {
+                rotate(record.remaining());
+            }
+            filling.add(record);
+            sequence = nextSequence++;
+            pendingBytes.addAndGet(BlockFormatV1.FRAME_BYTES + record.remaining());
+        } finally {
+            lock.unlock();
+        }
+        return sequence;
+    }
+
+    /** Wakes the writer if it is idle and records are pending. */
+    void wakeWriterIfIdle() {
+        boolean isDue;
+        lock.lock();
+        try {
+            isDue = writerIdle && !(filling.isEmpty() && full.isEmpty());
+            writerIdle &= !isDue;
+        } finally {
+            lock.unlock();
+        }
+        if (isDue) {
+            wakeWriter.run();
+        }
+    }
+
+    /** Returns the next block to write, or returns null and marks the writer as idle. */
+    @Nullable BlockBuffer poll() {
+        lock.lock();
+        try {
+            BlockBuffer next = full.poll();
+            if (next == null && !filling.isEmpty()) {
+                next = filling;
+                filling = emptyBuffer(settings.blockBytes());
+            }
+            writerIdle = next == null;
+            return next;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Returns a buffer to the pool once its block is durable. */
+    void written(BlockBuffer buffer) {
+        lock.lock();
+        try {
+            pendingBytes.addAndGet(-buffer.payloadBytes());
+            recycle(buffer);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Makes all further appends fail with this message. The first message wins. */
+    void rejectAppends(String message) {
+        lock.lock();
+        try {
+            rejection = rejection == null ? message : rejection;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    boolean hasCapacity() {
+        return pendingBytes.get() <= settings.maxPendingBytes();
+    }
+
+    long pendingBytes() {
+        return pendingBytes.get();
+    }
+
+    private void rotate(int recordBytes) {
+        if (filling.isEmpty()) {
+            recycle(filling);
+        } else {
+            full.add(filling);
+        }
+        filling = emptyBuffer(Math.max(settings.blockBytes(), BlockFormatV1.blockBytesFor(recordBytes)));
+    }
+
+    private BlockBuffer emptyBuffer(int capacityBytes) {
+        BlockBuffer pooled = capacityBytes == settings.blockBytes() ? spare.poll() : null;
+        BlockBuffer buffer = pooled == null ? new BlockBuffer(capacityBytes) : pooled;
+        buffer.reset(nextSequence);
+        return buffer;
+    }
+
+    private void recycle(BlockBuffer buffer) {
+        if (buffer.capacityBytes() == settings.blockBytes() && spare.size() < SPARE_BUFFERS) {
+            spare.add(buffer);
+        }
+    }
+}

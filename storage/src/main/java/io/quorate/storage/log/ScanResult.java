@@ -1,0 +1,42 @@
+package io.quorate.storage.log;
+
+import io.quorate.storage.log.ChainReader.BlockLocation;
+import io.quorate.storage.log.block.BlockFormatV1;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The result of a read-only scan of the log directory. */
+sealed interface ScanResult {
+    /** No log exists. {@code unused} lists preallocated segments without a durable block. */
+    record New(List<Long> unused) implements ScanResult {}
+
+    /**
+     * A log without gaps.
+     *
+     * @param segments the live segments, oldest first, with the record range of each
+     * @param superseded segments whose blocks were all copied to later ones
+     * @param unused trailing segments without a durable block
+     * @param last the last valid block
+     * @param tornBytes torn bytes after that block, to be discarded
+     */
+    record Intact(
+            List<SegmentInfo> segments, List<Long> superseded, List<Long> unused, BlockLocation last, long tornBytes)
+            implements ScanResult {}
+
+    /** The log cannot be opened. */
+    record Unusable(RecoveredLog outcome) implements ScanResult {}
+
+    static Unusable corrupt(String segment, long offset, @Nullable ChainReader chain, long known, String what) {
+        long last = chain == null ? 0 : chain.nextSequence() - 1;
+        String reason = "The log is corrupt: " + segment + " at byte " + offset + ": " + what + ". Records up to "
+                + last + " are readable" + (known > last ? ", but records up to " + known + " were written" : "")
+                + ". Nothing was deleted.";
+        return new Unusable(new RecoveredLog.Corrupt(segment, offset, last, Math.max(known, last), reason));
+    }
+
+    static Unusable unsupportedVersion(String segment, int version) {
+        String reason = segment + " has log format version " + version + ", but this release reads version "
+                + BlockFormatV1.VERSION + ". Start the release that wrote it. Nothing was changed.";
+        return new Unusable(new RecoveredLog.UnsupportedVersion(segment, version, reason));
+    }
+}

@@ -1,0 +1,60 @@
+package io.quorate.storage.log;
+
+import java.io.IOException;
+
+/** Recycles released segments and preallocates the next one, off the writer thread. */
+final class SegmentMaintenance {
+    enum Result {
+        /** There may be more work. */
+        PROGRESSED,
+        IDLE,
+        /** Work is due but failed, for example because the disk is full. */
+        BLOCKED
+    }
+
+    private final SegmentCatalog catalog;
+    private final SegmentAllocator allocator;
+    private final LogCounters counters;
+    private final Runnable segmentReady;
+
+    SegmentMaintenance(
+            SegmentCatalog catalog, SegmentAllocator allocator, LogCounters counters, Runnable segmentReady) {
+        this.catalog = catalog;
+        this.allocator = allocator;
+        this.counters = counters;
+        this.segmentReady = segmentReady;
+    }
+
+    /** Performs one task. Recycling comes first because it may free the space for the next segment. */
+    Result step() {
+        SegmentInfo old = catalog.releasable();
+        if (old == null && !allocator.isEmpty() && !allocator.hasExcessSpare()) {
+            return Result.IDLE;
+        }
+        try {
+            if (old != null) {
+                allocator.recycle(old.segmentId());
+                catalog.released();
+            } else if (allocator.isEmpty()) {
+                allocator.prepare();
+                segmentReady.run();
+            } else {
+                allocator.deleteSpare();
+            }
+            return Result.PROGRESSED;
+        } catch (IOException e) {
+            counters.preparationFailures.incrementAndGet();
+            return old != null && allocator.isEmpty() ? prepareAfterFailedRecycle() : Result.BLOCKED;
+        }
+    }
+
+    private Result prepareAfterFailedRecycle() {
+        try {
+            allocator.prepare();
+            segmentReady.run();
+        } catch (IOException e) {
+            counters.preparationFailures.incrementAndGet();
+        }
+        return Result.BLOCKED;
+    }
+}

@@ -1,0 +1,190 @@
+package io.quorate.storage.log;
+
+import io.quorate.storage.log.block.BlockFormatV1;
+import io.quorate.storage.log.disk.LogFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A worker's write-ahead log, shared by all its partitions so that one sync serves them all. Records are opaque.
+ *
+ * <p>Three threads use it:
+ * <ul>
+ * <li>The event loop calls {@link #append}, which copies the record into {@link PendingRecords}, and {@link #write} at
+ *     the end of each iteration. It never waits for the disk.
+ * <li>The writer ({@link LogWriter}) writes and syncs one block at a time, then notifies the {@link LogListener}.
+ *     Records that arrive meanwhile form the next block, so group commit needs no timer.
+ * <li>The maintenance thread ({@link SegmentMaintenance}) recycles released segments and preallocates the next one, so
+ *     that a block write never has to extend a file.
+ * </ul>
+ *
+ * <p>Invariants: sequence numbers have no gaps, even across restarts. A block is written only after the previous one is
+ * durable, so a crash can tear only the last block and any other invalid block is corruption ({@link LogTail}). A
+ * failed block write or sync is never retried; it fails the log permanently.
+ *
+ * <p>{@link LogOpener} recovers a log. Only {@link #append} is confined to one thread.
+ */
+public final class SharedLog implements AutoCloseable {
+    /** The maximum record size; {@link LogSettings} may lower it. */
+    public static final int MAX_RECORD_BYTES = BlockFormatV1.MAX_RECORD_BYTES;
+
+    private static final int MAX_SPARES = 1_024;
+
+    private final LogSettings settings;
+    private final LogFiles files;
+    private final LogListener listener;
+    private final LogCounters counters;
+    private final SegmentCatalog catalog;
+    private final PendingRecords pending;
+    private final LogFailure failure;
+    private final LogWriter writer;
+    private final SegmentMaintenance maintenance;
+    private final SegmentAllocator allocator;
+    private final Wakeup writerWakeup = new Wakeup();
+    private final Wakeup maintenanceWakeup = new Wakeup();
+    private @Nullable LogThreads threads;
+
+    SharedLog(Start start, LogFiles files, LogSettings settings, LogListener listener) {
+        this.settings = settings;
+        this.files = files;
+        this.listener = listener;
+        counters = start.counters();
+        allocator = start.allocator();
+        catalog = new SegmentCatalog(start.older(), start.info());
+        pending = new PendingRecords(settings, start.info().lastSequence() + 1, writerWakeup::signal);
+        failure = new LogFailure(pending, listener);
+        writer = new LogWriter(start, pending, catalog, maintenanceWakeup::signal);
+        maintenance = new SegmentMaintenance(catalog, allocator, counters, writerWakeup::signal);
+    }
+
+    void start() {
+        threads = LogThreads.start(this, failure, writerWakeup, maintenanceWakeup);
+    }
+
+    /** One writer step: writes the next block, if any, and notifies the listener. */
+    LogWriter.Step writeOnce() throws IOException {
+        LogWriter.Step step = writer.step();
+        if (step == LogWriter.Step.WROTE) {
+            listener.durable(writer.durableSequence());
+        }
+        return step;
+    }
+
+    SegmentMaintenance.Result maintainOnce() {
+        return maintenance.step();
+    }
+
+    /** Writes the closing block. Requires that nothing is pending. */
+    void writeEnd() throws IOException {
+        writer.close();
+    }
+
+    /**
+     * Buffers a record of 1 to {@link LogSettings#maxRecordBytes()} bytes and returns its sequence number, starting at
+     * 1. Does not block. The record is durable once {@link #durableSequence()} reaches that number; see {@link #write}.
+     *
+     * @throws IllegalArgumentException if the record is empty or too long
+     * @throws IllegalStateException if the log has failed or is closed
+     */
+    public long append(ByteBuffer record) {
+        if (pending.pendingBytes() > settings.pendingLimitBytes()) {
+            failure.report(new IOException("The disk is not keeping up: " + pending.pendingBytes()
+                    + " bytes of log records are pending, above the limit of " + settings.pendingLimitBytes()));
+        }
+        return pending.append(record);
+    }
+
+    /** Wakes the writer. Calling this once after several appends lets them share a block. */
+    public void write() {
+        pending.wakeWriterIfIdle();
+    }
+
+    /**
+     * The backpressure signal for client writes: false while more than {@link LogSettings#maxPendingBytes()} are
+     * pending. Protocol records may still be appended, up to {@link LogSettings#PENDING_LIMIT_FACTOR} times that
+     * amount; beyond that the log fails.
+     */
+    public boolean hasCapacity() {
+        return pending.hasCapacity();
+    }
+
+    /** The sequence number up to which all records are durable, or 0. */
+    public long durableSequence() {
+        return writer.durableSequence();
+    }
+
+    /** The live segments, oldest first. The last one is being written. */
+    public List<SegmentInfo> segments() {
+        return catalog.segments();
+    }
+
+    /**
+     * Allows records below the sequence number to be discarded. Whole segments are recycled in the background, oldest
+     * first. A lower number than before has no effect.
+     */
+    public void release(long belowSequence) {
+        if (catalog.release(belowSequence)) {
+            maintenanceWakeup.signal();
+        }
+    }
+
+    /**
+     * Retains released segments for reuse up to this size, but at least {@link LogSettings#spareSegments()}. A new segment
+     * would be written twice, because it is first filled with zeros.
+     */
+    public void retainSpares(long bytes) {
+        if (allocator.limitSpares(Math.clamp(bytes / settings.segmentBytes(), settings.spareSegments(), MAX_SPARES))) {
+            maintenanceWakeup.signal();
+        }
+    }
+
+    /** Returns the age of the sync in progress, or 0. */
+    public long runningSyncNanos() {
+        long startNanos = counters.syncStartNanos;
+        return startNanos == 0 ? 0 : System.nanoTime() - startNanos;
+    }
+
+    public LogStats stats() {
+        return counters.read(pending.pendingBytes());
+    }
+
+    /** The usable space of the log's file system, or -1 if unknown. */
+    public long freeBytes() {
+        return files.freeBytes();
+    }
+
+    /**
+     * Writes the pending records and stops the threads. If a full disk blocks the writer for {@link
+     * LogSettings#CLOSE_TIMEOUT_MILLIS}, the log fails instead and those records are never reported durable.
+     */
+    @Override
+    public void close() {
+        pending.rejectAppends("The log is closed");
+        if (threads != null) {
+            threads.stop();
+        }
+        OpenSegment unused = allocator.take();
+        if (unused != null) {
+            unused.closeQuietly();
+        }
+    }
+
+    /**
+     * The initial state of a recovered or new log.
+     *
+     * @param logId the random ID in every block header
+     * @param durableNumber the number of the last block, which is the only one in {@code segment}
+     * @param info the catalog entry for {@code segment}
+     * @param older the earlier live segments
+     */
+    record Start(
+            long logId,
+            long durableNumber,
+            OpenSegment segment,
+            SegmentInfo info,
+            List<SegmentInfo> older,
+            SegmentAllocator allocator,
+            LogCounters counters) {}
+}

@@ -1,0 +1,118 @@
+package io.quorate.storage.store.json;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.KeyedRecord;
+import io.quorate.api.Record;
+import io.quorate.core.collection.BytePacker;
+import io.quorate.core.log.KeyRanges;
+import io.quorate.core.log.PageKeys;
+import io.quorate.core.log.Space;
+import io.quorate.core.port.StoredChange;
+import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
+import io.quorate.storage.store.SpaceKey;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The records of a JSON replica that have no file, cached in memory and backed by a journal. Allows concurrent readers,
+ * but writes need exclusive access.
+ *
+ * <p>These are the idempotency records, and the pages of collections. A worker with this store creates no collection, but
+ * it must not lose one that a leader with another store replicates to it.
+ */
+final class JournaledRecords {
+
+    /** Precedes the key of a page in the journal, from feature level 4. No idempotency ID is this long. */
+    private static final Bytes PAGE = Bytes.utf8("page-of-collection-");
+
+    private final IdempotencyJournal journal;
+    private NavigableMap<Bytes, Record> records = new TreeMap<>();
+
+    JournaledRecords(IdempotencyJournal journal) {
+        this.journal = journal;
+    }
+
+    static Bytes journalKey(Space space, Bytes key) {
+        return space == Space.PAGES ? new BytePacker(0).raw(PAGE).raw(key).toBytes() : key;
+    }
+
+    void load() throws IOException {
+        records = journal.read();
+    }
+
+    Optional<Record> read(Space space, Bytes key) {
+        return Optional.ofNullable(records.get(journalKey(space, key)));
+    }
+
+    /** Returns a copy of all records, sorted by space and key. */
+    List<KeyRecord> all() {
+        return records.entrySet().stream()
+                .map(each -> each.getKey().startsWith(PAGE)
+                        ? new KeyRecord(Space.PAGES, pageKey(each.getKey()), each.getValue())
+                        : new KeyRecord(Space.SYSTEM, each.getKey(), each.getValue()))
+                .sorted(Comparator.comparing(KeyRecord::space))
+                .toList();
+    }
+
+    static SpaceKey spaceKey(Bytes journalKey) {
+        return journalKey.startsWith(PAGE)
+                ? new SpaceKey(Space.PAGES, pageKey(journalKey))
+                : new SpaceKey(Space.SYSTEM, journalKey);
+    }
+
+    private static Bytes pageKey(Bytes journalKey) {
+        return journalKey.slice(PAGE.length(), journalKey.length());
+    }
+
+    private Map<Bytes, Record> pages() {
+        return records.subMap(PAGE, PageKeys.end(PAGE));
+    }
+
+    List<KeyedRecord> pagesFrom(Bytes from, int limit) {
+        return records.subMap(journalKey(Space.PAGES, from), PageKeys.end(PAGE)).entrySet().stream()
+                .limit(limit)
+                .map(each -> new KeyedRecord(pageKey(each.getKey()), each.getValue()))
+                .toList();
+    }
+
+    /** Durably journals a batch; returns what {@link #apply} needs. */
+    Map<Bytes, Optional<Record>> write(KeyRanges cleared, List<StoredChange> changes) throws IOException {
+        Map<Bytes, Optional<Record>> byKey = new LinkedHashMap<>();
+        if (!cleared.isEmpty()) {
+            pages().keySet().stream()
+                    .filter(key -> cleared.contains(pageKey(key)))
+                    .forEach(key -> byKey.put(key, Optional.empty()));
+        }
+        for (StoredChange change : changes) {
+            Bytes key = journalKey(change.space(), change.key());
+            if (change.dropsCollection()) {
+                records.subMap(key, PageKeys.end(key)).keySet().forEach(page -> byKey.put(page, Optional.empty()));
+            } else {
+                byKey.put(key, change.record());
+            }
+        }
+        journal.append(byKey, records);
+        return byKey;
+    }
+
+    /** Makes a journaled batch visible. */
+    void apply(Map<Bytes, Optional<Record>> written) {
+        written.forEach(
+                (key, record) -> record.ifPresentOrElse(found -> records.put(key, found), () -> records.remove(key)));
+    }
+
+    void delete() throws IOException {
+        records = new TreeMap<>();
+        journal.delete();
+    }
+
+    void addExpiries(ExpiryIndex expiries) {
+        all().forEach(each -> expiries.put(new SpaceKey(each.space(), each.key()), each.record()));
+    }
+}

@@ -1,0 +1,106 @@
+package io.quorate.storage.store.json;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Record;
+import io.quorate.core.port.ReplicaMeta;
+import io.quorate.core.port.SnapshotSink;
+import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
+import io.quorate.platform.files.DurableFiles;
+import io.quorate.storage.store.SnapshotChunkReader;
+import io.quorate.storage.store.SpaceKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Receives a snapshot into a staging directory of a JSON store. */
+final class JsonSnapshotSink implements SnapshotSink {
+    private final JsonStore store;
+    private final int partition;
+    private final Path directory;
+    private final KeyJournal keyJournal;
+    private final IdempotencyJournal idempotencyJournal;
+    private final List<Bytes> keys = new ArrayList<>();
+    private final NavigableMap<Bytes, Record> idempotency = new TreeMap<>();
+    private final ExpiryIndex expiries = new ExpiryIndex();
+    private final SnapshotChunkReader chunks = new SnapshotChunkReader();
+    private boolean finished;
+
+    JsonSnapshotSink(JsonStore store, int partition, Path directory) throws IOException {
+        this.store = store;
+        this.partition = partition;
+        this.directory = directory;
+        this.keyJournal = new KeyJournal(directory, JsonInstall.KEYS);
+        this.idempotencyJournal = new IdempotencyJournal(directory, JsonInstall.IDEMPOTENCY);
+        Files.createDirectory(directory);
+        keyJournal.create();
+        idempotencyJournal.create();
+    }
+
+    @Override
+    public void add(Bytes chunk) {
+        checkUnfinished();
+        List<KeyRecord> pairs = chunks.pairs(chunk);
+        store.guarded("staging a snapshot", () -> {
+            for (int from = 0; from < pairs.size(); from += JsonReplica.CHUNK) {
+                stage(pairs.subList(from, Math.min(pairs.size(), from + JsonReplica.CHUNK)));
+            }
+            return pairs.size();
+        });
+    }
+
+    private void stage(List<KeyRecord> pairs) throws IOException {
+        Map<Path, Bytes> contents = new LinkedHashMap<>();
+        List<Bytes> added = new ArrayList<>();
+        Map<Bytes, Optional<Record>> idempotencyPuts = new LinkedHashMap<>();
+        for (KeyRecord pair : pairs) {
+            Bytes key = pair.key();
+            Record record = pair.record();
+            expiries.put(new SpaceKey(pair.space(), key), record);
+            switch (pair.space()) {
+                case KEYS -> {
+                    contents.put(directory.resolve(JsonNames.of(key)), JsonRecords.encode(key, record));
+                    added.add(key);
+                }
+                case SYSTEM, PAGES ->
+                    idempotencyPuts.put(JournaledRecords.journalKey(pair.space(), key), Optional.of(record));
+            }
+        }
+        DurableFiles.writeAll(contents);
+        keyJournal.append(added, List.of(), keys);
+        keys.addAll(added);
+        idempotencyJournal.append(idempotencyPuts, idempotency);
+        idempotencyPuts.forEach((key, record) -> idempotency.put(key, record.orElseThrow()));
+    }
+
+    @Override
+    public void install(ReplicaMeta meta) {
+        checkUnfinished();
+        store.install(partition, directory, meta, expiries);
+        finished = true;
+    }
+
+    @Override
+    public void abandon() {
+        if (!finished) {
+            finished = true;
+            store.guarded("abandoning a snapshot", () -> {
+                DurableFiles.deleteDirectory(directory);
+                return directory;
+            });
+        }
+    }
+
+    private void checkUnfinished() {
+        if (finished) {
+            throw new IllegalStateException(
+                    "the snapshot of partition " + partition + " was already installed or abandoned");
+        }
+    }
+}

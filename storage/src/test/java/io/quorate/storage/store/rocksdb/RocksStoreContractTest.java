@@ -1,0 +1,39 @@
+package io.quorate.storage.store.rocksdb;
+
+import io.quorate.core.port.KeyValueStore;
+import io.quorate.storage.store.KeyValueStoreContract;
+import io.quorate.storage.store.rocksdb.shared.RocksMemory;
+import io.quorate.storage.store.rocksdb.shared.RocksSettings;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+
+/** Runs the contract against a store in the middle of a migration. */
+@SuppressWarnings("NullAway.Init")
+class RocksStoreContractTest extends KeyValueStoreContract {
+    private static RocksMemory memory;
+
+    @BeforeAll
+    static void allocate() throws Exception {
+        memory = RocksMemory.allocate(RocksSettings.DEFAULT);
+    }
+
+    @AfterAll
+    static void free() {
+        memory.close();
+    }
+
+    @Override
+    protected KeyValueStore open(Path directory) throws Exception {
+        Files.createDirectories(directory.resolve("rocksdb-next"));
+        return RocksStore.open(directory.resolve("rocksdb"), memory);
+    }
+
+    @Override
+    protected KeyValueStore afterCrash(KeyValueStore crashed, Path directory, Path copy) throws Exception {
+        Rocks.copyQuiet(((RocksStore) crashed).stores(), directory, copy);
+        crashed.close();
+        return RocksStore.open(copy.resolve("rocksdb"), memory);
+    }
+}

@@ -1,0 +1,164 @@
+package io.quorate.transfer.admin;
+
+import io.quorate.api.Problem;
+import io.quorate.client.Refusal;
+import io.quorate.client.protocol.ProblemBody;
+import io.quorate.platform.failure.ExitCode;
+import io.quorate.platform.text.Sentence;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+
+/** A request that failed, with its problem type, its outcome (applied, not applied or unknown) and the exit code. */
+public final class RequestFailedException extends Exception {
+    public static final String PASSWORD_HINT = " For the password of a node, use -a or PASSWORD.";
+
+    private static final String NOT_APPLIED = "not_applied";
+    private static final String UNKNOWN = "unknown";
+    private static final String APPLIED = "applied";
+    private static final String TYPE_PREFIX = "urn:quorate:problem:";
+
+    private final int exitCode;
+    private final String type;
+    private final String outcome;
+    private final boolean retryable;
+
+    private RequestFailedException(int exitCode, String type, String outcome, boolean retryable, String message) {
+        super(message);
+        this.retryable = retryable;
+        this.exitCode = exitCode;
+        this.type = type;
+        this.outcome = outcome;
+    }
+
+    /** No node was reachable, so nothing was changed. */
+    static RequestFailedException unreachable(String message) {
+        return new RequestFailedException(ExitCode.UNREACHABLE, Refusal.UNREACHED, NOT_APPLIED, true, message);
+    }
+
+    /** The request was definitely not applied. */
+    public static RequestFailedException notApplied(Problem problem, String message) {
+        return new RequestFailedException(
+                problem.exitCode(), problem.type(), NOT_APPLIED, problem.retryable(), message);
+    }
+
+    /** The arguments are invalid, so the request fails as if the cluster had rejected it. */
+    public static RequestFailedException badRequest(String message) {
+        return notApplied(Problem.BAD_REQUEST, message);
+    }
+
+    /** The request was definitely not applied. */
+    public static RequestFailedException notApplied(Refusal refusal) {
+        return refusal.type().equals(Refusal.UNREACHED)
+                ? unreachable(Sentence.terminated(refusal.detail()) + " Nothing was changed.")
+                : of(refusal);
+    }
+
+    /** Like {@link #notApplied(Refusal)}, for one step of a command whose earlier steps may have made changes. */
+    public static RequestFailedException of(Refusal refusal) {
+        String type = refusal.type();
+        return new RequestFailedException(
+                exitCode(refusal), type, NOT_APPLIED, refusal.retryable(), withHint(type, refusal.detail()));
+    }
+
+    /** The request may have been applied. */
+    public static RequestFailedException unknownOutcome(Refusal refusal) {
+        return refusal.type().equals(Refusal.UNREACHED)
+                ? noResponse(refusal.detail())
+                : new RequestFailedException(ExitCode.UNKNOWN, refusal.type(), UNKNOWN, true, refusal.detail());
+    }
+
+    /** The outcome was still unknown at the deadline. */
+    public static RequestFailedException unknownOutcome(String message) {
+        return new RequestFailedException(ExitCode.UNKNOWN, Problem.DEADLINE.type(), UNKNOWN, true, message);
+    }
+
+    /** The write was applied, but on fewer replicas than requested. */
+    public static RequestFailedException tooFewAcks(String message) {
+        return new RequestFailedException(
+                Problem.TOO_FEW_ACKS.exitCode(), Problem.TOO_FEW_ACKS.type(), APPLIED, false, message);
+    }
+
+    /** The request was sent, but no response arrived. */
+    static RequestFailedException noResponse(String message) {
+        return new RequestFailedException(ExitCode.UNKNOWN, "no-answer", UNKNOWN, true, message);
+    }
+
+    /** Reads the problem from an error response. */
+    public static RequestFailedException fromResponse(Http.Reply.Response response) {
+        JsonNode body = response.json();
+        String type = body.path("type").asString("").replace(TYPE_PREFIX, "");
+        String outcome = body.path("outcome").asString(UNKNOWN);
+        String detail =
+                body.path("detail").asString("The server responded with HTTP status " + response.status() + ".");
+        Refusal refusal = new Refusal(type, body.path("retryable").asBoolean(false), detail);
+        return outcome.equals(UNKNOWN)
+                ? unknownOutcome(refusal)
+                : new RequestFailedException(
+                        exitCode(refusal), type, outcome, refusal.retryable(), withHint(type, detail));
+    }
+
+    /** Adds command-line advice to authentication and authorization errors. */
+    private static String withHint(String type, String detail) {
+        if (type.equals(Problem.UNAUTHENTICATED.type())) {
+            return Sentence.terminated(detail)
+                    + " Credentials are read from the file given by --credentials or CREDENTIALS." + PASSWORD_HINT;
+        }
+        return type.equals(Problem.FORBIDDEN.type()) && !detail.contains("read-only")
+                ? Sentence.terminated(detail) + " An administrator can assign another role with 'quorate user set'."
+                : detail;
+    }
+
+    private static int exitCode(Refusal refusal) {
+        return refusal.type().equals(Refusal.UNREACHED)
+                ? ExitCode.UNREACHABLE
+                : refusal.problem().map(Problem::exitCode).orElse(ExitCode.FAILED);
+    }
+
+    /** Whether the cause is transient. If the outcome is unknown, only an idempotent request may be retried. */
+    public boolean isRetryable() {
+        return retryable;
+    }
+
+    /** Whether the content or the size of the request was rejected. */
+    public boolean isInvalidRequest() {
+        return !isUnknown() && ProblemBody.isInvalidRequest(new Refusal(type, retryable, message()));
+    }
+
+    public boolean is(Problem problem) {
+        return type.equals(problem.type());
+    }
+
+    public int exitCode() {
+        return exitCode;
+    }
+
+    /** Whether the request may have been applied. */
+    public boolean isUnknown() {
+        return outcome.equals(UNKNOWN);
+    }
+
+    /** Whether no node was reachable. */
+    public boolean isUnreachable() {
+        return type.equals(Refusal.UNREACHED);
+    }
+
+    /** Returns a copy with a sentence of advice appended. */
+    public RequestFailedException withAdvice(String sentence) {
+        return new RequestFailedException(
+                exitCode, type, outcome, retryable, Sentence.terminated(message()) + " " + sentence);
+    }
+
+    private String message() {
+        return String.valueOf(getMessage());
+    }
+
+    /** Returns the error for {@code -o json}. */
+    public Map<String, Object> json() {
+        LinkedHashMap<String, Object> json = new LinkedHashMap<>();
+        json.put("error", type);
+        json.put("outcome", outcome);
+        json.put("detail", message());
+        return json;
+    }
+}

@@ -1,0 +1,37 @@
+package io.quorate.transfer.export;
+
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.transfer.collection.WholeKey;
+import io.quorate.transfer.importer.RecordLine;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.file.Path;
+
+/** Exports to a JSON Lines file, which is replaced if it exists. */
+public final class JsonLinesTarget extends PartialExport {
+    private OutputStream out = OutputStream.nullOutputStream();
+
+    public JsonLinesTarget(Path destination) throws CommandFailedException {
+        super(destination, "", true);
+    }
+
+    @Override
+    public ExportProgress open(String prefix, boolean resume) throws IOException, CommandFailedException {
+        ExportProgress start = start(prefix, resume);
+        out = new BufferedOutputStream(Channels.newOutputStream(openFile(start)));
+        return start;
+    }
+
+    @Override
+    public void write(WholeKey whole) throws IOException {
+        RecordLine.write(whole, out);
+    }
+
+    @Override
+    public long sync() throws IOException {
+        out.flush();
+        return super.sync();
+    }
+}

@@ -1,0 +1,235 @@
+package io.quorate.transfer.importer;
+
+import static io.quorate.transfer.redis.RespClient.bytes;
+import static io.quorate.transfer.redis.RespClient.list;
+import static io.quorate.transfer.redis.RespClient.text;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Record;
+import io.quorate.core.redis.Databases;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.redis.search.IndexCatalog;
+import io.quorate.transfer.collection.WholeKey;
+import io.quorate.transfer.index.ServerIndexes;
+import io.quorate.transfer.index.StoredIndexes;
+import io.quorate.transfer.rdb.RdbRecord;
+import io.quorate.transfer.redis.RedisSockets;
+import io.quorate.transfer.redis.RespClient;
+import io.quorate.transfer.redis.ServerKind;
+import io.quorate.transfer.redis.UnavailableException;
+import io.quorate.transfer.source.DatabaseMapping;
+import io.quorate.transfer.source.RedisCollections;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import redis.clients.jedis.exceptions.JedisDataException;
+
+/** Reads the keys of a running Redis or Valkey server, without modifying it. Not thread-safe. */
+final class RedisScan implements RedisSource.Records {
+    private static final String ONE_SHARD =
+            "Warning: this is one node of a Redis Cluster, and only its own keys were read. Import from each primary.";
+
+    private final RespClient redis;
+
+    /** A second connection, on which the PTTL and GET commands of a page are pipelined. */
+    private final RespClient values;
+
+    private final RedisCollections collections;
+    private final DatabaseMapping mapping;
+    private final List<String> warnings = new ArrayList<>();
+    private final SortedSet<Integer> unread;
+    private final Deque<Bytes> page = new ArrayDeque<>();
+
+    /** Whether the indexes of the selected database are still to be read. */
+    private boolean hasIndexes;
+
+    private boolean isIncomplete;
+
+    /** Empty after the last page of a database. */
+    private String cursor = "";
+
+    private int selected;
+    private long fetchedMillis;
+
+    RedisScan(RedisSockets server, boolean asJson, DatabaseMapping mapping) throws IOException {
+        this.mapping = mapping;
+        this.unread = new TreeSet<>(mapping.targets().keySet());
+        try {
+            redis = RespClient.open(server, ServerKind.REDIS);
+            values = RespClient.open(server, ServerKind.REDIS);
+            collections = new RedisCollections(redis, asJson);
+            inspectServer();
+        } catch (CommandFailedException | UnavailableException e) {
+            throw withAdvice(e);
+        }
+    }
+
+    /** Finds the databases, and warns of data that the import cannot see: other shards, functions, or a stale replica. */
+    private void inspectServer() throws IOException, CommandFailedException {
+        if (redis.attempt("INFO", "server") instanceof JedisDataException) {
+            // No ACL can deny HELLO, but servers before Redis 6 and some proxies do not support it.
+            List<String> hello = list(redis.attempt("HELLO", 2)).stream()
+                    .map(RespClient::text)
+                    .toList();
+            if (hello.contains("cluster")) {
+                warnings.add(ONE_SHARD);
+            } else if (!findDatabases() || hello.isEmpty()) {
+                String shard = hello.isEmpty() ? "this is one shard of a Redis Cluster, or " : "";
+                warnings.add("Warning: the server denied INFO, so it is unknown whether " + shard
+                        + "other databases have keys.");
+            }
+            return;
+        }
+        Map<String, String> info = redis.section("default");
+        redis.databases().forEach(database -> unread.add(redis.swapped(database)));
+        if (ServerIndexes.isQuorate(redis) && mapping.includesOthers()) {
+            unread.addAll(ServerIndexes.databases(redis));
+        }
+        if ("down".equals(info.get("master_link_status"))) {
+            isIncomplete = true;
+            warnings.add("Warning: this replica is not connected to its primary, so its keys may be out of date.");
+        }
+        if (!info.getOrDefault("number_of_libraries", "0").equals("0")) {
+            isIncomplete = true;
+            warnings.add(
+                    "Warning: the server has function libraries, which are not imported. Import its RDB file instead.");
+        }
+        if ("1".equals(info.get("cluster_enabled"))) {
+            warnings.add(ONE_SHARD);
+        }
+    }
+
+    /** Looks into each database, and returns whether the server has allowed that. */
+    private boolean findDatabases() throws IOException, CommandFailedException {
+        boolean isAllowed = true;
+        for (int database = 1; database < Databases.COUNT; database++) {
+            if (redis.attempt("SELECT", database) instanceof JedisDataException refused) {
+                isAllowed = text(refused.getMessage()).contains("out of range");
+                break;
+            }
+            selected = database;
+            List<?> first = list(redis.call("SCAN", "0", "COUNT", 1));
+            if (!text(first.getFirst()).equals("0") || !list(first.getLast()).isEmpty()) {
+                unread.add(database);
+            }
+        }
+        if (selected != 0) {
+            redis.call("SELECT", 0);
+            selected = 0;
+        }
+        return isAllowed;
+    }
+
+    @Override
+    public Optional<RdbRecord> next() throws IOException {
+        Optional<RdbRecord> next = Optional.empty();
+        try {
+            while (next.isEmpty() && !(page.isEmpty() && cursor.isEmpty() && unread.isEmpty())) {
+                if (hasIndexes) {
+                    next = Optional.of(indexes());
+                } else if (!page.isEmpty()) {
+                    next = read(page.remove());
+                } else if (cursor.isEmpty()) {
+                    next = select(unread.removeFirst());
+                } else {
+                    fetchPage();
+                }
+            }
+            return next;
+        } catch (CommandFailedException | UnavailableException e) {
+            throw withAdvice(e);
+        }
+    }
+
+    private Optional<RdbRecord> select(int database) throws IOException, CommandFailedException {
+        if (mapping.target(database).isPresent() && database != selected) {
+            if (redis.attempt("SELECT", database) instanceof JedisDataException denied) {
+                if (!mapping.includesOthers()) {
+                    return Optional.of(new RdbRecord.Unsupported(
+                            database, Bytes.EMPTY, "the server rejected SELECT: " + denied.getMessage()));
+                }
+                isIncomplete = true;
+                warnings.add("Warning: database " + database + " was not imported, because the server denied SELECT.");
+                return Optional.empty();
+            }
+            values.call("SELECT", database);
+            selected = database;
+        }
+        cursor = mapping.target(database).isPresent() ? "0" : "";
+        hasIndexes = !cursor.isEmpty() && ServerIndexes.canExist(redis, database);
+        return Optional.of(new RdbRecord.Selected(database));
+    }
+
+    private RdbRecord indexes() throws IOException, CommandFailedException {
+        hasIndexes = false;
+        List<String> losses = new ArrayList<>();
+        IndexCatalog catalog = ServerIndexes.read(redis, losses::add);
+        if (!catalog.definitions().isEmpty() && !ServerIndexes.isQuorate(redis)) {
+            losses.add(
+                    "Warning: FT.INFO does not show aliases, synonyms, PHONETIC, TEMPORARY or EF_RUNTIME, so the search indexes "
+                            + StoredIndexes.names(catalog)
+                            + " are copied without any. An RDB file or a migration has the complete definitions.");
+        }
+        return new RdbRecord.Indexes(selected, catalog, losses);
+    }
+
+    private void fetchPage() throws IOException, CommandFailedException {
+        List<?> found = list(redis.call("SCAN", cursor, "COUNT", RespClient.PIPELINE_KEYS));
+        cursor = text(found.getFirst()).replaceFirst("^0$", "");
+        fetchedMillis = System.currentTimeMillis();
+        for (Object key : list(found.getLast())) {
+            page.add(bytes(key));
+            values.send("PTTL", key);
+            values.send("GET", key);
+        }
+    }
+
+    private Optional<RdbRecord> read(Bytes key) throws IOException, CommandFailedException {
+        long ttlMillis = RespClient.number(values.reply());
+        // If this clock is ahead of the server's, the latest expiry time of Redis would overflow.
+        long expiresMillis = ttlMillis == RedisCollections.NO_TTL
+                ? Record.NEVER
+                : fetchedMillis + Math.min(ttlMillis, Record.NEVER - 1 - fetchedMillis);
+        Object value = values.replyOrError();
+        if (value instanceof JedisDataException error
+                && text(error.getMessage()).startsWith("WRONGTYPE")) {
+            return collections.read(selected, WholeKey.of(key, Bytes.EMPTY, expiresMillis));
+        }
+        return Optional.ofNullable(values.checked(value))
+                .map(string -> new RdbRecord.Key(selected, WholeKey.of(key, bytes(string), expiresMillis)));
+    }
+
+    /** The caller's message begins with the address. */
+    private static IOException withAdvice(Exception failure) {
+        String reason = text(failure.getMessage()).replaceAll("^rediss?://\\S+ (replied ')?|'?\\.( Check .*)?$", "");
+        if (reason.startsWith("NOAUTH")) {
+            reason = "the server requires a password; set REDISCLI_AUTH";
+        } else if (reason.startsWith("MOVED")) {
+            reason = "the server is a Redis Cluster replica, or its slots are migrating; import from each primary";
+        }
+        return new IOException(reason, failure);
+    }
+
+    @Override
+    public boolean isIncomplete() {
+        return isIncomplete || collections.warnings().findAny().isPresent();
+    }
+
+    @Override
+    public List<String> warnings() {
+        return Stream.concat(warnings.stream(), collections.warnings()).toList();
+    }
+
+    @Override
+    public void close() {
+        redis.close();
+        values.close();
+    }
+}

@@ -1,0 +1,156 @@
+package io.quorate.transfer.index;
+
+import static io.quorate.transfer.redis.RespClient.bytes;
+import static io.quorate.transfer.redis.RespClient.list;
+import static io.quorate.transfer.redis.RespClient.text;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Databases;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.redis.search.IndexCatalog;
+import io.quorate.redis.search.IndexCommands;
+import io.quorate.transfer.rdb.SearchModule;
+import io.quorate.transfer.redis.RespClient;
+import io.quorate.transfer.source.RedisCollections;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import redis.clients.jedis.exceptions.JedisDataException;
+
+/** Reads the indexes of a running server. Quorate lists its commands, and for Redis they are derived from {@code FT.INFO}. */
+public final class ServerIndexes {
+    /** The members of {@code index_definition} that have one value, and their options. */
+    private static final Map<String, String> OPTIONS = Map.of(
+            "key_type",
+            "ON",
+            "filter",
+            "FILTER",
+            "default_language",
+            "LANGUAGE",
+            "language_field",
+            "LANGUAGE_FIELD",
+            "default_score",
+            "SCORE",
+            "score_field",
+            "SCORE_FIELD",
+            "payload_field",
+            "PAYLOAD_FIELD");
+
+    private static final Map<String, String> VECTOR_OPTIONS = Map.of(
+            "data_type",
+            "TYPE",
+            "dim",
+            "DIM",
+            "distance_metric",
+            "DISTANCE_METRIC",
+            "M",
+            "M",
+            "ef_construction",
+            "EF_CONSTRUCTION",
+            "ef_runtime",
+            "EF_RUNTIME");
+
+    private ServerIndexes() {}
+
+    public static boolean isQuorate(RespClient server) {
+        return !server.info("quorate_partitions").isEmpty();
+    }
+
+    /** Whether a server can have indexes in a database. Redis lists those of database 0 in every other. */
+    public static boolean canExist(RespClient server, int database) {
+        return database == 0
+                || isQuorate(server)
+                || !server.info("valkey_version").isEmpty();
+    }
+
+    /** Returns the databases of Quorate that have indexes, which INFO omits if they have no keys. Database 0 must be selected. */
+    public static List<Integer> databases(RespClient quorate) throws IOException {
+        List<List<?>> commands = new ArrayList<>();
+        for (int database = Databases.COUNT - 1; database >= 0; database--) {
+            commands.addAll(List.of(List.of("SELECT", database), List.of("FT._LIST")));
+        }
+        List<?> replies = quorate.pipeline(commands, each -> each).reversed();
+        return IntStream.range(0, Databases.COUNT)
+                .filter(database -> !list(replies.get(2 * database)).isEmpty()
+                        && !(replies.get(2 * database + 1) instanceof JedisDataException))
+                .boxed()
+                .toList();
+    }
+
+    /** Returns the indexes of the selected database; none if the server has no search. */
+    public static IndexCatalog read(RespClient server, Consumer<String> warnings)
+            throws IOException, CommandFailedException {
+        IndexCatalog catalog = IndexCatalog.empty();
+        Object listed =
+                server.attempt("FT._LIST", isQuorate(server) ? List.of(IndexCommands.WITH_COMMANDS) : List.of());
+        // Redis replies that a command is unknown before it checks the permission.
+        IndexCopier.error(server, listed)
+                .filter(error -> error.startsWith("NOPERM"))
+                .ifPresent(_ -> warnings.accept(
+                        "Warning: any search indexes are left out, because the user may not run FT._LIST."));
+        for (Object each : list(listed)) {
+            if (each instanceof List<?> command) {
+                catalog.add(new Arguments(RespClient.command(command)));
+                continue;
+            }
+            Object info = server.attempt("FT.INFO", each);
+            Optional<String> error = IndexCopier.error(server, info);
+            if (error.isPresent()) {
+                warnings.accept(IndexCopier.warning(new Arguments(RespClient.command("FT.CREATE", each)), error.get()));
+            } else {
+                catalog.add(create(bytes(each), RedisCollections.members(info)));
+            }
+        }
+        return catalog;
+    }
+
+    /** What is unknown stays in the command, so that the parser names it. */
+    static Arguments create(Bytes name, Map<String, Object> info) {
+        List<Bytes> words = RespClient.command("FT.CREATE", name, list(info.get("index_options")));
+        RedisCollections.members(info.get("index_definition")).forEach((member, value) -> {
+            if (member.equals("prefixes")) {
+                words.addAll(RespClient.command("PREFIX", list(value).size(), value));
+            } else if (OPTIONS.containsKey(member) && !text(value).equals(SearchModule.DEFAULT_PAYLOAD_FIELD)) {
+                words.addAll(RespClient.command(OPTIONS.get(member), value));
+            }
+        });
+        if (info.get("stopwords_list") instanceof List<?> stopWords) {
+            words.addAll(RespClient.command("STOPWORDS", stopWords.size(), stopWords));
+        }
+        words.add(bytes("SCHEMA"));
+        list(info.get("attributes")).forEach(attribute -> words.addAll(field(list(attribute))));
+        return new Arguments(words);
+    }
+
+    /** An attribute has pairs of names and values, and then flags. */
+    private static List<Bytes> field(List<?> attribute) {
+        List<Bytes> words = new ArrayList<>();
+        List<Bytes> vector = new ArrayList<>();
+        for (Iterator<?> items = attribute.iterator(); items.hasNext(); ) {
+            String member = text(items.next());
+            boolean isPair = !member.matches("(?!M$|WEIGHT|SEPARATOR)[A-Z]+") && items.hasNext();
+            Bytes value = isPair ? bytes(items.next()) : Bytes.EMPTY;
+            if (VECTOR_OPTIONS.containsKey(member)) {
+                vector.addAll(RespClient.command(VECTOR_OPTIONS.get(member), value));
+            } else if (!isPair || !value.isEmpty()) {
+                words.addAll(
+                        switch (member) {
+                            case "identifier", "type", "algorithm" -> List.of(value);
+                            case "attribute" -> RespClient.command("AS", value);
+                            default -> RespClient.command(member, isPair ? value : List.of());
+                        });
+            }
+        }
+        if (!vector.isEmpty()) {
+            // They follow the identifier, AS, the name, VECTOR and the algorithm.
+            words.addAll(Math.min(5, words.size()), RespClient.command(vector.size(), vector));
+        }
+        return words;
+    }
+}

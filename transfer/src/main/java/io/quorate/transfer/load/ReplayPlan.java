@@ -1,0 +1,135 @@
+package io.quorate.transfer.load;
+
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Databases;
+import io.quorate.transfer.rdb.AppendOnlyFiles.LaterWrites;
+import io.quorate.transfer.rdb.RdbReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/**
+ * What has to be known about a {@link Dataset} before its first key is written.
+ *
+ * @param databases for each database, the number that it has after the last SWAPDB. Its keys are loaded there at once.
+ * @param hasCommands whether any command follows or replaces the snapshot
+ */
+record ReplayPlan(List<Part> parts, List<Integer> databases, boolean hasCommands) {
+    /**
+     * A file, which may begin with a snapshot.
+     *
+     * @param start where its commands begin; 0 without a snapshot
+     * @param end where its last complete command or transaction ends
+     */
+    record Part(Path file, long start, long end) {}
+
+    /** Reads append-only files completely, and so also verifies them. */
+    static ReplayPlan of(Dataset dataset, boolean loadsTruncated, Consumer<String> warnings) throws IOException {
+        Scan scan = new Scan();
+        List<Part> parts = new ArrayList<>();
+        for (Path file : dataset.files()) {
+            long size = Files.size(file);
+            Part part = dataset.isAppendOnly() ? scan.read(file, size) : new Part(file, size, size);
+            if (size == 0 && !dataset.isAppendOnly()) {
+                throw corruptSnapshot(file, new IOException("it is empty"));
+            }
+            if (part.end() < size) {
+                String cause = "its last " + (size - part.end()) + " bytes are an incomplete command or transaction";
+                if (parts.size() < dataset.files().size() - 1) {
+                    throw new LoadException(file, cause + ", but it is not the last file", "restore the file");
+                } else if (!loadsTruncated) {
+                    throw new LoadException(file, cause, "set aof-load-truncated yes, which leaves them out");
+                }
+                warnings.accept(file + " is truncated: " + cause + ", which is left out, as in Redis.");
+            }
+            parts.add(part);
+        }
+        return new ReplayPlan(
+                parts,
+                IntStream.range(0, Databases.COUNT)
+                        .mapToObj(scan.origins::indexOf)
+                        .toList(),
+                scan.hasCommands);
+    }
+
+    long bytes() {
+        return parts.stream().mapToLong(Part::end).sum();
+    }
+
+    /** Valkey's compressed files begin with VCS, and must not pass for commands that a repair could cut off. */
+    static boolean hasPreamble(Path appendOnlyFile) throws IOException {
+        try (InputStream in = Files.newInputStream(appendOnlyFile)) {
+            return new String(in.readNBytes(5), StandardCharsets.ISO_8859_1).matches("(?s)REDIS|VALKE|VCS.*");
+        }
+    }
+
+    /** Keeps the failures of the file system, which have their own remedies. */
+    static IOException corruptSnapshot(Path file, IOException failure) {
+        return failure.getClass() == IOException.class
+                ? new LoadException(
+                        file, String.valueOf(failure.getMessage()), "check it with redis-check-rdb, or restore it")
+                : failure;
+    }
+
+    /** Returns the number of a database, if a cluster has it. */
+    static int database(Path file, Object number) throws LoadException {
+        String text = number.toString();
+        if (!text.matches("\\d{1,3}") || Integer.parseInt(text) >= Databases.COUNT) {
+            throw new LoadException(
+                    file,
+                    "it uses database " + text + ", but the highest is " + (Databases.COUNT - 1),
+                    "start Redis on these files, move the keys with SWAPDB, and run SAVE and BGREWRITEAOF");
+        }
+        return Integer.parseInt(text);
+    }
+
+    private static final class Scan {
+        /** For each database, the number that its keys had at the beginning. */
+        List<Integer> origins = IntStream.range(0, Databases.COUNT).boxed().toList();
+
+        boolean hasCommands;
+
+        Part read(Path file, long size) throws IOException {
+            long start = snapshotBytes(file);
+            long end = start;
+            List<Integer> swapped = origins;
+            boolean isInTransaction = false;
+            try (AofReader reader = new AofReader(file, start, size)) {
+                for (Optional<Arguments> next = reader.next(); next.isPresent(); next = reader.next()) {
+                    Arguments command = next.get();
+                    String name = command.keyword(0);
+                    if (name.equals("SWAPDB") && command.count() == 3) {
+                        swapped = new ArrayList<>(swapped);
+                        Collections.swap(swapped, database(file, command.at(1)), database(file, command.at(2)));
+                    }
+                    isInTransaction = name.equals("MULTI") || (isInTransaction && !name.equals("EXEC"));
+                    if (!isInTransaction) {
+                        origins = swapped;
+                        end = reader.offset();
+                        hasCommands = true;
+                    }
+                }
+                return new Part(file, start, isInTransaction ? end : reader.offset());
+            }
+        }
+
+        private static long snapshotBytes(Path file) throws IOException {
+            if (!hasPreamble(file)) {
+                return 0;
+            }
+            try (InputStream in = Files.newInputStream(file)) {
+                return RdbReader.verify(in, LaterWrites.IGNORED);
+            } catch (IOException failure) {
+                throw corruptSnapshot(file, failure);
+            }
+        }
+    }
+}

@@ -1,0 +1,11 @@
+/**
+ * Loads the files of a Redis server into a new or restored node (ADRs 116 and 127).
+ *
+ * <p>{@link io.quorate.transfer.load.FoundFiles} finds them, and {@link io.quorate.transfer.load.Load} runs the steps. {@code ReplayPlan} reads them
+ * once. {@code Replay} then turns their keys and commands into Redis commands, as a migration does, with {@code
+ * PostponedExpiry} in place of Redis's suspended expiry.
+ */
+@NullMarked
+package io.quorate.transfer.load;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,233 @@
+package io.quorate.transfer.migrate;
+
+import static io.quorate.transfer.redis.RespClient.bytes;
+import static io.quorate.transfer.redis.RespClient.list;
+
+import io.quorate.api.Bytes;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.threads.Pause;
+import io.quorate.transfer.collection.WholeKey;
+import io.quorate.transfer.migrate.TargetWriter.Stale;
+import io.quorate.transfer.migrate.translate.DatabaseKey;
+import io.quorate.transfer.migrate.translate.KeyCopy;
+import io.quorate.transfer.migrate.translate.KeyHistory;
+import io.quorate.transfer.migrate.translate.KeyHistory.Fact;
+import io.quorate.transfer.migrate.translate.Operation;
+import io.quorate.transfer.migrate.translate.Operation.Mode;
+import io.quorate.transfer.migrate.translate.ResyncException;
+import io.quorate.transfer.redis.RedisAddress;
+import io.quorate.transfer.redis.RespClient;
+import io.quorate.transfer.redis.Servers;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+
+/**
+ * Brings the target up to date, in rounds: it applies what has been received, copies stale keys and TTLs, rechecks keys for a
+ * comparison, and then reaches the current offset of every shard. After any failure, a new one continues from the stored
+ * positions.
+ */
+final class Applier implements AutoCloseable {
+    static final long ROUND_MILLIS = 100;
+
+    private final Route route;
+    private final Replication replication;
+    private final TargetWriter target;
+    private final MigrationStateV1 state;
+    private final Progress progress;
+    private final List<ShardApplier> shards = new ArrayList<>();
+
+    Applier(Route route, Replication replication, TargetWriter target, MigrationStateV1 state, Progress progress) {
+        this.route = route;
+        this.replication = replication;
+        this.target = target;
+        this.state = state;
+        this.progress = progress;
+    }
+
+    /** Returns when a {@link Progress.Drain} has succeeded. */
+    void run() throws IOException, CommandFailedException {
+        loadSnapshots();
+        while (true) {
+            for (ShardApplier shard : shards) {
+                do {
+                    progress.update(Progress.Phase.FOLLOWING, pendingBytes());
+                } while (shard.advance());
+            }
+            target.flush();
+            atEqualOffsets(target.staleKeys(Stale.KEY, Progress.MAX_READ_KEYS), Stale.KEY, this::copy);
+            atEqualOffsets(target.staleKeys(Stale.TTL, Progress.MAX_READ_KEYS), Stale.TTL, this::copyTtl);
+            atEqualOffsets(progress.rechecks.stream().map(Progress.Recheck::key).toList(), Stale.KEY, this::recheck);
+            Optional<Progress.Drain> drain = progress.drain();
+            long startNanos = System.nanoTime();
+            for (ShardApplier shard : shards) {
+                shard.advanceTo(shard.sourceOffset());
+            }
+            target.flush();
+            if (state.value("functions").equals("changed")) {
+                copyFunctions();
+            }
+            progress.evicted(target.countEvictions());
+            progress.reached(startNanos, target.countStale());
+            if (drain.isPresent() && target.countStale() == 0 && finish(drain.get())) {
+                return;
+            }
+            if (drain.isEmpty() && target.countStale() < Progress.MAX_READ_KEYS) {
+                Pause.millis(ROUND_MILLIS);
+            }
+        }
+    }
+
+    private void loadSnapshots() throws IOException, CommandFailedException {
+        if (state.value(state.current("cleared")).equals("yes")) {
+            // That release numbers the operations of a snapshot differently, and may have replayed changes onto evicted
+            // keys.
+            throw new ResyncException("release 0.5.0 or earlier began this copy");
+        }
+        for (int database : state.databases()) {
+            target.claim(database);
+        }
+        List<ReplicaLink> links = replication.links();
+        while (links.stream().anyMatch(link -> link.spool().isEmpty())) {
+            replication.check();
+            progress.update(
+                    Progress.Phase.RECEIVING,
+                    links.stream()
+                            .mapToLong(link -> link.snapshot().toFile().length())
+                            .sum());
+            Pause.millis(ROUND_MILLIS);
+        }
+        SnapshotSizes.check(
+                route,
+                links.stream().map(ReplicaLink::snapshot).filter(Files::exists).toList(),
+                progress);
+        if (!state.has(state.current("cleared"))) {
+            if (!state.value("generation").equals("1")) {
+                progress.update(Progress.Phase.CLEARING, 0);
+                target.clear();
+            }
+            state.put("functions", state.has("functions") ? "changed" : "");
+            state.put(state.current("cleared"), "done");
+        }
+        links.forEach(link -> shards.add(new ShardApplier(route, replication, link, target, state, progress)));
+        progress.keys.set(0);
+        for (ShardApplier shard : shards) {
+            shard.loadSnapshot(pendingBytes());
+        }
+    }
+
+    private long pendingBytes() {
+        return shards.stream().mapToLong(ShardApplier::pendingBytes).sum();
+    }
+
+    /** Reads keys from the source, and passes each on when the stream has been queued up to that read. May omit some. */
+    private void atEqualOffsets(List<DatabaseKey> keys, Stale kind, RespClient.Sink<ShardApplier.Read> consumer)
+            throws IOException, CommandFailedException {
+        Servers.Topology topology = replication.topology();
+        for (List<DatabaseKey> group : keys.stream()
+                .collect(Collectors.groupingBy(key -> List.of(topology.shardOf(key.name()), key.database())))
+                .values()) {
+            ShardApplier shard = shards.get(topology.shardOf(group.getFirst().name()));
+            int database = route.redisOf(group.getFirst().database()).orElseThrow();
+            for (List<DatabaseKey> page : group.stream()
+                    .gather(Gatherers.windowFixed(RespClient.PIPELINE_KEYS))
+                    .toList()) {
+                for (ShardApplier.Read read : shard.read(database, page, kind)) {
+                    shard.advanceTo(read.offset());
+                    consumer.accept(read);
+                }
+            }
+        }
+    }
+
+    private void copy(ShardApplier.Read read) throws IOException, CommandFailedException {
+        DatabaseKey key = read.key();
+        try (WholeKey whole = read.dump().decode(key).orElse(null)) {
+            if (whole == null) {
+                target.add(Operation.of(Mode.REPLACE, key, "DEL", key.name()));
+            } else {
+                new KeyCopy(key, read.dump().expiresMillis(), target.history::add, target::add).write(whole);
+            }
+        }
+    }
+
+    private void copyTtl(ShardApplier.Read read) throws IOException, CommandFailedException {
+        new KeyCopy(read.key(), read.dump().expiresMillis(), target.history::add, target::add).ttl();
+    }
+
+    /** A stale key is copied first, as it would be before a cutover. */
+    private void recheck(ShardApplier.Read read) throws IOException, CommandFailedException {
+        DatabaseKey key = read.key();
+        target.flush();
+        if (target.isStale(key)) {
+            copy(read);
+            target.flush();
+        }
+        String difference = read.dump().difference(KeyDump.read(target.client, key.database(), key.name()));
+        progress.rechecked(
+                key,
+                difference.equals(Fingerprint.MISSING) && target.hasEvicted(key) ? Comparison.EVICTED : difference);
+    }
+
+    /** Functions cannot change atomically with a position, so their current state is copied instead of their changes. */
+    private void copyFunctions() throws IOException, CommandFailedException {
+        Map<Bytes, Bytes> wanted = new TreeMap<>();
+        for (ShardApplier shard : shards) {
+            wanted.putAll(libraries(shard.primary()));
+        }
+        writeLibraries(wanted, target.client, target.history, false);
+        state.put("functions", "copied");
+    }
+
+    /** @param replaces whether a library that the migration has not written may be replaced */
+    static void writeLibraries(Map<Bytes, Bytes> wanted, RespClient server, KeyHistory history, boolean replaces)
+            throws IOException, CommandFailedException {
+        for (Map.Entry<Bytes, Bytes> present : libraries(server).entrySet()) {
+            if (!wanted.remove(present.getKey(), present.getValue())
+                    && history.has(Fact.LIBRARY, new DatabaseKey(0, present.getValue()))) {
+                server.call("FUNCTION", "DELETE", present.getKey());
+            }
+        }
+        for (Bytes code : wanted.values()) {
+            history.add(Fact.LIBRARY, new DatabaseKey(0, code));
+            history.save();
+            server.call("FUNCTION", "LOAD", replaces ? "REPLACE" : List.of(), code);
+        }
+    }
+
+    static Map<Bytes, Bytes> libraries(RespClient server) throws IOException, CommandFailedException {
+        // Only reading the code needs a permission, which the user of a database may lack.
+        if (list(server.call("FUNCTION", "LIST")).isEmpty()) {
+            return Map.of();
+        }
+        return list(server.call("FUNCTION", "LIST", "WITHCODE")).stream()
+                .map(RespClient::list)
+                .collect(Collectors.toMap(library -> bytes(library.get(1)), library -> bytes(library.getLast())));
+    }
+
+    /** The servers that were drained must be those whose writes were stopped, and must still be the primaries. */
+    private boolean finish(Progress.Drain drain) throws IOException, CommandFailedException {
+        target.confirmOwnership();
+        progress.evicted(target.countEvictions());
+        List<RedisAddress> primaries = new ArrayList<>();
+        for (ShardApplier shard : shards) {
+            primaries.add(shard.primary().address());
+        }
+        boolean isSame = drain.topology()
+                        .equals(new Servers.Topology(
+                                primaries, replication.topology().slots()))
+                && drain.topology().equals(route.redis().settledTopology());
+        return drain.isDrained().complete(isSame) && isSame;
+    }
+
+    @Override
+    public void close() {
+        shards.forEach(ShardApplier::close);
+    }
+}

@@ -1,0 +1,130 @@
+package io.quorate.transfer.migrate;
+
+import io.quorate.api.Bytes;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.transfer.redis.RespClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+
+/**
+ * Compares every key of both sides. A key that differs may just have changed, so it is compared once more: by the running
+ * migration, which knows of such changes, or else directly. Not thread-safe.
+ */
+public final class Comparison implements AutoCloseable {
+    /** The migration's result for a key that is missing in a target that has evicted. It is counted, but is no difference. */
+    static final String EVICTED = "evicted";
+
+    /**
+     * @param database that of Redis
+     * @param difference see {@link Fingerprint#difference}
+     */
+    public record Difference(int database, Bytes key, String difference) {}
+
+    /** @param keys those that were listed in Redis */
+    public record Result(long keys, long differences, long evicted) {}
+
+    private final Route route;
+    private final ControlClient migration;
+    private final Consumer<Difference> report;
+    private final Set<Integer> databases = new TreeSet<>();
+    private final Primaries redis;
+    private final RespClient worker;
+    private final List<Bytes> suspects = new ArrayList<>();
+    private final boolean isFollowed;
+    private long keys;
+    private long differences;
+    private long evicted;
+
+    /** Waits until a running migration is in sync. */
+    public Comparison(Route route, Path directory, Consumer<Difference> report, Consumer<String> notes)
+            throws IOException, CommandFailedException {
+        this.route = route;
+        this.migration = new ControlClient(directory, ControlClient.FOREVER_MILLIS);
+        this.report = report;
+        isFollowed = migration
+                .ask(new ControlSocket.Describe(), ControlSocket.Description.class)
+                .filter(running -> running.identity().equals(route.identity()))
+                .isPresent();
+        if (isFollowed) {
+            databases.addAll(migration.awaitSync(notes).databases());
+        } else {
+            boolean hasAll = route.isComplete() && !route.isReverse();
+            databases.addAll((hasAll ? route.databases().headMap(1) : route.databases()).values());
+            notes.accept("No migration with these arguments is running in " + directory
+                    + ", so keys that are being written will differ.");
+        }
+        for (int database : route.redis().databases()) {
+            route.storedOf(database).ifPresent(databases::add);
+        }
+        redis = new Primaries(route);
+        worker = route.quorate().connect();
+    }
+
+    public Result run(LongConsumer progress) throws IOException, CommandFailedException {
+        for (int stored :
+                route.databases().values().stream().filter(databases::contains).toList()) {
+            worker.select(stored);
+            redis.scan(stored, page -> {
+                Iterator<String> found = differences(page).iterator();
+                page.stream().filter(_ -> !found.next().isEmpty()).forEach(suspects::add);
+                recheck(stored, RespClient.PIPELINE_KEYS);
+                keys += page.size();
+                progress.accept(keys);
+            });
+            worker.scan(stored, page -> {
+                suspects.addAll(redis.filter(stored, page, false));
+                recheck(stored, RespClient.PIPELINE_KEYS);
+            });
+            recheck(stored, 1);
+        }
+        return new Result(keys, differences, evicted);
+    }
+
+    private List<String> differences(List<Bytes> page) throws IOException, CommandFailedException {
+        for (Bytes key : page) {
+            KeyDump.request(redis.primaryOf(key), key);
+            KeyDump.request(worker, key);
+        }
+        List<String> found = new ArrayList<>();
+        for (Bytes key : page) {
+            KeyDump atRedis = KeyDump.read(redis.primaryOf(key));
+            KeyDump atQuorate = KeyDump.read(worker);
+            found.add(route.isReverse() ? atQuorate.difference(atRedis) : atRedis.difference(atQuorate));
+        }
+        return found;
+    }
+
+    /** Decides on the suspects, if there are at least this many. */
+    private void recheck(int stored, int minimum) throws IOException, CommandFailedException {
+        if (suspects.size() < minimum) {
+            return;
+        }
+        var request = new ControlSocket.Recheck(
+                stored, suspects.stream().map(Bytes::toArray).toList());
+        String[] found = isFollowed ? migration.ask(request, String[].class).orElseThrow(migration::notRunning) : null;
+        for (int at = 0; at < suspects.size(); at++) {
+            String difference =
+                    found == null ? differences(List.of(suspects.get(at))).getFirst() : found[at];
+            if (difference.equals(EVICTED)) {
+                evicted++;
+            } else if (!difference.isEmpty()) {
+                differences++;
+                report.accept(new Difference(route.redisOf(stored).orElseThrow(), suspects.get(at), difference));
+            }
+        }
+        suspects.clear();
+    }
+
+    @Override
+    public void close() {
+        redis.close();
+        worker.close();
+    }
+}

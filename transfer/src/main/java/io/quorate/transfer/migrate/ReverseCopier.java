@@ -1,0 +1,374 @@
+package io.quorate.transfer.migrate;
+
+import static io.quorate.transfer.redis.RespClient.bytes;
+import static io.quorate.transfer.redis.RespClient.list;
+import static io.quorate.transfer.redis.RespClient.number;
+import static io.quorate.transfer.redis.RespClient.text;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.redis.Databases;
+import io.quorate.core.wire.CopyCommandsV1;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.threads.Pause;
+import io.quorate.redis.search.IndexCatalog;
+import io.quorate.transfer.collection.CollectionSchedule;
+import io.quorate.transfer.index.IndexCopier;
+import io.quorate.transfer.index.ServerIndexes;
+import io.quorate.transfer.index.StoredIndexes;
+import io.quorate.transfer.migrate.translate.CommandTranslator;
+import io.quorate.transfer.migrate.translate.DatabaseKey;
+import io.quorate.transfer.migrate.translate.KeyHistory;
+import io.quorate.transfer.migrate.translate.KeyHistory.Fact;
+import io.quorate.transfer.redis.RespClient;
+import io.quorate.transfer.redis.UnavailableException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Gatherers;
+
+/**
+ * Brings Redis up to date, in rounds: it asks the leaders which keys have changed, and copies them (ADR 87). If a leader
+ * cannot tell, or Redis may have lost keys, it copies whole databases. After a failure, the next run continues.
+ */
+final class ReverseCopier {
+    /** The copies of a larger key are paced. */
+    private static final int LARGE_BYTES = 64 << 10;
+
+    private static final int MAX_WARNINGS = 1_000;
+    private static final long CHECKPOINT_MILLIS = 1_000;
+
+    private final Route route;
+    private final MigrationStateV1 state;
+    private final Progress progress;
+
+    private final KeyHistory history;
+    private final boolean overwrites;
+
+    /** For each of the {@link Route#parts}, the entry up to which changes are copied, scheduled, or left to a full copy. */
+    private final List<String> positions = new ArrayList<>();
+
+    private final SequencedSet<Integer> uncopied = new LinkedHashSet<>();
+    private final Set<Bytes> large = new HashSet<>();
+    private final CollectionSchedule schedule = new CollectionSchedule();
+    private final Set<String> warnings = new HashSet<>();
+    private final List<Bytes> parts;
+    private IndexCopier indexes;
+    private RespClient worker;
+    private Primaries redis;
+    private Optional<String> omission = Optional.empty();
+    private String checkpoint = "";
+    private long checkpointMillis = Long.MIN_VALUE;
+    private long roundMillis;
+
+    /** Looks at all keys of Redis before any is changed. */
+    ReverseCopier(Route route, MigrationStateV1 state, KeyHistory history, boolean overwrites, Progress progress)
+            throws IOException, CommandFailedException {
+        this.route = route;
+        this.state = state;
+        this.history = history;
+        this.overwrites = overwrites;
+        this.progress = progress;
+        indexes = new IndexCopier(progress.notes);
+        worker = route.quorate().connect();
+        redis = new Primaries(route);
+        try (var _ = worker;
+                var _ = redis) {
+            if (worker.info("quorate_redis_profile").isEmpty()) {
+                throw CommandFailedException.usage("--reverse requires release 0.5.0 on every node.");
+            }
+            for (int stored : route.databases().values()) {
+                redis.scan(stored, page -> claim(stored, page));
+            }
+            state.put("cluster", state.has("cluster") ? state.value("cluster") : worker.clusterId());
+            for (int stored : route.databases().values()) {
+                state.put("database." + stored, "claimed");
+            }
+        }
+        parts = Route.parts(worker, route.databases().values());
+        String[] saved = state.value(state.current("positions")).split(" ", -1);
+        positions.addAll(saved.length == parts.size() ? List.of(saved) : Collections.nCopies(parts.size(), ""));
+    }
+
+    /** Durably takes over keys, unless Redis has one of them that the migration has not written. */
+    private void claim(int stored, List<Bytes> names) throws IOException, CommandFailedException {
+        List<Bytes> unknown = names.stream()
+                .filter(name -> !overwrites && !history.has(Fact.RETURNED, new DatabaseKey(stored, name)))
+                .toList();
+        List<Bytes> foreign = redis.filter(stored, unknown, true);
+        if (!foreign.isEmpty()) {
+            throw new CommandFailedException(
+                    "Database " + route.redisOf(stored).orElseThrow() + " of Redis has the key "
+                            + new DatabaseKey(stored, foreign.getFirst())
+                            + ", which the migration did not write. To replace all keys of the migrated databases, add --overwrite.");
+        }
+        names.forEach(name -> history.add(Fact.RETURNED, new DatabaseKey(stored, name)));
+        history.save();
+    }
+
+    /** Returns when a {@link Progress.Drain} has succeeded. */
+    void run(RespClient newWorker, Primaries newPrimaries) throws IOException, CommandFailedException {
+        worker = newWorker;
+        redis = newPrimaries;
+        // Following another cluster would delete what may be the only copy of the data.
+        if (!worker.clusterId().equals(state.value("cluster"))) {
+            throw new CommandFailedException(worker.address()
+                    + " belongs to another cluster than before, so nothing more was copied. A new migration"
+                    + " needs another --state directory.");
+        }
+
+        while (true) {
+            Optional<Progress.Drain> drain = progress.drain();
+            long startNanos = System.nanoTime();
+            boolean isAtEnd = round(_ -> {});
+            copyLarge(drain.isPresent() ? Long.MAX_VALUE : nowMillis());
+            checkForLosses();
+            if (!uncopied.isEmpty()) {
+                copyDatabases();
+            } else if (isAtEnd) {
+                progress.update(Progress.Phase.FOLLOWING, 0);
+                progress.reached(startNanos, schedule.size());
+                checkpoint(drain.isPresent());
+                if (drain.isPresent() && drain.get().isDrained().complete(true)) {
+                    return;
+                }
+                recheck();
+                Pause.millis(Applier.ROUND_MILLIS);
+            }
+        }
+    }
+
+    /** Copies or schedules changed keys, and names them to a listener. Returns whether there were no more. */
+    private boolean round(Consumer<DatabaseKey> listener) throws IOException, CommandFailedException {
+
+        Iterator<String> position = positions.iterator();
+        worker.select(0);
+        List<?> replies = worker.pipeline(parts, part -> List.of(CopyCommandsV1.CHANGES, part, position.next()));
+        boolean isAtEnd = true;
+        for (int at = 0; at < parts.size(); at++) {
+            List<?> reply = list(worker.checked(replies.get(at)));
+            int database = Databases.of(parts.get(at));
+            if (reply.getLast() == null
+                    && uncopied.add(database)
+                    && !positions.get(at).isEmpty()) {
+                progress.notes.accept("Copying database " + worker.swapped(database)
+                        + " again, because its leader does not know all recent changes.");
+            }
+            List<Bytes> small = new ArrayList<>();
+            for (Object name : list(reply.getLast())) {
+                Bytes stored = Databases.stored(database, bytes(name));
+                listener.accept(new DatabaseKey(database, bytes(name)));
+                if (large.contains(stored)) {
+                    schedule.add(stored, nowMillis(), nowMillis());
+                } else {
+                    small.add(bytes(name));
+                }
+            }
+            copy(database, small);
+            progress.changes.addAndGet(small.size());
+            positions.set(at, text(reply.getFirst()));
+            isAtEnd &= number(reply.get(1)) == 1;
+        }
+        roundMillis = nowMillis();
+        return isAtEnd;
+    }
+
+    private void copy(int database, List<Bytes> names) throws IOException, CommandFailedException {
+        for (List<Bytes> page : names.stream()
+                .gather(Gatherers.windowFixed(RespClient.PIPELINE_KEYS))
+                .toList()) {
+            claim(database, page);
+            worker.select(database);
+            for (Bytes name : page) {
+                KeyDump.request(worker, name);
+            }
+            List<DatabaseKey> sent = new ArrayList<>();
+            List<Bytes> refused = new ArrayList<>();
+            for (Bytes name : page) {
+                KeyDump dump = KeyDump.read(worker);
+                if (dump.error().isEmpty() || page.size() == 1) {
+                    sent.add(new DatabaseKey(database, name));
+                    send(sent.getLast(), dump);
+                } else {
+                    refused.add(name);
+                }
+            }
+            for (DatabaseKey key : sent) {
+                redis.confirm(key);
+            }
+            // The worker may have the memory for one large key at a time.
+            for (Bytes name : refused) {
+                copy(database, List.of(name));
+            }
+        }
+    }
+
+    private void send(DatabaseKey key, KeyDump dump) throws IOException, CommandFailedException {
+        Bytes stored = Databases.stored(key.database(), key.name());
+        if (Databases.of(stored) != key.database()) {
+            throw CommandTranslator.cannotApply("the key " + key, "it has the prefix of another database");
+        }
+        var _ = dump.payload().length() > LARGE_BYTES ? large.add(stored) : large.remove(stored);
+        redis.send(key, dump);
+    }
+
+    private void copyLarge(long dueMillis) throws IOException, CommandFailedException {
+        for (Optional<Bytes> due = schedule.start(dueMillis); due.isPresent(); due = schedule.start(dueMillis)) {
+            boolean isDone = false;
+            try {
+                int database = Databases.of(due.get());
+                copy(database, List.of(Databases.clientKey(database, due.get())));
+                isDone = true;
+            } finally {
+                schedule.finish(due.get(), isDone, nowMillis());
+            }
+        }
+    }
+
+    /** Deletes the keys that only Redis has, and copies all others. Rounds in between keep up with the changes. */
+    private void copyDatabases() throws IOException, CommandFailedException {
+        progress.keys.set(0);
+        while (!uncopied.isEmpty()) {
+            int database = uncopied.removeFirst();
+            RespClient.Sink<List<Bytes>> copier = page -> {
+                copy(database, page);
+                progress.keys.addAndGet(page.size());
+                if (nowMillis() - roundMillis > 2 * Applier.ROUND_MILLIS) {
+                    round(_ -> {});
+                }
+            };
+            try {
+                progress.update(Progress.Phase.PRUNING, 0);
+                redis.scan(database, page -> copier.accept(absent(database, page)));
+                progress.update(Progress.Phase.COPYING, 0);
+                worker.scan(database, copier);
+            } catch (UnavailableException e) {
+                uncopied.add(database);
+                throw e;
+            }
+        }
+    }
+
+    /** A key for which EXISTS fails is among them, and is simply copied. */
+    private List<Bytes> absent(int database, List<Bytes> page) throws IOException, CommandFailedException {
+        worker.select(database);
+        Iterator<?> exists =
+                worker.pipeline(page, name -> List.of("EXISTS", name)).iterator();
+        return page.stream().filter(_ -> !text(exists.next()).equals("1")).toList();
+    }
+
+    /** Evictions are only counted, because another copy would only cause more of them. */
+    private void checkForLosses() throws IOException, CommandFailedException {
+        Primaries.Losses losses = redis.losses();
+        String baseline = state.current("evictions");
+        long evicted = losses.evictions() - Long.parseLong("0" + state.value(baseline));
+        if (!losses.signs().equals(state.value("losses"))
+                || !state.has(baseline)
+                || evicted < progress.status().evictedKeys()) {
+            if (state.has(baseline)) {
+                progress.notes.accept(
+                        "Copying all keys again, because Redis has restarted, failed over, flushed or reset its statistics.");
+            }
+            uncopied.addAll(route.databases().values());
+            indexes = new IndexCopier(progress.notes);
+            checkpoint = "";
+            state.put(state.current("positions"), "");
+            state.put("losses", losses.signs());
+            state.put(baseline, losses.evictions());
+            evicted = 0;
+        }
+        progress.evicted(evicted);
+    }
+
+    /** Saves earlier positions, once the large keys that had changed by then are copied. */
+    private void checkpoint(boolean isLast) throws IOException, CommandFailedException {
+        if (isLast || checkpointMillis < Math.min(schedule.oldestMillis(), nowMillis() - CHECKPOINT_MILLIS)) {
+            String current = String.join(" ", positions);
+            if (schedule.size() == 0 || !checkpoint.isEmpty()) {
+                state.put(state.current("positions"), schedule.size() == 0 ? current : checkpoint);
+            }
+            checkpoint = current;
+            checkpointMillis = nowMillis();
+            redis.copyFunctions(worker, history, overwrites);
+            copyIndexes();
+            Optional<String> found = isLast ? omission : route.omission(worker);
+            if (!found.equals(omission)) {
+                omission = found;
+                found.ifPresent(text -> progress.notes.accept(text + " Until then, a cutover is refused."));
+            }
+
+            if (!redis.topology.equals(route.redis().settledTopology())) {
+                throw new UnavailableException("the primaries of Redis have changed");
+            }
+        }
+    }
+
+    private void copyIndexes() throws IOException, CommandFailedException {
+        for (int stored : route.databases().values()) {
+            worker.select(stored);
+            IndexCatalog wanted = ServerIndexes.read(worker, this::warnOnce);
+            if (!indexes.hasChanged(stored, wanted)) {
+                continue;
+            }
+            List<RespClient> primaries = redis.select(stored);
+            if (ServerIndexes.canExist(
+                    primaries.getFirst(), route.redisOf(stored).orElseThrow())) {
+                indexes.follow(stored, wanted, primaries);
+            } else {
+                warnOnce("Warning: the search indexes " + StoredIndexes.names(wanted)
+                        + " are not copied, because Redis has indexes only in database 0.");
+            }
+        }
+    }
+
+    private void warnOnce(String warning) {
+        if (warnings.size() < MAX_WARNINGS && warnings.add(warning)) {
+            progress.notes.accept(warning);
+        }
+    }
+
+    /** A key that has changed since its last copy is copied first, as it would be before a cutover. */
+    private void recheck() throws IOException, CommandFailedException {
+        Map<DatabaseKey, String> differences = new HashMap<>();
+        for (Progress.Recheck each : List.copyOf(progress.rechecks)) {
+            differences.put(each.key(), compare(each.key(), false));
+        }
+        Set<DatabaseKey> changed = new HashSet<>();
+        if (!differences.isEmpty() && round(changed::add) && uncopied.isEmpty()) {
+            for (Map.Entry<DatabaseKey, String> each : differences.entrySet()) {
+                DatabaseKey key = each.getKey();
+                boolean isStale =
+                        changed.contains(key) || schedule.isStale(Databases.stored(key.database(), key.name()));
+                progress.rechecked(key, isStale && !each.getValue().isEmpty() ? compare(key, true) : each.getValue());
+            }
+        }
+    }
+
+    private String compare(DatabaseKey key, boolean copies) throws IOException, CommandFailedException {
+        KeyDump original = KeyDump.read(worker, key.database(), key.name());
+        redis.select(key.database());
+        if (copies) {
+            redis.send(key, original);
+            redis.confirm(key);
+        }
+        KeyDump.request(redis.primaryOf(key.name()), key.name());
+        String difference = original.difference(KeyDump.read(redis.primaryOf(key.name())));
+        return difference.equals(Fingerprint.MISSING) && progress.status().evictedKeys() > 0
+                ? Comparison.EVICTED
+                : difference;
+    }
+
+    private static long nowMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+}

@@ -1,0 +1,158 @@
+package io.quorate.transfer.migrate;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Partitioner;
+import io.quorate.api.Partitioning;
+import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.redis.Databases;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.transfer.redis.RespClient;
+import io.quorate.transfer.redis.Servers;
+import io.quorate.transfer.redis.UnavailableException;
+import io.quorate.transfer.source.DatabaseMapping;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * What is migrated where.
+ *
+ * @param databases for each database of Redis, its stored number in Quorate
+ * @param isComplete whether no database was left out on purpose
+ * @param isReverse whether Redis is the target
+ */
+public record Route(
+        Servers redis, Servers quorate, SortedMap<Integer, Integer> databases, boolean isComplete, boolean isReverse) {
+    public static Route of(Servers redis, Servers quorate, DatabaseMapping given, boolean isReverse)
+            throws IOException, CommandFailedException {
+        Servers.Topology topology = redis.topology();
+        try (RespClient worker = quorate.connect();
+                RespClient primary = redis.connect(topology.primaries().getFirst())) {
+            if (worker.info("quorate_partitions").isEmpty()
+                    || !worker.info("redis_mode").equals("standalone")) {
+                throw CommandFailedException.usage(
+                        worker.address() + " is not the Redis port of a Quorate worker of release 0.4.0 or later.");
+            }
+            boolean isSwapped = given.isDefault()
+                    ? !topology.isCluster()
+                    : worker.info("quorate_redis_profile").equals("1");
+            int count = !isReverse
+                    ? Databases.COUNT
+                    : topology.isCluster()
+                            ? 1
+                            : primary.config("databases").map(Integer::valueOf).orElse(DatabaseMapping.REDIS_DATABASES);
+            SortedMap<Integer, Integer> databases = given.in(isSwapped ? worker.swapped(0) : 0, false)
+                    .resolve(IntStream.range(0, count).boxed().toList());
+            Route route = new Route(redis, quorate, databases, given.isDefault(), isReverse);
+            route.requireNoOmission(worker);
+            return route;
+        }
+    }
+
+    /** Names a database of Quorate that the way back leaves out, although no option has chosen that. */
+    Optional<String> omission(RespClient worker) throws IOException, CommandFailedException {
+        return (isReverse && isComplete ? worker.databases() : List.<Integer>of())
+                .stream()
+                        .filter(stored -> !databases.containsValue(stored))
+                        .findFirst()
+                        .map(
+                                stored -> "Quorate has keys in database " + worker.swapped(stored)
+                                        + ", for which Redis has no database. Move or delete them, or choose the databases with --db.");
+    }
+
+    void requireNoOmission(RespClient worker) throws IOException, CommandFailedException {
+        Optional<String> omission = omission(worker);
+        if (omission.isPresent()) {
+            throw CommandFailedException.usage(omission.get());
+        }
+    }
+
+    /** Returns the stored number for a database of Redis; empty if it is left out. */
+    Optional<Integer> storedOf(int database) throws CommandFailedException {
+        if (isComplete && !databases.containsKey(database)) {
+            throw CommandFailedException.usage("The source uses database " + database
+                    + ", which Quorate does not have. Map the databases with --db.");
+        }
+        return Optional.ofNullable(databases.get(database));
+    }
+
+    Optional<Integer> redisOf(int stored) {
+        return databases.entrySet().stream()
+                .filter(pair -> pair.getValue() == stored)
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    String describe(int database) throws CommandFailedException {
+        return "Database " + database
+                + storedOf(database)
+                        .map(stored -> stored == 0
+                                ? " goes to the sharded keyspace."
+                                : " goes to " + Databases.prefix(stored) + ", in one partition.")
+                        .orElse(" has keys, but --db leaves it out.");
+    }
+
+    /** Returns a warning if the source has keys that are not migrated, because a cutover would stop their writes too. */
+    Optional<String> sharedSourceWarning() throws IOException, CommandFailedException {
+        List<String> omitted = isComplete || isReverse
+                ? List.of()
+                : redis.databases().stream()
+                        .filter(database -> !databases.containsKey(database))
+                        .map(String::valueOf)
+                        .toList();
+        String named = (omitted.size() == 1 ? "database " : "databases ") + String.join(", ", omitted);
+        return Optional.of(
+                        "The cutover stops the writes to the whole source, including " + named
+                                + ", which --db leaves out. To avoid that, stop the writers of the migrated databases yourself, and cut over with --writes-stopped.")
+                .filter(_ -> !omitted.isEmpty());
+    }
+
+    /** Describes Redis and the mapping. The addresses of Quorate may change between runs. */
+    String origin() {
+        return (isReverse ? "Quorate back to " : "")
+                + redis
+                + (isComplete ? ", all databases, 0 to " + databases.get(0) : ", databases " + databases);
+    }
+
+    String identity() {
+        return origin() + ", into " + quorate;
+    }
+
+    /** Whether all leaders count their evictions, and can make a database read-only without waiting (ADR 103). */
+    static boolean isUpgraded(RespClient worker) throws UnavailableException {
+        return worker.attempt("QUORATE.LEVEL") instanceof Long level && level >= FeatureLevel.V0_6;
+    }
+
+    static Partitioning partitioning(RespClient worker) throws UnavailableException {
+        int partitions = Integer.parseInt("0" + worker.info("quorate_partitions"));
+        if (partitions == 0) {
+            throw new UnavailableException(worker.address() + " is not ready");
+        }
+        return new Partitioning(
+                partitions,
+                Partitioner.parse(worker.info("quorate_partitioner")).orElseThrow());
+    }
+
+    /** Returns a hash tag for each partition of a database, in their order. */
+    static List<Integer> tags(Partitioning partitioning, int database) {
+        SortedMap<Integer, Integer> found = new TreeMap<>();
+        for (int tag = 0; found.size() < (database > 0 ? 1 : partitioning.partitions()); tag++) {
+            found.putIfAbsent(partitioning.of(RespClient.bytes(tag)), tag);
+        }
+        return List.copyOf(found.values());
+    }
+
+    /** Returns a stored key for each partition of each of the databases. */
+    static List<Bytes> parts(RespClient worker, Collection<Integer> stored) throws UnavailableException {
+        Partitioning partitioning = partitioning(worker);
+        return stored.stream()
+                .flatMap(database -> tags(partitioning, database).stream()
+                        .map(tag -> Databases.stored(database, RespClient.bytes(tag))))
+                .toList();
+    }
+}

@@ -1,0 +1,277 @@
+package io.quorate.transfer.migrate;
+
+import static io.quorate.transfer.redis.RespClient.list;
+import static io.quorate.transfer.redis.RespClient.number;
+import static io.quorate.transfer.redis.RespClient.text;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.redis.Arguments;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.threads.Pause;
+import io.quorate.redis.rdb.RdbException;
+import io.quorate.redis.search.IndexCatalog;
+import io.quorate.transfer.collection.WholeKey;
+import io.quorate.transfer.index.IndexCopier;
+import io.quorate.transfer.migrate.TargetWriter.Stale;
+import io.quorate.transfer.migrate.translate.CommandTranslator;
+import io.quorate.transfer.migrate.translate.DatabaseKey;
+import io.quorate.transfer.migrate.translate.KeyCopy;
+import io.quorate.transfer.migrate.translate.Operation;
+import io.quorate.transfer.migrate.translate.ResyncException;
+import io.quorate.transfer.rdb.RdbReader;
+import io.quorate.transfer.rdb.RdbRecord;
+import io.quorate.transfer.redis.RespClient;
+import io.quorate.transfer.redis.UnavailableException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** Applies the snapshot and the stream of one shard, and reads keys at known offsets of that stream. Not thread-safe. */
+final class ShardApplier implements AutoCloseable {
+    /** The operations of a snapshot are numbered from here, so that they precede every offset. */
+    private static final long FIRST_POSITION = -1_000_000_000_000L;
+
+    /** How much of the stream is applied before the progress is saved and shown. */
+    private static final int STEP_BYTES = 4 << 20;
+
+    private static final int MAX_READ_BYTES = 32 << 20;
+    private static final long CHECKPOINT_NANOS = 1_000_000_000;
+    private static final long POLL_MILLIS = 5;
+
+    /** A key as it was when the stream had this offset. */
+    record Read(DatabaseKey key, KeyDump dump, long offset) {}
+
+    private final Route route;
+    private final Replication replication;
+    private final ReplicaLink link;
+    private final StreamSpool spool;
+    private final StreamSpool.Reader reader;
+    private final TargetWriter target;
+    private final MigrationStateV1 state;
+    private final Progress progress;
+    private final CommandTranslator translator;
+    private @Nullable RespClient primary;
+    private String replicationId = "";
+    private int selected;
+    private long durableOffset;
+    private long checkpointNanos = System.nanoTime();
+
+    ShardApplier(
+            Route route,
+            Replication replication,
+            ReplicaLink link,
+            TargetWriter target,
+            MigrationStateV1 state,
+            Progress progress) {
+        this.route = route;
+        this.replication = replication;
+        this.link = link;
+        this.target = target;
+        this.state = state;
+        this.progress = progress;
+        spool = link.spool().orElseThrow();
+        translator = new CommandTranslator(route::storedOf, target.partitioning, target.history);
+        String[] saved = (state.has(link.name() + ".applied")
+                        ? state.value(link.name() + ".applied")
+                        : link.start() + " 0")
+                .split(" ", 2);
+        reader = spool.new Reader(Long.parseLong(saved[0]));
+        selected = Integer.parseInt(saved[1]);
+    }
+
+    long pendingBytes() {
+        return link.snapshot().toFile().length() + spool.end() - reader.offset();
+    }
+
+    /** @param pendingBytes those of all shards */
+    void loadSnapshot(long pendingBytes) throws IOException, CommandFailedException {
+        if (!state.has(link.name() + ".applied")) {
+            try (InputStream in = Files.newInputStream(link.snapshot())) {
+                RdbReader snapshot = new RdbReader(in);
+                AtomicLong position = new AtomicLong(FIRST_POSITION);
+                for (Optional<RdbRecord> next = snapshot.next(); next.isPresent(); next = snapshot.next()) {
+                    replication.check();
+                    load(
+                            next.get(),
+                            operation -> target.add(link.name(), position.incrementAndGet(), List.of(operation)));
+                    progress.update(Progress.Phase.LOADING, pendingBytes - snapshot.position());
+                }
+            } catch (RdbException e) {
+                throw CommandTranslator.cannotApply(link.snapshot().toString(), text(e.getMessage()));
+            }
+            checkpoint();
+        }
+        Files.deleteIfExists(link.snapshot());
+    }
+
+    private void load(RdbRecord record, RespClient.Sink<Operation> sink) throws IOException, CommandFailedException {
+        switch (record) {
+            case RdbRecord.Selected _ -> {}
+            case RdbRecord.Library _ -> state.put("functions", "changed");
+            case RdbRecord.Indexes(int database, IndexCatalog catalog, List<String> warnings) -> {
+                if (define(database, catalog.commands())) {
+                    for (String warning : warnings) {
+                        progress.lost(warning);
+                    }
+                }
+            }
+            case RdbRecord.Unsupported(int database, Bytes key, String reason) -> {
+                if (route.storedOf(database).isPresent()) {
+                    throw CommandTranslator.cannotApply("the key " + new DatabaseKey(database, key), reason);
+                }
+            }
+            case RdbRecord.Key(int database, WholeKey whole) -> {
+                try (whole) {
+                    Optional<Integer> stored = route.storedOf(database);
+                    if (stored.isPresent()) {
+                        DatabaseKey key = new DatabaseKey(stored.get(), whole.key());
+                        new KeyCopy(key, whole.record().expiresMillis(), target.history::add, sink).write(whole);
+                        progress.keys.incrementAndGet();
+                    }
+                }
+            }
+        }
+    }
+
+    /** Returns false if the indexes are left out. All shards have the same, so those of the first are copied. */
+    private boolean define(int database, List<Arguments> commands) throws IOException, CommandFailedException {
+        Optional<Integer> stored = route.storedOf(database)
+                .filter(_ -> link.equals(replication.links().getFirst()));
+        if (stored.isPresent()) {
+            List<String> notes = new ArrayList<>();
+            target.define(stored.get(), commands, notes::add);
+            for (String note : notes) {
+                if (note.startsWith("Warning: ")) {
+                    progress.lost(note);
+                } else {
+                    progress.notes.accept(note);
+                }
+            }
+        }
+        return stored.isPresent();
+    }
+
+    /** Queues a part of what has been received, which needs no connection to the source. Returns whether much is left. */
+    boolean advance() throws IOException, CommandFailedException {
+        long start = reader.offset();
+        advance(spool.end());
+        return reader.offset() - start >= STEP_BYTES;
+    }
+
+    /** Queues the stream up to an offset that the primary has reported. */
+    void advanceTo(long offset) throws IOException, CommandFailedException {
+        do {
+            boolean hasArrived = spool.end() >= offset;
+            // After a failover, the same offset can stand for other changes.
+            if (!replicationId.equals(link.replicationId())
+                    || !primary().address().equals(link.primary())) {
+                throw new UnavailableException("the primary of the source has changed");
+            }
+            long start = reader.offset();
+            advance(hasArrived ? offset : start);
+            if (hasArrived && reader.offset() == start && start != offset) {
+                throw new ResyncException("the stream does not match the offset of " + link.primary());
+            }
+            if (!hasArrived) {
+                Pause.millis(POLL_MILLIS);
+            }
+        } while (reader.offset() != offset);
+    }
+
+    private void advance(long limit) throws IOException, CommandFailedException {
+        replication.check();
+        // The target must not get ahead of what a restart finds in the spool.
+        durableOffset = limit > durableOffset ? spool.sync() : durableOffset;
+        for (long end = reader.offset() + STEP_BYTES; reader.offset() < end; ) {
+            Arguments command = reader.next(limit).orElse(null);
+            if (command == null) {
+                break;
+            }
+            switch (command.keyword(0)) {
+                case "SELECT" -> selected = (int) number(command.at(1));
+                case "FUNCTION" -> state.put("functions", "changed");
+                default -> {
+                    Optional<Arguments> definition = IndexCopier.ofPropagated(command);
+                    if (definition.isPresent()) {
+                        define(selected, List.of(definition.get()));
+                        // The target has no position for it, so a restart must not repeat an earlier one.
+                        checkpoint();
+                    } else if (target.add(link.name(), reader.offset(), translator.translate(selected, command))) {
+                        progress.changes.incrementAndGet();
+                    }
+                }
+            }
+        }
+        if (System.nanoTime() - checkpointNanos > CHECKPOINT_NANOS) {
+            checkpoint();
+        }
+    }
+
+    /** Saves where the next run begins to read. The target's positions say what it skips from there. */
+    private void checkpoint() throws IOException, CommandFailedException {
+        target.flush();
+        state.put(link.name() + ".applied", reader.offset() + " " + selected);
+        spool.discardBefore(reader.offset());
+        checkpointNanos = System.nanoTime();
+    }
+
+    RespClient primary() throws IOException, CommandFailedException {
+        if (primary == null) {
+            primary = route.redis().connect(link.primary());
+            replicationId = primary.section("replication").getOrDefault("master_replid", "");
+        }
+        return primary;
+    }
+
+    long sourceOffset() throws IOException, CommandFailedException {
+        return offset(primary().call("ROLE"));
+    }
+
+    private long offset(@Nullable Object role) throws UnavailableException {
+        if (!text(list(role).getFirst()).equals("master")) {
+            throw new UnavailableException(link.primary() + " is no longer a primary");
+        }
+        return number(list(role).get(1));
+    }
+
+    /**
+     * Reads as many of the keys as fit in memory, and omits those during whose read the offset changed. That is rare,
+     * because a server runs the commands that arrive together without interruption. A transaction would rule it out, but
+     * Redis 6.2 and 7.0 refuse even reads in a transaction when they are out of memory.
+     */
+    List<Read> read(int database, List<DatabaseKey> keys, Stale kind) throws IOException, CommandFailedException {
+        RespClient source = primary();
+        source.select(database);
+        source.send("ROLE");
+        for (DatabaseKey key : keys) {
+            switch (kind) {
+                case KEY -> KeyDump.request(source, key.name());
+                case TTL -> source.send(KeyDump.ttlCommand(source), key.name());
+            }
+            source.send("ROLE");
+        }
+        List<Read> reads = new ArrayList<>();
+        long bytes = 0;
+        long before = offset(source.reply());
+        for (DatabaseKey key : keys) {
+            KeyDump dump = kind == Stale.KEY ? KeyDump.read(source) : KeyDump.readTtl(source);
+            long after = offset(source.reply());
+            if (after == before && bytes < MAX_READ_BYTES) {
+                reads.add(new Read(key, dump, after));
+                bytes += dump.payload().length();
+            }
+            before = after;
+        }
+        return reads;
+    }
+
+    @Override
+    public void close() {
+        Optional.ofNullable(primary).ifPresent(RespClient::close);
+    }
+}

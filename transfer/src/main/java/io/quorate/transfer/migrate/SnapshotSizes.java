@@ -1,0 +1,76 @@
+package io.quorate.transfer.migrate;
+
+import io.quorate.core.cluster.SizeLimit;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.transfer.collection.WholeKey;
+import io.quorate.transfer.rdb.RdbReader;
+import io.quorate.transfer.rdb.RdbRecord;
+import io.quorate.transfer.redis.RespClient;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Compares the snapshots of a migration with the size limits of the target, before any key is written (ADR 128). */
+final class SnapshotSizes {
+    private SnapshotSizes() {}
+
+    /** It reads the snapshots only if a database has a limit. */
+    static void check(Route route, List<Path> snapshots, Progress progress) throws IOException, CommandFailedException {
+        Map<Integer, SizeLimit> limits = snapshots.isEmpty() ? Map.of() : limits(route);
+        Map<Integer, Long> sizes = new TreeMap<>();
+        for (Path snapshot : limits.isEmpty() ? List.<Path>of() : snapshots) {
+            measure(snapshot, sizes);
+        }
+        for (Map.Entry<Integer, Long> size : sizes.entrySet()) {
+            SizeLimit limit = limits.get(size.getKey());
+            if (limit != null && !limit.holds(size.getValue())) {
+                String text =
+                        ("Warning: database %1$d of Quorate has a size limit of %2$,d bytes, but the keys need %3$d MiB."
+                                        + " Raise it with 'quorate database limit %1$d %3$dMiB'.")
+                                .formatted(limit.database(), limit.maxBytes(), SizeLimit.mebibytesFor(size.getValue()));
+                if (limit.policy().mayEvict(true)) {
+                    progress.lost(text);
+                } else {
+                    // The migration waits for room.
+                    progress.notes.accept(text);
+                }
+            }
+        }
+    }
+
+    /** Returns the limits by the databases of the source. Each has the number that Quorate's clients see. */
+    private static Map<Integer, SizeLimit> limits(Route route) throws IOException, CommandFailedException {
+        Map<Integer, SizeLimit> limits = new HashMap<>();
+        try (RespClient target = route.quorate().connect()) {
+            for (Map.Entry<Integer, Integer> pair : route.databases().entrySet()) {
+                long maxBytes = DryRun.limit(target, pair.getValue());
+                if (maxBytes > 0) {
+                    SizeLimit.Policy policy = target.config("maxmemory-policy")
+                            .flatMap(SizeLimit.Policy::parse)
+                            .orElse(SizeLimit.Policy.NOEVICTION);
+                    limits.put(pair.getKey(), new SizeLimit(target.swapped(pair.getValue()), maxBytes, policy));
+                }
+            }
+        }
+        return limits;
+    }
+
+    private static void measure(Path snapshot, Map<Integer, Long> sizes) throws IOException {
+        try (InputStream in = Files.newInputStream(snapshot)) {
+            RdbReader reader = new RdbReader(in);
+            for (Optional<RdbRecord> next = reader.next(); next.isPresent(); next = reader.next()) {
+                if (next.get() instanceof RdbRecord.Key(int database, WholeKey whole)) {
+                    try (whole) {
+                        sizes.merge(database, whole.compactBytes(), Long::sum);
+                    }
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,461 @@
+package io.quorate.transfer.migrate;
+
+import static io.quorate.transfer.redis.RespClient.bytes;
+import static io.quorate.transfer.redis.RespClient.list;
+import static io.quorate.transfer.redis.RespClient.number;
+import static io.quorate.transfer.redis.RespClient.text;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Partitioning;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.ReservedKeys;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.files.Resources;
+import io.quorate.platform.text.Printable;
+import io.quorate.transfer.index.IndexCopier;
+import io.quorate.transfer.index.ServerIndexes;
+import io.quorate.transfer.migrate.translate.CommandTranslator;
+import io.quorate.transfer.migrate.translate.DatabaseKey;
+import io.quorate.transfer.migrate.translate.KeyHistory;
+import io.quorate.transfer.migrate.translate.KeyHistory.Fact;
+import io.quorate.transfer.migrate.translate.Operation;
+import io.quorate.transfer.migrate.translate.Operation.Mode;
+import io.quorate.transfer.redis.RespClient;
+import io.quorate.transfer.redis.UnavailableException;
+import io.quorate.transfer.source.RedisCollections;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.exceptions.JedisDataException;
+
+/**
+ * Applies operations to Quorate exactly once. Each partition of each database has a reserved hash with the position that
+ * it has reached in each shard, and {@code apply.lua} changes it atomically with the data. The hash also names its owner,
+ * which is new for each writer, so that a batch of an earlier one has no effect once its positions have been read.
+ *
+ * <p>The leader counts its evictions in the same hash. From the first one on, a missing key that was written before is stale
+ * when a change needs it (ADR 103).
+ *
+ * <p>After an exception, the writer must be replaced. Not thread-safe.
+ */
+final class TargetWriter {
+    /** With the next limit, keeps a batch from becoming a long request. */
+    private static final int MAX_PARTITION_OPERATIONS = 500;
+
+    private static final int MAX_BATCH_BYTES = 1 << 20;
+
+    /** An owner is the ID of the migration and the number of its writer. Returns the hash, or nil if it is not ours. */
+    private static final String CLAIM = """
+        local owner = redis.call('HGET', KEYS[1], 'owner')
+        if owner then
+          local id, writer = string.match(owner, '(%S+) (%d+)')
+          if id ~= ARGV[1] or tonumber(writer) >= tonumber(ARGV[2]) then return nil end
+        elseif ARGV[3] == 'false' then
+          return nil
+        end
+        redis.call('HSET', KEYS[1], 'owner', ARGV[1] .. ' ' .. ARGV[2])
+        return {redis.call('SCARD', KEYS[2]) + redis.call('SCARD', KEYS[3]), redis.call('HGETALL', KEYS[1])}\
+        """;
+
+    private static final String RELEASE = """
+        if string.find(redis.call('HGET', KEYS[1], 'owner') or '', ARGV[1], 1, true) then redis.call('DEL', unpack(KEYS)) end\
+        """;
+
+    /** In the state of a generation that has used a cluster whose leaders do not count their evictions. */
+    private static final String UNCOUNTED = "uncounted";
+
+    /** What has to be read from the source again. */
+    enum Stale {
+        KEY,
+        TTL
+    }
+
+    private record Queued(Operation operation, List<Bytes> encoded, long bytes) {}
+
+    /** The part of a database that is in one partition. */
+    private static final class Partition {
+        final List<Bytes> reservedKeys;
+
+        /** As of the claim. */
+        final Map<String, Object> positions = new HashMap<>();
+
+        final List<Queued> queued = new ArrayList<>();
+
+        /** Of both kinds. */
+        long staleKeys;
+
+        /** As of the last batch. */
+        long evictions;
+
+        Partition(int tag) {
+            reservedKeys =
+                    RespClient.command(ReservedKeys.ofMigration(tag), ".quorate-migration{" + tag + "}{ttl}stale");
+        }
+
+        Bytes setOf(Stale kind) {
+            return reservedKeys.get(kind == Stale.KEY ? 1 : 2);
+        }
+    }
+
+    final RespClient client;
+    private final MigrationStateV1 state;
+    final KeyHistory history;
+    final Partitioning partitioning;
+    private final Bytes script;
+    private final long writer;
+    private final Map<Integer, List<Partition>> databases = new TreeMap<>();
+    private String shard = "";
+    private long queuedBytes;
+
+    TargetWriter(RespClient client, MigrationStateV1 state, KeyHistory history)
+            throws IOException, CommandFailedException {
+        this.client = client;
+        this.state = state;
+        this.history = history;
+
+        partitioning = Route.partitioning(client);
+        script = Resources.read(TargetWriter.class, "apply.lua");
+        writer = Long.parseLong("0" + state.value("writer")) + 1;
+        state.put("writer", writer);
+        if (!Route.isUpgraded(client)) {
+            state.put(state.current(UNCOUNTED), "yes");
+        }
+    }
+
+    /** Takes over a database. One that the migration has not used yet must be empty. */
+    void claim(int database) throws IOException, CommandFailedException {
+        if (databases.containsKey(database)) {
+            return;
+        }
+        boolean isNew = !state.has("database." + database);
+        if (isNew) {
+            requireEmpty(client, database);
+        }
+        List<Partition> partitions = partitions(database);
+        List<@Nullable Object> replies =
+                run(database, partitions, CLAIM, _ -> List.of(state.value("id"), writer, isNew));
+        for (int index = 0; index < partitions.size(); index++) {
+            List<?> reply = owned(database, client.checked(replies.get(index)));
+            partitions.get(index).staleKeys = number(reply.getFirst());
+            partitions.get(index).positions.putAll(RedisCollections.members(reply.getLast()));
+        }
+        state.put("database." + database, "claimed");
+        databases.put(database, partitions);
+    }
+
+    static void requireEmpty(RespClient worker, int database) throws IOException, CommandFailedException {
+        worker.scan(database, keys -> {
+            throw new CommandFailedException(describe(worker, database) + " is not empty: it has the key "
+                    + new DatabaseKey(database, keys.getFirst())
+                    + ". Choose another database with --db, or use the --state directory of the migration that"
+                    + " wrote it.");
+        });
+    }
+
+    /** Fails unless the user may run the scripts that write the database. It changes nothing. */
+    static void requireWritable(RespClient worker, int database) throws IOException, CommandFailedException {
+        worker.select(database);
+        worker.send("EVAL", "return redis.call('PERSIST', KEYS[1])", 1, new Partition(0).reservedKeys.getFirst());
+        Optional<String> denial = worker.denial();
+        if (denial.isPresent()) {
+            throw new CommandFailedException(describe(worker, database) + " cannot be written: " + denial.get()
+                    + ". Give the user of --credentials write access to all its keys.");
+        }
+    }
+
+    private static String describe(RespClient worker, int database) {
+        return "The database " + worker.address() + "/" + worker.swapped(database);
+    }
+
+    private List<?> owned(int database, @Nullable Object reply) throws CommandFailedException {
+        if (reply == null) {
+            throw new CommandFailedException(
+                    describe(client, database) + " belongs to another migration, or has been flushed or replaced."
+                            + " To start over, empty it with FLUSHDB, and use a new --state directory.");
+        }
+        return list(reply);
+    }
+
+    private List<Partition> partitions(int database) {
+        return Route.tags(partitioning, database).stream().map(Partition::new).toList();
+    }
+
+    private Partition partitionOf(DatabaseKey key) throws IOException, CommandFailedException {
+        claim(key.database());
+        return Objects.requireNonNull(databases.get(key.database()))
+                .get(key.database() > 0 ? 0 : partitioning.of(key.name()));
+    }
+
+    /** Queues the operations whose partition has not reached the position, if any. Several must be idempotent. */
+    boolean add(String ofShard, long position, List<Operation> operations) throws IOException, CommandFailedException {
+        if (!ofShard.equals(shard)) {
+            flush();
+            shard = ofShard;
+        }
+        boolean isNew = false;
+        for (Operation operation : operations) {
+            Object reached = partitionOf(operation.keys().getFirst()).positions.get(shard);
+            if (reached == null || number(reached) < position) {
+                queue(operation, operations.size() == 1 ? Long.toString(position) : "");
+                isNew = true;
+            }
+        }
+        return isNew;
+    }
+
+    /** Queues an operation that is not part of a snapshot or stream. */
+    void add(Operation operation) throws IOException, CommandFailedException {
+        queue(operation, "");
+    }
+
+    private void queue(Operation operation, String position) throws IOException, CommandFailedException {
+        List<Bytes> written = new ArrayList<>();
+        for (DatabaseKey key : operation.keys()) {
+            Optional<String> obstacle = key.obstacle();
+            if (obstacle.isPresent()) {
+                throw CommandTranslator.cannotApply("the key " + key, obstacle.get());
+            }
+            if (operation.mode() == Mode.UPDATE && key.database() > 0 && history.has(Fact.WRITTEN, key)) {
+                written.add(key.name());
+            }
+            history.add(Fact.WRITTEN, key);
+        }
+        List<Bytes> encoded = operation.encode(position, written);
+        long bytes = new Arguments(encoded).bytes();
+        if (bytes >= MAX_BATCH_BYTES) {
+            // A worker may close the connection at a command that is too large, and then the cause must be evident.
+            flush();
+        }
+        List<Queued> queued = partitionOf(operation.keys().getFirst()).queued;
+        queued.add(new Queued(operation, encoded, bytes));
+        queuedBytes += bytes;
+        if (queued.size() >= MAX_PARTITION_OPERATIONS || queuedBytes >= MAX_BATCH_BYTES) {
+            flush();
+        }
+    }
+
+    /** Applies the queued operations, after the history that describes them is durable. */
+    void flush() throws IOException, CommandFailedException {
+        history.save();
+        for (Map.Entry<Integer, List<Partition>> database : databases.entrySet()) {
+            apply(
+                    database.getKey(),
+                    database.getValue().stream()
+                            .filter(each -> !each.queued.isEmpty())
+                            .toList());
+        }
+        queuedBytes = 0;
+    }
+
+    /** Defines search indexes at once, because no script can. Repeating the last call does no harm. */
+    void define(int database, List<Arguments> commands, Consumer<String> notes)
+            throws IOException, CommandFailedException {
+        claim(database);
+        commands.stream()
+                .filter(command -> command.keyword(0).equals("FT.CREATE"))
+                .forEach(create -> history.add(Fact.INDEX, new DatabaseKey(database, create.at(1))));
+        flush();
+        client.select(database);
+        new IndexCopier(notes).apply(client, commands, true);
+    }
+
+    /** Fails if a database has been flushed or taken over, which an idle writer would not notice. */
+    void confirmOwnership() throws IOException, CommandFailedException {
+        flush();
+        for (Map.Entry<Integer, List<Partition>> database : databases.entrySet()) {
+            apply(database.getKey(), database.getValue());
+        }
+    }
+
+    private void apply(int database, List<Partition> partitions) throws IOException, CommandFailedException {
+        List<@Nullable Object> replies = run(database, partitions, script, partition -> {
+            List<Bytes> arguments =
+                    RespClient.command(state.value("id") + " " + writer, shard, state.has(state.current(UNCOUNTED)));
+            partition.queued.forEach(each -> arguments.addAll(each.encoded()));
+            return arguments;
+        });
+        for (int index = 0; index < partitions.size(); index++) {
+            Partition partition = partitions.get(index);
+            List<Queued> sent = List.copyOf(partition.queued);
+            partition.queued.clear();
+            if (replies.get(index) instanceof JedisDataException error
+                    && text(error.getMessage()).startsWith("ERR")
+                    && !sent.isEmpty()) {
+                // A limit has undone the whole script, without saying which operation exceeded it.
+                if (sent.size() == 1) {
+                    throw failure(sent.getFirst().operation(), error.getMessage());
+                }
+                for (Queued each : sent) {
+                    partition.queued.add(each);
+                    apply(database, List.of(partition));
+                }
+            } else {
+                List<?> reply = owned(database, client.checked(replies.get(index)));
+                partition.staleKeys = number(reply.getFirst());
+                partition.evictions = number(reply.get(2));
+                if (number(reply.get(1)) < sent.size()) {
+                    throw failure(sent.get((int) number(reply.get(1))).operation(), reply.getLast());
+                }
+            }
+        }
+    }
+
+    private static CommandFailedException failure(Operation operation, @Nullable Object error) {
+        String name = operation.command().isEmpty()
+                ? "a change"
+                : Arguments.keyword(operation.command().getFirst());
+        return CommandTranslator.cannotApply(
+                name + " of the key " + operation.keys().getFirst(), Printable.of(text(error)));
+    }
+
+    /** Runs a script in each of the partitions, concurrently. */
+    private List<@Nullable Object> run(
+            int database, List<Partition> partitions, Object source, Function<Partition, List<?>> arguments)
+            throws IOException, CommandFailedException {
+        if (!partitions.isEmpty()) {
+            client.select(database);
+        }
+        try {
+            List<@Nullable Object> replies = client.pipeline(
+                    partitions,
+                    each -> RespClient.command(
+                            "EVAL", source, each.reservedKeys.size(), each.reservedKeys, arguments.apply(each)));
+            for (Object reply : replies) {
+                if (reply instanceof JedisDataException error
+                        && text(error.getMessage()).startsWith("OOM")) {
+                    client.checked(error);
+                }
+            }
+            return replies;
+        } catch (UnavailableException e) {
+            throw withCause(e, database, partitions);
+        }
+    }
+
+    /** Adds the cause to a failure that no retry ends by itself. */
+    private UnavailableException withCause(UnavailableException failure, int database, List<Partition> partitions) {
+        if (text(failure.getMessage()).contains("'maxmemory'")) {
+            return new UnavailableException(
+                    "database %d of Quorate is at its size limit, and has no key that it may evict. Raise the limit, or choose another policy, with 'quorate database limit %1$d'"
+                            .formatted(client.swapped(database)));
+        }
+        return partitions.stream()
+                .flatMap(each -> each.queued.stream())
+                .filter(each -> each.bytes() >= MAX_BATCH_BYTES)
+                .findFirst()
+                .map(large -> new UnavailableException(
+                        "%s, at a write of %,d bytes to the key %s. If that repeats, raise the workers' heap or CLIENT_MEMORY"
+                                .formatted(
+                                        failure.getMessage(),
+                                        large.bytes(),
+                                        large.operation().keys().getFirst())))
+                .orElse(failure);
+    }
+
+    long countStale() {
+        return sum(each -> each.staleKeys);
+    }
+
+    long countEvictions() {
+        return sum(each -> each.evictions);
+    }
+
+    private long sum(ToLongFunction<Partition> count) {
+        return databases.values().stream()
+                .flatMap(List::stream)
+                .mapToLong(count)
+                .sum();
+    }
+
+    /** Whether the database of a key has evicted any key of this generation. */
+    boolean hasEvicted(DatabaseKey key) throws IOException, CommandFailedException {
+        Partition partition = partitionOf(key);
+        if (partition.evictions == 0) {
+            flush();
+            apply(key.database(), List.of(partition));
+        }
+        return partition.evictions > 0;
+    }
+
+    boolean isStale(DatabaseKey key) throws IOException, CommandFailedException {
+        Partition partition = partitionOf(key);
+        client.select(key.database());
+        return partition.staleKeys > 0
+                && (number(client.call("SISMEMBER", partition.setOf(Stale.KEY), key.name())) == 1
+                        || number(client.call("SISMEMBER", partition.setOf(Stale.TTL), key.name())) == 1);
+    }
+
+    List<DatabaseKey> staleKeys(Stale kind, int limit) throws IOException, CommandFailedException {
+        List<DatabaseKey> keys = new ArrayList<>();
+        for (Map.Entry<Integer, List<Partition>> database : databases.entrySet()) {
+            for (Partition partition : database.getValue()) {
+                if (partition.staleKeys > 0 && keys.size() < limit) {
+                    client.select(database.getKey());
+                    list(client.call("SRANDMEMBER", partition.setOf(kind), limit - keys.size()))
+                            .forEach(key -> keys.add(new DatabaseKey(database.getKey(), bytes(key))));
+                }
+            }
+        }
+        return keys;
+    }
+
+    /** Deletes what earlier generations have written, unless there is a sign that an application uses the target. */
+    void clear() throws IOException, CommandFailedException {
+        for (boolean deletes : List.of(false, true)) {
+            for (int database : state.databases()) {
+                client.scan(database, names -> {
+                    for (Bytes name : names) {
+                        DatabaseKey key = new DatabaseKey(database, name);
+                        if (!history.has(Fact.WRITTEN, key)) {
+                            throw new CommandFailedException(describe(client, database) + " has the key " + key
+                                    + ", which the migration did not write, so it is not replaced by the new"
+                                    + " snapshot. If no application uses it, delete that key and run the"
+                                    + " command again.");
+                        }
+                        if (deletes) {
+                            add(Operation.of(Mode.REPLACE, key, "DEL", name));
+                        }
+                    }
+                });
+            }
+        }
+        flush();
+        while (countStale() > 0) {
+            for (Stale kind : Stale.values()) {
+                for (DatabaseKey key : staleKeys(kind, MAX_PARTITION_OPERATIONS)) {
+                    add(Operation.of(Mode.REPLACE, key, "DEL", key.name()));
+                }
+            }
+            flush();
+        }
+        for (Map.Entry<Integer, List<Partition>> database : databases.entrySet()) {
+            Partition first = database.getValue().getFirst();
+            client.select(database.getKey());
+            client.call("HDEL", first.reservedKeys.getFirst(), ReservedKeys.EVICTIONS);
+            first.evictions = 0;
+            for (Bytes index : ServerIndexes.read(client, _ -> {}).definitions().keySet()) {
+                if (history.has(Fact.INDEX, new DatabaseKey(database.getKey(), index))) {
+                    client.call("FT.DROPINDEX", index);
+                }
+            }
+        }
+    }
+
+    /** Deletes the reserved keys, which also fences all writers. */
+    void release() throws IOException, CommandFailedException {
+        for (int database : state.databases()) {
+            for (Object reply : run(database, partitions(database), RELEASE, _ -> List.of(state.value("id")))) {
+                client.checked(reply);
+            }
+        }
+    }
+}

@@ -1,0 +1,223 @@
+package io.quorate.transfer.mirror;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Problem;
+import io.quorate.api.ScanRequest;
+import io.quorate.api.WriteRequest;
+import io.quorate.client.ListOptions;
+import io.quorate.client.ListingEndedException;
+import io.quorate.client.Watch;
+import io.quorate.client.WatchEndedException;
+import io.quorate.client.WatchEvent;
+import io.quorate.client.WatchOptions;
+import io.quorate.core.redis.Databases;
+import io.quorate.platform.text.Printable;
+import io.quorate.platform.threads.Pause;
+import io.quorate.transfer.admin.RequestFailedException;
+import io.quorate.transfer.collection.DatabaseMarkers;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Runs a mirror. One thread per cluster watches for changes and fills the {@link Backlog}; a third drains it through
+ * the {@link Reconciler}, and leaves collections to further threads. Transient failures are retried indefinitely.
+ */
+public final class Mirror {
+    private static final int CONCURRENT_BATCHES = 16;
+    private static final int ROUND_KEYS = CONCURRENT_BATCHES * WriteRequest.MAX_COMMANDS;
+    private static final int CONCURRENT_COLLECTIONS = 8;
+    private static final long PAUSE_MILLIS = 1_000;
+
+    private final ClusterSite from;
+    private final ClusterSite to;
+    private final Bytes prefix;
+    private final LedgerV1 ledger;
+    private final Reconciler reconciler;
+    private final Backlog backlog = new Backlog(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    private final CompletableFuture<RequestFailedException> stopped = new CompletableFuture<>();
+
+    private volatile String lastError = "";
+
+    /**
+     * The progress of a mirror.
+     *
+     * @param copied the writes and deletions replicated since it started
+     * @param trouble the error that currently blocks it; empty if there is none
+     * @param evicting the target's databases that lack keys because they evict
+     */
+    public record Status(long lagMillis, long copied, String trouble, List<Integer> evicting) {}
+
+    /** @param notes receives warnings, from any thread */
+    public Mirror(
+            ClusterSite from, ClusterSite to, Bytes prefix, boolean bothWays, LedgerV1 ledger, Consumer<String> notes) {
+        this.from = from;
+        this.to = to;
+        this.prefix = prefix;
+        this.ledger = ledger;
+        DatabaseMarkers atFrom = new DatabaseMarkers(from.client(), false);
+        DatabaseMarkers atTo = new DatabaseMarkers(to.client(), false);
+        Set<String> printed = ConcurrentHashMap.newKeySet();
+        // Keys are replicated in any order, and the marker of their database may be outside the prefix.
+        this.reconciler = new Reconciler(from, to, ledger, bothWays, System::currentTimeMillis, (target, keys) -> {
+            for (int database : keys.stream()
+                    .map(Databases::of)
+                    .filter(n -> n > 0)
+                    .distinct()
+                    .toList()) {
+                target.pick(atFrom, atTo)
+                        .copy(target.pick(to, from).client(), database, prefix)
+                        .filter(printed::add)
+                        .ifPresent(notes);
+            }
+        });
+    }
+
+    public Status status() {
+        long lagMillis = backlog.lagMillis();
+
+        return new Status(
+                lagMillis,
+                reconciler.copied.get(),
+                lagMillis == 0 ? "" : lastError,
+                List.copyOf(reconciler.incomplete));
+    }
+
+    /** Starts the threads. The future completes with the cause if the mirror stops. */
+    public CompletableFuture<RequestFailedException> start() {
+        Thread.Builder builder = Thread.ofPlatform()
+                .daemon()
+                .name("mirror")
+                .uncaughtExceptionHandler((_, failure) -> stopped.complete(RequestFailedException.notApplied(
+                        Problem.INTERNAL, "The mirror stopped; no data is lost: " + failure.getMessage())));
+        Stream.of(Side.values()).forEach(side -> builder.start(() -> watch(side)));
+        builder.start(this::work);
+        IntStream.range(0, CONCURRENT_COLLECTIONS).forEach(_ -> builder.start(this::copyCollections));
+        return stopped;
+    }
+
+    private void watch(Side side) {
+        while (!stopped.isDone()) {
+            try (Watch watch =
+                    side.pick(from, to).client().watch(WatchOptions.of(prefix).withoutValues())) {
+                for (WatchEvent event : watch) {
+                    backlog.onWatchEvent(
+                            side,
+                            event instanceof WatchEvent.Change change ? Optional.of(change.key()) : Optional.empty());
+                }
+            } catch (WatchEndedException ended) {
+                backlog.watchEnded(side);
+                if (!ended.why().is(Problem.POSITION_GONE)) {
+                    pauseOrStop(RequestFailedException.of(ended.why()));
+                }
+            }
+        }
+    }
+
+    private void work() {
+        try {
+            while (!stopped.isDone()) {
+                Backlog.Work work = backlog.take(ROUND_KEYS);
+                round(work.keys());
+                work.sides().forEach(this::compare);
+                lastError = "";
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void copyCollections() {
+        try {
+            while (!stopped.isDone()) {
+                Bytes key = backlog.takeCollection();
+                backlog.finishCollection(key, copyCollection(key));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean copyCollection(Bytes key) {
+        try {
+            if (reconciler.copyCollection(key)) {
+                return true;
+            }
+            lastError = "the collection " + Printable.of(key.toString()) + " changes faster than it can be read";
+        } catch (RequestFailedException failure) {
+            pauseOrStop(failure.isInvalidRequest() ? failure.withAdvice("The key is " + key + ".") : failure);
+        }
+        return false;
+    }
+
+    private void compare(Side side) {
+        while (!stopped.isDone()) {
+            List<Bytes> differing = new ArrayList<>();
+            try {
+                ClusterSite site = side.pick(from, to);
+                reconciler.requireNoRollback(side);
+                ledger.compare(
+                        side, site.client().list(ListOptions.of(prefix).pageSize(ScanRequest.MAX_LIMIT)), key -> {
+                            differing.add(key);
+                            if (differing.size() == ROUND_KEYS) {
+                                round(differing);
+                                differing.clear();
+                            }
+                        });
+                round(differing);
+                return;
+            } catch (ListingEndedException ended) {
+                pauseOrStop(RequestFailedException.of(ended.why()));
+            } catch (RequestFailedException failure) {
+                pauseOrStop(failure);
+            }
+        }
+    }
+
+    private void round(List<Bytes> keys) {
+        keys.stream()
+                .gather(Gatherers.windowFixed(WriteRequest.MAX_COMMANDS))
+                .gather(Gatherers.mapConcurrent(CONCURRENT_BATCHES, this::reconcile))
+                .forEach(backlog::requeue);
+    }
+
+    /** Reconciles the keys, splitting the batch in half if it is too large. */
+    private List<Bytes> reconcile(List<Bytes> keys) {
+        while (!stopped.isDone()) {
+            try {
+                List<Bytes> own = backlog.withoutCollections(keys);
+                return own.isEmpty() ? own : reconciler.reconcile(own, backlog::addCollection);
+            } catch (RequestFailedException failure) {
+                if (failure.isInvalidRequest() && keys.size() > 1) {
+                    return keys.stream()
+                            .gather(Gatherers.windowFixed(Math.ceilDiv(keys.size(), 2)))
+                            .flatMap(half -> reconcile(half).stream())
+                            .toList();
+                }
+                pauseOrStop(
+                        failure.isInvalidRequest()
+                                ? failure.withAdvice("The key is " + keys.getFirst() + ".")
+                                : failure);
+            }
+        }
+        return List.of();
+    }
+
+    private void pauseOrStop(RequestFailedException failure) {
+        if (failure.isRetryable()) {
+            // Strips the advice after the cause, since the mirror retries by itself.
+            lastError = String.valueOf(failure.getMessage()).replaceFirst("\\): [^)]*$", ")");
+            Pause.millis(PAUSE_MILLIS);
+        } else {
+            stopped.complete(failure);
+        }
+    }
+}

@@ -1,0 +1,353 @@
+package io.quorate.transfer.redis;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Problem;
+import io.quorate.core.cluster.RedisConfig;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.failure.ExitCode;
+import io.quorate.platform.text.Printable;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.Protocol;
+import redis.clients.jedis.PushConsumerChain;
+import redis.clients.jedis.PushConsumerChainImpl;
+import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.util.IOUtils;
+import redis.clients.jedis.util.RedisInputStream;
+
+/**
+ * A pipelined connection to Redis, Sentinel or Quorate, which can also receive a replication stream. An error that a
+ * retry may fix is an {@link UnavailableException}. Only {@link #close} is thread-safe.
+ */
+public final class RespClient implements AutoCloseable {
+    /** Few enough commands for their replies to be read after the last one has been sent. */
+    public static final int PIPELINE_KEYS = 400;
+
+    private static final int BUFFER_BYTES = 64 << 10;
+    private static final int HANDSHAKE_TIMEOUT_MILLIS = 5_000;
+
+    /** Outlasts a worker's default REDIS_TIMEOUT. */
+    private static final int TIMEOUT_MILLIS = 60_000;
+
+    private static final PushConsumerChain NO_PUSHES = PushConsumerChainImpl.of();
+    private static final byte[] CRLF = {'\r', '\n'};
+    private static final Pattern TRANSIENT = Pattern.compile(
+            "(ASK|BUSY|CLUSTERDOWN|LOADING|MASTERDOWN|MISCONF|MOVED|NOMASTERLINK|NOREPLICAS|OOM|READONLY|TRYAGAIN|UNKNOWN) ");
+
+    private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
+
+    /** Providers word the refusal of a command in their own ways. */
+    private static final Pattern DENIAL =
+            Pattern.compile("(?i)NOPERM|unknown (sub)?command|unsupported|not (allowed|supported)|disabled");
+
+    /** A consumer that may use a server. */
+    public interface Sink<T> {
+        void accept(T item) throws IOException, CommandFailedException;
+    }
+
+    private final RedisAddress address;
+    private final Socket socket;
+    private final OutputStream out;
+    private final RedisInputStream in;
+    private Map<String, String> info = Map.of();
+    private int[] version = {};
+    private int selected;
+
+    private RespClient(RedisAddress address, Socket socket) throws IOException {
+        this.address = address;
+        this.socket = socket;
+        this.out = new BufferedOutputStream(socket.getOutputStream(), BUFFER_BYTES);
+        this.in = new RedisInputStream(socket.getInputStream(), BUFFER_BYTES);
+    }
+
+    /** A user who may not run INFO gets a connection without {@link #info}. */
+    public static RespClient open(RedisSockets sockets, ServerKind kind) throws IOException, CommandFailedException {
+        RedisAddress address = sockets.address();
+        RespClient client;
+        try {
+            client = new RespClient(address, sockets.createSocket());
+        } catch (JedisException e) {
+            throw new UnavailableException(
+                    address + ": " + sockets.withAdvice(e).replace(ServerKind.REDIS.caOption, kind.caOption));
+        }
+        try {
+            client.timeout(HANDSHAKE_TIMEOUT_MILLIS);
+            if (!address.password().isEmpty()) {
+                // In Quorate, an empty user is the owner of a token.
+                client.call(
+                        "AUTH",
+                        address.user().isEmpty() && kind != ServerKind.QUORATE ? List.of() : address.user(),
+                        address.password());
+            }
+            Object reply = client.attempt("INFO", "server");
+            client.info = denial(reply).isPresent() ? Map.of() : fields(client.checked(reply));
+            client.version = NUMBER.matcher(client.info("redis_version"))
+                    .results()
+                    .mapToInt(part -> Integer.parseInt(part.group()))
+                    .toArray();
+            client.timeout(TIMEOUT_MILLIS);
+            return client;
+        } catch (CommandFailedException e) {
+            client.close();
+            throw new CommandFailedException(e.exitCode(), e.getMessage() + " Check " + kind.credentialsOption + ".");
+        } catch (IOException e) {
+            client.close();
+            throw text(e.getMessage()).matches(".*(reset|end of stream|Broken pipe|alert|closed).*")
+                    ? new UnavailableException(sockets.withAdvice(e))
+                    : e;
+        }
+    }
+
+    public RedisAddress address() {
+        return address;
+    }
+
+    /** Returns a field of {@code INFO server}, or an empty string. */
+    public String info(String field) {
+        return info.getOrDefault(field, "");
+    }
+
+    /** Compares the version of Redis that the server reports. */
+    public boolean isAtLeast(int major, int minor, int patch) {
+        return Arrays.compare(version, new int[] {major, minor, patch}) >= 0;
+    }
+
+    public Map<String, String> section(String name) throws IOException, CommandFailedException {
+        return fields(call("INFO", name));
+    }
+
+    private static Map<String, String> fields(@Nullable Object reply) {
+        Map<String, String> fields = new TreeMap<>();
+        text(reply)
+                .lines()
+                .map(line -> line.split(":", 2))
+                .filter(parts -> parts.length == 2)
+                .forEach(parts -> fields.put(parts[0], parts[1]));
+        return fields;
+    }
+
+    /** Returns a parameter, unless the server withholds it. */
+    public Optional<String> config(String name) throws IOException {
+        return attempt("CONFIG", "GET", name) instanceof List<?> pair && pair.size() == 2
+                ? Optional.of(text(pair.getLast()))
+                : Optional.empty();
+    }
+
+    /** Converts between a stored database number and that of this server's clients, which REDIS_DATABASE may swap. */
+    public int swapped(int database) {
+        return RedisConfig.swapped(database, Integer.parseInt(info.getOrDefault("quorate_redis_database", "0")));
+    }
+
+    /** Returns the stored numbers of the databases that have keys. */
+    public List<Integer> databases() throws IOException, CommandFailedException {
+        return section("keyspace").keySet().stream()
+                .filter(name -> name.matches("db\\d{1,9}"))
+                .map(name -> swapped(Integer.parseInt(name.substring("db".length()))))
+                .toList();
+    }
+
+    public String clusterId() throws IOException, CommandFailedException {
+        return section("quorate").getOrDefault("cluster_id", "");
+    }
+
+    /** Selects a database by its stored number. No reply may be outstanding. */
+    public void select(int database) throws IOException, CommandFailedException {
+        if (swapped(database) != selected) {
+            call("SELECT", swapped(database));
+            selected = swapped(database);
+        }
+    }
+
+    /** Lists a database. The consumer may use this connection. */
+    public void scan(int database, Sink<List<Bytes>> consumer) throws IOException, CommandFailedException {
+        String cursor = "0";
+        do {
+            select(database);
+            List<?> page = list(call("SCAN", cursor, "COUNT", PIPELINE_KEYS));
+            cursor = text(page.getFirst());
+            List<Bytes> keys =
+                    list(page.getLast()).stream().map(RespClient::bytes).toList();
+            if (!keys.isEmpty()) {
+                consumer.accept(keys);
+            }
+        } while (!cursor.equals("0"));
+    }
+
+    public @Nullable Object call(Object... arguments) throws IOException, CommandFailedException {
+        send(arguments);
+        return reply();
+    }
+
+    /** Like {@link #call}, but returns an error as {@link #replyOrError} does. */
+    public @Nullable Object attempt(Object... arguments) throws UnavailableException {
+        send(arguments);
+        return replyOrError();
+    }
+
+    /** Sends at most {@link #PIPELINE_KEYS} commands at a time, and returns their replies or errors. */
+    public <T> List<@Nullable Object> pipeline(List<T> items, Function<T, List<?>> command)
+            throws UnavailableException {
+        List<@Nullable Object> replies = new ArrayList<>();
+        for (int sent = 1; sent <= items.size(); sent++) {
+            send(command.apply(items.get(sent - 1)));
+            while (replies.size() < sent && (sent % PIPELINE_KEYS == 0 || sent == items.size())) {
+                replies.add(replyOrError());
+            }
+        }
+        return replies;
+    }
+
+    /** Buffers a {@link #command}. */
+    public void send(Object... arguments) throws UnavailableException {
+        List<Bytes> words = command(arguments);
+        try {
+            out.write(("*" + words.size() + "\r\n").getBytes(StandardCharsets.US_ASCII));
+            for (Bytes word : words) {
+                out.write(("$" + word.length() + "\r\n").getBytes(StandardCharsets.US_ASCII));
+                out.write(word.toArray());
+                out.write(CRLF);
+            }
+        } catch (IOException e) {
+            throw unavailable(e);
+        }
+    }
+
+    public @Nullable Object reply() throws IOException, CommandFailedException {
+        return checked(replyOrError());
+    }
+
+    /** Returns the next reply. An error is a {@link JedisDataException}. */
+    public @Nullable Object replyOrError() throws UnavailableException {
+        try {
+            out.flush();
+            return Protocol.read(in, NO_PUSHES);
+        } catch (JedisDataException error) {
+            return error;
+        } catch (IOException | JedisException e) {
+            throw unavailable(e);
+        }
+    }
+
+    /** Takes the next reply, and returns it if it says that the command is forbidden or missing. */
+    public Optional<String> denial() throws UnavailableException {
+        return denial(replyOrError());
+    }
+
+    private static Optional<String> denial(@Nullable Object reply) {
+        return reply instanceof JedisDataException error
+                ? Optional.of(text(error.getMessage()))
+                        .filter(message -> !TRANSIENT.matcher(message).lookingAt()
+                                && DENIAL.matcher(message).find())
+                        .map(message -> Printable.of(message.strip().replaceFirst("\\.$", "")))
+                : Optional.empty();
+    }
+
+    /** Throws if the reply is an error. */
+    public @Nullable Object checked(@Nullable Object reply) throws UnavailableException, CommandFailedException {
+        if (!(reply instanceof JedisDataException error)) {
+            return reply;
+        }
+        String message = String.valueOf(error.getMessage());
+        if (TRANSIENT.matcher(message).lookingAt()) {
+            throw unavailable(error);
+        }
+        throw new CommandFailedException(
+                message.matches("(NOAUTH|NOPERM|WRONGPASS).*") ? Problem.FORBIDDEN.exitCode() : ExitCode.FAILED,
+                address + " replied '" + Printable.of(message) + "'.");
+    }
+
+    /** Reads a line of the replication handshake, after the newlines with which a primary keeps the connection alive. */
+    public String line() throws IOException, CommandFailedException {
+        try {
+            out.flush();
+            while (in.peek((byte) '\n')) {
+                in.readByte();
+            }
+            if (!in.peek((byte) '-')) {
+                return in.readLine();
+            }
+        } catch (IOException | JedisException e) {
+            throw unavailable(e);
+        }
+        return text(reply());
+    }
+
+    /** Reads raw bytes. Returns their number, which is 0 after a timeout. */
+    public int receive(byte[] buffer, int offset, int length) throws UnavailableException {
+        try {
+            out.flush();
+            return in.read(buffer, offset, length);
+        } catch (IOException | JedisException e) {
+            if (e.getCause() instanceof SocketTimeoutException) {
+                return 0;
+            }
+            throw unavailable(e);
+        }
+    }
+
+    public void timeout(int millis) throws UnavailableException {
+        try {
+            socket.setSoTimeout(millis);
+        } catch (IOException e) {
+            throw unavailable(e);
+        }
+    }
+
+    private UnavailableException unavailable(Exception failure) {
+        String reason = String.valueOf(
+                Objects.requireNonNullElse(failure.getCause(), failure).getMessage());
+        return new UnavailableException(address + ": " + Printable.of(reason.replaceFirst("\\.$", "")));
+    }
+
+    /** Converts bytes, text, numbers and lists of them to the words of a command. */
+    public static List<Bytes> command(Object... arguments) {
+        List<Bytes> words = new ArrayList<>();
+        for (Object argument : arguments) {
+            if (argument instanceof List<?> several) {
+                several.forEach(each -> words.add(bytes(each)));
+            } else {
+                words.add(bytes(argument));
+            }
+        }
+        return words;
+    }
+
+    public static Bytes bytes(@Nullable Object value) {
+        if (value instanceof byte[] array) {
+            return Bytes.wrap(array);
+        }
+        return value instanceof Bytes bytes ? bytes : Bytes.utf8(String.valueOf(value));
+    }
+
+    public static String text(@Nullable Object reply) {
+        return reply instanceof byte[] array ? new String(array, StandardCharsets.UTF_8) : String.valueOf(reply);
+    }
+
+    public static long number(@Nullable Object reply) {
+        return Long.parseLong(text(reply));
+    }
+
+    public static List<?> list(@Nullable Object reply) {
+        return reply instanceof List<?> items ? items : List.of();
+    }
+
+    @Override
+    public void close() {
+        IOUtils.closeQuietly(socket);
+    }
+}

@@ -1,0 +1,123 @@
+package io.quorate.transfer.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.transfer.load.SnapshotFile.Origin;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SnapshotFileTest {
+    @TempDir
+    private Path root = Path.of("");
+
+    private SnapshotFile snapshot() {
+        return new SnapshotFile(RedisFiles.in(root.resolve("d")), root.resolve("d/quorate"));
+    }
+
+    private void save(String content, boolean isRequested) throws IOException {
+        snapshot().install(Files.writeString(root.resolve("d/temp"), content), isRequested);
+    }
+
+    /** Runs after the file system's coarse clock has advanced. */
+    private void shell(String script) throws Exception {
+        String tick = "touch t0; until touch t1; [ -n \"$(find t1 -newer t0)\" ]; do :; done; ";
+        Process shell = new ProcessBuilder("sh", "-ec", tick + script)
+                .directory(root.toFile())
+                .start();
+        assertThat(shell.waitFor()).as(script).isZero();
+    }
+
+    @BeforeEach
+    void saveOnce() throws Exception {
+        shell("mkdir -p d/quorate; touch d/quorate/node.lock");
+        save("first", false);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        cp -p d/dump.rdb copy                                | NODE
+        mv d e; cp -r e d                                    | NODE
+        mv d e; cp -a e d                                    | NODE
+        tar cf a.tar d; mv d e; tar xf a.tar                 | NODE
+        chown -R $(id -u) d                                  | NODE
+        chmod 400 d/dump.rdb                                 | NODE
+        ln d/dump.rdb link                                   | NODE
+        mv d/dump.rdb copy                                   | ABSENT
+        cp -p d/dump.rdb copy; cp -p copy d/dump.rdb         | TOUCHED
+        mv d/dump.rdb copy; mv copy d/dump.rdb               | TOUCHED
+        cp d/dump.rdb copy; cp copy d; cp copy d/dump.rdb    | OTHER
+        cp -p d/dump.rdb copy; mv copy d/dump.rdb            | OTHER
+        cp d/dump.rdb c; cp c d/dump.rdb; chown -R $(id -u) d | OTHER
+        tar cf a.tar d; tar xf a.tar                         | OTHER
+        mv d e; cp -a e d; echo other > d/dump.rdb           | OTHER
+        echo corrupt >> d/quorate/snapshot-state             | OTHER
+        """)
+    void aRestoreIsToldFromWhatHappensToTheWholeDirectory(String script, Origin origin) throws Exception {
+        shell(script);
+
+        assertThat(snapshot().origin()).isEqualTo(origin);
+    }
+
+    @Test
+    void aFileThatSomebodyHasPutThereIsNeitherReplacedNorRemoved() throws Exception {
+        shell("printf restored > d/dump.rdb");
+
+        assertThatThrownBy(() -> save("second", true)).hasMessageContaining("was not written by this node");
+        snapshot().retire();
+        snapshot().record(true);
+
+        assertThat(snapshot().path()).hasContent("restored");
+        assertThat(snapshot().wasCurrent()).isFalse();
+    }
+
+    @Test
+    void onlyARequestedSaveReplacesAFileThatWasTouched() throws Exception {
+        shell("ln d/dump.rdb link; rm link");
+
+        assertThatThrownBy(() -> save("second", false)).isInstanceOf(IOException.class);
+        save("second", true);
+
+        assertThat(snapshot().path()).hasContent("second");
+        assertThat(snapshot().origin()).isEqualTo(Origin.NODE);
+    }
+
+    @Test
+    void anArchiveOverTheDirectoryIsNoticedButNotOneInItsPlace() throws Exception {
+        shell("cp -a d old");
+        snapshot().record(true);
+        assertThat(snapshot().wasCurrent()).isTrue();
+
+        shell("cp -a old/. d");
+        assertThat(snapshot().isOverwritten()).isTrue();
+
+        shell("rm -r d; cp -a old d");
+        assertThat(snapshot().isOverwritten()).isFalse();
+    }
+
+    @Test
+    void theStateHasGoldenBytesAndAChecksum() throws Exception {
+        var state = new SnapshotStateV1(
+                7,
+                true,
+                "serve",
+                "h",
+                "l",
+                List.of(new SnapshotStateV1.Written(0xabc, new FileStamp("i", "m", "c", "a"))));
+        String golden =
+                "format=1\ngeneration=7\nstopped=true\nowner=serve\nhome=h\nlock=l\nsnapshot=abc i m c a\nchecksum=d8542a0b\n";
+        state.write(root);
+        assertThat(root.resolve(SnapshotStateV1.NAME)).hasContent(golden);
+        assertThat(SnapshotStateV1.read(root)).contains(state);
+
+        Files.writeString(root.resolve(SnapshotStateV1.NAME), golden.replace("true", "false"));
+        assertThat(SnapshotStateV1.read(root)).isEmpty();
+    }
+}
