@@ -93,6 +93,15 @@
                   <include>io.quorate.test</include>
                 </includes>
                 <includeExclusively>true</includeExclusively>
+                <!-- The members whose removal CHANGELOG.md announces for this release. -->
+                <excludes>
+                  <exclude>io.quorate.client.QuorateClientBuilder#ATTEMPT_LIMIT</exclude>
+                  <exclude>io.quorate.client.QuorateClientBuilder#CONNECT_LIMIT</exclude>
+                  <exclude>io.quorate.client.QuorateClientBuilder#attemptLimit(java.time.Duration)</exclude>
+                  <exclude>io.quorate.client.QuorateClientBuilder#connectLimit(java.time.Duration)</exclude>
+                  <exclude>io.quorate.client.WriteOptions#named(java.lang.String)</exclude>
+                  <exclude>io.quorate.client.WriteOptions#usual()</exclude>
+                </excludes>
                 <onlyModified>true</onlyModified>
                 <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
                 <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>

@@ -1,7 +1,4 @@
-/**
- * The types shared by Quorate's clients and servers. The module name matches the jar's automatic module name, so that
- * applications which require that name continue to work.
- */
+/** The types shared by Quorate's clients and servers. */
 @SuppressWarnings("module") // The client is compiled later.
 module quorate.api {
     requires static org.jspecify;

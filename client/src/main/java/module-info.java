@@ -1,6 +1,5 @@
 /**
- * The Java client for Quorate. Packages that are not exported may change in any release. The module name equals the
- * jar's former automatic module name, so existing {@code requires} clauses keep working.
+ * The Java client for Quorate. Packages that are not exported may change in any release.
  */
 module quorate.client {
     requires transitive quorate.api;

@@ -9,7 +9,7 @@ public final class Limits {
     public static final int MAX_VALUE_BYTES = 1 << 20;
 
     /** The size up to which every cluster accepts a value that is written as a whole, or an element of a collection, in
-     * bytes. From release 0.6.0 on, workers with a large heap accept up to {@link #MAX_STRING_BYTES}. */
+     * bytes. Workers with a large heap accept up to {@link #MAX_STRING_BYTES}. */
     public static final int MAX_LARGE_VALUE_BYTES = 64 << 20;
 
     /** The maximum size to which Redis commands such as APPEND and SETBIT extend a string, in bytes. */

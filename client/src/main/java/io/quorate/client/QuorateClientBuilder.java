@@ -64,22 +64,6 @@ public final class QuorateClientBuilder {
     /** The default for {@link #maxMapBytes}: enough for 16,384 partitions with seven replicas. */
     public static final int MAX_MAP_BYTES = 32 << 20;
 
-    /**
-     * Same as {@link #ATTEMPT_TIMEOUT}.
-     *
-     * @deprecated use that name
-     */
-    @Deprecated(since = "0.3.0")
-    public static final Duration ATTEMPT_LIMIT = ATTEMPT_TIMEOUT;
-
-    /**
-     * Same as {@link #CONNECT_TIMEOUT}.
-     *
-     * @deprecated use that name
-     */
-    @Deprecated(since = "0.3.0")
-    public static final Duration CONNECT_LIMIT = CONNECT_TIMEOUT;
-
     private static final int IN_FLIGHT_CEILING = 65_536;
     private static final int BYTES_CEILING = 1 << 30;
 
@@ -226,28 +210,6 @@ public final class QuorateClientBuilder {
     public QuorateClientBuilder maxMapBytes(int bytes) {
         maxMapBytes = inRange("maxMapBytes", bytes, BYTES_CEILING);
         return this;
-    }
-
-    /**
-     * Same as {@link #attemptTimeout}.
-     *
-     * @deprecated use that name
-     */
-    @Deprecated(since = "0.3.0")
-    @SuppressWarnings("InlineMeSuggester") // The annotation would be a dependency.
-    public QuorateClientBuilder attemptLimit(Duration time) {
-        return attemptTimeout(time);
-    }
-
-    /**
-     * Same as {@link #connectTimeout}.
-     *
-     * @deprecated use that name
-     */
-    @Deprecated(since = "0.3.0")
-    @SuppressWarnings("InlineMeSuggester") // The annotation would be a dependency.
-    public QuorateClientBuilder connectLimit(Duration time) {
-        return connectTimeout(time);
     }
 
     private static Duration inRange(String name, Duration time) {

@@ -52,26 +52,4 @@ public record WriteOptions(Optional<String> idempotencyKey, int acks, boolean ex
     public WriteOptions explained() {
         return new WriteOptions(idempotencyKey, acks, true);
     }
-
-    /**
-     * Same as {@link #defaults}.
-     *
-     * @deprecated use that name
-     */
-    @Deprecated(since = "0.3.0")
-    @SuppressWarnings("InlineMeSuggester") // The annotation would be a dependency.
-    public static WriteOptions usual() {
-        return defaults();
-    }
-
-    /**
-     * Same as {@link #idempotencyKey(String)}.
-     *
-     * @deprecated use that name
-     */
-    @Deprecated(since = "0.3.0")
-    @SuppressWarnings("InlineMeSuggester") // The annotation would be a dependency.
-    public WriteOptions named(String name) {
-        return idempotencyKey(name);
-    }
 }

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Binary compatibility: a program compiled against the first release must run with every later one. */
+/** Binary compatibility: a program compiled against the first release runs with every later one, unless the changelog says otherwise. */
 class ReleasedMembersTest {
     private static final String FIRST_RELEASE = "first-release-members.txt";
 

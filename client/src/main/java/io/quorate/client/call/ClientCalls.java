@@ -73,9 +73,9 @@ public final class ClientCalls {
 
     public static RoutedCall<ElementsResult> elements(Bytes key, Optional<String> cursor, int limit, boolean withTtls) {
         Retryable<ElementsResult> call = new RetryableRead<>(
-                KeyRequests.elements(key, cursor, limit, withTtls),
+                KeyRequests.elements(key, cursor, limit),
                 Kind.ELEMENTS,
-                ReadReplies::elements,
+                response -> ReadReplies.elements(response, withTtls),
                 ElementsResult.NotServed::new);
         return new RoutedCall<>(key, call, validateKey(key));
     }

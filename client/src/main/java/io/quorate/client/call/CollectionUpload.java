@@ -119,9 +119,6 @@ public final class CollectionUpload {
                 return Optional.of(new BulkResult.Applied(response.revision().orElse(Revision.NONE)));
             }
             Refusal why = ProblemBody.refusalOf(reply);
-            if (why.is(Problem.NO_SUCH_PATH)) {
-                why = Refusal.of(Problem.BAD_REQUEST, "Collections require workers of release 0.3.0 or later.");
-            }
             if (!ProblemBody.isNotApplied(reply)) {
                 mayBeApplied = true;
                 isInDoubt |= isLast;

@@ -124,10 +124,11 @@ final class RetryLoop {
         return reply;
     }
 
-    /** A worker sends a string that exceeds the default limit only to a client that asks for it. */
+    /** Spares the worker from loading a chunked string that this client would not read. */
     private WireRequest withLimit(WireRequest request) {
-        return settings.maxResponseBytes() > Limits.MAX_LARGE_VALUE_BYTES + Limits.MAX_VALUE_BYTES
-                ? request.withHeader("Quorate-Max-Bytes", Integer.toString(settings.maxResponseBytes()))
+        int maxBytes = Math.max(settings.maxResponseBytes(), Limits.MAX_LARGE_VALUE_BYTES);
+        return request.method().equals("GET")
+                ? request.withHeader(Header.MAX_BYTES, Integer.toString(maxBytes))
                 : request;
     }
 

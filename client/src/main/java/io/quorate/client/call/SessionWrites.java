@@ -25,8 +25,7 @@ import java.util.function.Function;
  * Makes writes idempotent when the caller gives no idempotency key. Each write gets a sequence number in a session on
  * its partition, which lets the cluster discard outcomes that the client has received. Sessions are opened on demand.
  *
- * <p>It falls back to a random idempotency key with fixed workers, with a cluster that does not support sessions, and
- * with a deadline that a session might not outlive. Blocks the calling thread; thread-safe.
+ * <p>It falls back to a random idempotency key with fixed workers, and with a deadline that a session might not outlive. Blocks the calling thread; thread-safe.
  */
 final class SessionWrites {
     /** With a longer deadline, a session could expire between two attempts. */
@@ -43,7 +42,6 @@ final class SessionWrites {
     private final CallTiming timing;
     private final Map<Integer, Partition> partitions = new ConcurrentHashMap<>();
     private final boolean enabled;
-    private volatile boolean unsupported;
 
     SessionWrites(RetryLoop retryLoop, Router router, CallTiming timing, ClientSettings settings) {
         this.retryLoop = retryLoop;
@@ -133,7 +131,7 @@ final class SessionWrites {
 
     private WriteId allocateId(Bytes key, Deadline deadline) {
         try {
-            OptionalInt partition = enabled && !unsupported ? router.partition(key, deadline) : OptionalInt.empty();
+            OptionalInt partition = enabled ? router.partition(key, deadline) : OptionalInt.empty();
             return partition.isPresent()
                     ? allocateInSession(key, partitions.computeIfAbsent(partition.getAsInt(), Partition::new), deadline)
                     : new WriteId.RandomKey();
@@ -169,8 +167,6 @@ final class SessionWrites {
                     .<WriteId>map(WriteId.InSession::new)
                     .orElseGet(WriteId.RandomKey::new);
         }
-        Refusal why = ((OpenSessionCall.Result.Rejected) result).why();
-        unsupported |= why.is(Problem.NO_SUCH_PATH);
-        return why.is(Problem.NO_SUCH_PATH) ? new WriteId.RandomKey() : new WriteId.Unavailable(why);
+        return new WriteId.Unavailable(((OpenSessionCall.Result.Rejected) result).why());
     }
 }

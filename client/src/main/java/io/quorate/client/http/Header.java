@@ -15,8 +15,11 @@ public final class Header {
     /** Identifies a write by its sequence number in a session. */
     public static final String SESSION = "Quorate-Session";
 
-    /** The partition for which the client opens a session. */
+    /** The partition for which the client opens a session. Only workers of release 0.6.0 require it. */
     public static final String PARTITION = "Quorate-Partition";
+
+    /** The length of the longest chunked string that the client accepts. */
+    public static final String MAX_BYTES = "Quorate-Max-Bytes";
 
     /** The worker whose replica served a read. */
     public static final String SERVED_BY = "Quorate-Served-By";

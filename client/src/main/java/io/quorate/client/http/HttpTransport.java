@@ -136,7 +136,6 @@ public final class HttpTransport implements Transport, StreamTransport {
                 .orElseGet(BodyPublishers::noBody);
         HttpRequest.Builder builder = security.request(security.resolve(address.toString()), request.target())
                 .method(request.method(), body);
-        // Workers recognize the clients that predate large values by the JDK's default for this header.
         builder.header("User-Agent", "quorate-java");
         request.headers().forEach(builder::header);
         return builder.expectContinue(request.body()

@@ -60,9 +60,10 @@ public final class KeyRequests {
                 + options.values() + cursor(options.from()));
     }
 
-    public static WireRequest elements(Bytes key, Optional<String> cursor, int limit, boolean withTtls) {
+    /** Without the header, a worker of release 0.6.0 would omit the TTLs of fields, and a copy would lose them. */
+    public static WireRequest elements(Bytes key, Optional<String> cursor, int limit) {
         String target = "/collections/" + UriEncoding.encode(key) + "?limit=" + limit + cursor(cursor);
-        return new WireRequest("GET", target, withTtls ? Map.of("Prefer", "field-ttls") : Map.of(), Optional.empty());
+        return new WireRequest("GET", target, Map.of("Prefer", "field-ttls"), Optional.empty());
     }
 
     public static WireRequest deletePrefix(Bytes prefix, Optional<String> cursor) {

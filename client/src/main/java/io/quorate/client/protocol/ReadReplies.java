@@ -3,6 +3,7 @@ package io.quorate.client.protocol;
 import static io.quorate.client.json.RequiredMembers.required;
 
 import io.quorate.api.Consistency;
+import io.quorate.api.Element;
 import io.quorate.api.Lifetime;
 import io.quorate.api.LifetimeText;
 import io.quorate.api.Problem;
@@ -147,7 +148,7 @@ public final class ReadReplies {
     }
 
     /** Parses a page of a collection. */
-    public static Optional<ElementsResult> elements(WireReply.Response response) {
+    public static Optional<ElementsResult> elements(WireReply.Response response, boolean withTtls) {
         if (response.status() != OK) {
             return isMissing(ProblemBody.of(response)) ? Optional.of(new ElementsResult.Missing()) : Optional.empty();
         }
@@ -158,8 +159,16 @@ public final class ReadReplies {
                         members.summary(),
                         members.revision(),
                         body.number("expiresMillis"),
-                        required(body.member("elements").map(Json::plain).flatMap(ElementJson::read)),
+                        required(body.member("elements").map(Json::plain).flatMap(ElementJson::read)).stream()
+                                .map(element -> withTtls ? element : withoutTtl(element))
+                                .toList(),
                         body.member("cursor").map(cursor -> members.text("cursor"))));
+    }
+
+    private static Element withoutTtl(Element element) {
+        return element.kind() == Element.Kind.EXPIRING_FIELD
+                ? Element.of(Element.Kind.FIELD, element.part("field"), element.part("value"))
+                : element;
     }
 
     /** Parses a batch of reads, all of which must have returned a record. The error for a collection includes one. */

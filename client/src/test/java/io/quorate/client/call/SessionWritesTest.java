@@ -217,13 +217,6 @@ class SessionWritesTest {
         partition = OptionalInt.empty();
         add();
         assertThat(sent.getLast().headers()).containsKey("Idempotency-Key").doesNotContainKey("Quorate-Session");
-
-        partition = OptionalInt.of(5);
-        openings.add(WorkerReplies.problem(Problem.NO_SUCH_PATH));
-        assertThat(add()).isInstanceOf(Applied.class);
-        assertThat(add()).isInstanceOf(Applied.class);
-        assertThat(sent).hasSize(4);
-        assertThat(sent.getLast().headers()).containsKey("Idempotency-Key");
     }
 
     @Test
