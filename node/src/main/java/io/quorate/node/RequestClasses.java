@@ -22,7 +22,7 @@ public final class RequestClasses {
             "core/worker",
             "lua",
             "redis",
-            "server/redis");
+            "resp");
 
     private static final String SUFFIX = ".class";
 
