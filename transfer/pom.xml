@@ -37,10 +37,6 @@
       <artifactId>jackson-dataformat-csv</artifactId>
     </dependency>
     <dependency>
-      <groupId>redis.clients</groupId>
-      <artifactId>jedis</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-platform</artifactId>
       <version>${project.version}</version>

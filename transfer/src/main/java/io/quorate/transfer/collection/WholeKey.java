@@ -12,7 +12,7 @@ import io.quorate.redis.rdb.Payload;
 import io.quorate.redis.rdb.RdbFormat;
 import io.quorate.redis.rdb.ValueWriter;
 import io.quorate.redis.transfer.StringElements;
-import io.quorate.transfer.redis.RespClient;
+import io.quorate.transfer.redis.Resp;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -100,7 +100,7 @@ public record WholeKey(Bytes key, Record record, Optional<ElementSpool> elements
 
     public static List<Bytes> restore(Bytes key, Bytes payload, long expiresMillis, boolean replaces) {
         long millis = expiresMillis == Record.NEVER ? 0 : Math.max(1, expiresMillis);
-        return RespClient.command("RESTORE", key, millis, payload, replaces ? "REPLACE" : List.of(), "ABSTTL");
+        return Resp.command("RESTORE", key, millis, payload, replaces ? "REPLACE" : List.of(), "ABSTTL");
     }
 
     @Override

@@ -1,12 +1,14 @@
 package io.quorate.transfer.importer;
 
-import static io.quorate.transfer.redis.RespClient.bytes;
-import static io.quorate.transfer.redis.RespClient.list;
-import static io.quorate.transfer.redis.RespClient.text;
+import static io.quorate.transfer.redis.Resp.bytes;
+import static io.quorate.transfer.redis.Resp.error;
+import static io.quorate.transfer.redis.Resp.list;
+import static io.quorate.transfer.redis.Resp.text;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.redis.search.IndexCatalog;
 import io.quorate.transfer.collection.WholeKey;
@@ -14,6 +16,7 @@ import io.quorate.transfer.index.ServerIndexes;
 import io.quorate.transfer.index.StoredIndexes;
 import io.quorate.transfer.rdb.RdbRecord;
 import io.quorate.transfer.redis.RedisSockets;
+import io.quorate.transfer.redis.Resp;
 import io.quorate.transfer.redis.RespClient;
 import io.quorate.transfer.redis.ServerKind;
 import io.quorate.transfer.redis.UnavailableException;
@@ -29,7 +32,6 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import redis.clients.jedis.exceptions.JedisDataException;
 
 /** Reads the keys of a running Redis or Valkey server, without modifying it. Not thread-safe. */
 final class RedisScan implements RedisSource.Records {
@@ -73,10 +75,10 @@ final class RedisScan implements RedisSource.Records {
 
     /** Finds the databases, and warns of data that the import cannot see: other shards, functions, or a stale replica. */
     private void inspectServer() throws IOException, CommandFailedException {
-        if (redis.attempt("INFO", "server") instanceof JedisDataException) {
+        if (redis.attempt("INFO", "server") instanceof Reply.ErrorReply) {
             // No ACL can deny HELLO, but servers before Redis 6 and some proxies do not support it.
             List<String> hello = list(redis.attempt("HELLO", 2)).stream()
-                    .map(RespClient::text)
+                    .map(Resp::text)
                     .toList();
             if (hello.contains("cluster")) {
                 warnings.add(ONE_SHARD);
@@ -110,12 +112,12 @@ final class RedisScan implements RedisSource.Records {
     private boolean findDatabases() throws IOException, CommandFailedException {
         boolean isAllowed = true;
         for (int database = 1; database < Databases.COUNT; database++) {
-            if (redis.attempt("SELECT", database) instanceof JedisDataException refused) {
-                isAllowed = text(refused.getMessage()).contains("out of range");
+            if (redis.attempt("SELECT", database) instanceof Reply.ErrorReply(String refused)) {
+                isAllowed = refused.contains("out of range");
                 break;
             }
             selected = database;
-            List<?> first = list(redis.call("SCAN", "0", "COUNT", 1));
+            List<Reply> first = list(redis.call("SCAN", "0", "COUNT", 1));
             if (!text(first.getFirst()).equals("0") || !list(first.getLast()).isEmpty()) {
                 unread.add(database);
             }
@@ -150,10 +152,10 @@ final class RedisScan implements RedisSource.Records {
 
     private Optional<RdbRecord> select(int database) throws IOException, CommandFailedException {
         if (mapping.target(database).isPresent() && database != selected) {
-            if (redis.attempt("SELECT", database) instanceof JedisDataException denied) {
+            if (redis.attempt("SELECT", database) instanceof Reply.ErrorReply(String denied)) {
                 if (!mapping.includesOthers()) {
                     return Optional.of(new RdbRecord.Unsupported(
-                            database, Bytes.EMPTY, "the server rejected SELECT: " + denied.getMessage()));
+                            database, Bytes.EMPTY, "the server rejected SELECT: " + denied));
                 }
                 isIncomplete = true;
                 warnings.add("Warning: database " + database + " was not imported, because the server denied SELECT.");
@@ -181,7 +183,7 @@ final class RedisScan implements RedisSource.Records {
     }
 
     private void fetchPage() throws IOException, CommandFailedException {
-        List<?> found = list(redis.call("SCAN", cursor, "COUNT", RespClient.PIPELINE_KEYS));
+        List<Reply> found = list(redis.call("SCAN", cursor, "COUNT", RespClient.PIPELINE_KEYS));
         cursor = text(found.getFirst()).replaceFirst("^0$", "");
         fetchedMillis = System.currentTimeMillis();
         for (Object key : list(found.getLast())) {
@@ -192,19 +194,17 @@ final class RedisScan implements RedisSource.Records {
     }
 
     private Optional<RdbRecord> read(Bytes key) throws IOException, CommandFailedException {
-        long ttlMillis = RespClient.number(values.reply());
+        long ttlMillis = Resp.number(values.reply());
         // If this clock is ahead of the server's, the latest expiry time of Redis would overflow.
         long expiresMillis = ttlMillis == RedisCollections.NO_TTL
                 ? Record.NEVER
                 : fetchedMillis + Math.min(ttlMillis, Record.NEVER - 1 - fetchedMillis);
-        Object value = values.replyOrError();
-        if (value instanceof JedisDataException error
-                && text(error.getMessage()).startsWith("WRONGTYPE")) {
+        Reply value = values.replyOrError();
+        if (error(value).startsWith("WRONGTYPE")) {
             return collections.read(selected, WholeKey.of(key, Bytes.EMPTY, expiresMillis));
         }
-        return Optional.ofNullable(values.checked(value))
-                .map(string -> new RdbRecord.Key(selected, WholeKey.of(key, bytes(string), expiresMillis)));
-    }
+        return values.checked(value) instanceof Reply.Bulk(Bytes string) ? Optional.of(new RdbRecord.Key(selected, WholeKey.of(key, string, expiresMillis))) : Optional.empty();
+}
 
     /** The caller's message begins with the address. */
     private static IOException withAdvice(Exception failure) {

@@ -1,11 +1,13 @@
 package io.quorate.transfer.index;
 
-import static io.quorate.transfer.redis.RespClient.text;
+import static io.quorate.transfer.redis.Resp.arguments;
+import static io.quorate.transfer.redis.Resp.text;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.text.Printable;
 import io.quorate.platform.text.Sentence;
@@ -25,7 +27,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
  * Creates, changes and drops indexes with the commands of the Redis protocol, so the target checks each definition and
@@ -62,8 +63,8 @@ public final class IndexCopier {
         // The keys that a drop deletes are propagated as DEL.
         return Optional.of(
                 matcher.group(1).startsWith("DROP")
-                        ? command("FT.DROPINDEX", command.at(1))
-                        : command("FT." + matcher.group(1).replace("ALIASADD", "ALIASUPDATE"), command.from(1)));
+                        ? arguments("FT.DROPINDEX", command.at(1))
+                        : arguments("FT." + matcher.group(1).replace("ALIASADD", "ALIASUPDATE"), command.from(1)));
     }
 
     /** Returns why Quorate refuses an {@code FT.CREATE}. */
@@ -126,10 +127,10 @@ public final class IndexCopier {
         List<Arguments> commands = Stream.of(
                         previous.aliases().keySet().stream()
                                 .filter(name -> !wanted.aliases().containsKey(name))
-                                .map(name -> command("FT.ALIASDEL", name)),
+                                .map(name -> arguments("FT.ALIASDEL", name)),
                         previous.definitions().keySet().stream()
                                 .filter(name -> !wanted.definitions().containsKey(name))
-                                .map(name -> command("FT.DROPINDEX", name)),
+                                .map(name -> arguments("FT.DROPINDEX", name)),
                         wanted.commands().stream().filter(command -> !isAmong(command, previous)))
                 .flatMap(each -> each)
                 .toList();
@@ -159,7 +160,7 @@ public final class IndexCopier {
                 case "FT.ALIASADD" -> {
                     if (replaces
                             || !Objects.equals(command.at(2), present.aliases().get(name))) {
-                        run(server, replaces ? command("FT.ALIASUPDATE", command.from(1)) : command);
+                        run(server, replaces ? arguments("FT.ALIASUPDATE", command.from(1)) : command);
                     }
                 }
                 default -> run(server, command);
@@ -176,7 +177,7 @@ public final class IndexCopier {
             run(server, create);
         } else if (!isEquivalent(create, present) && !replaces) {
             warn(warning(create, "the target has another index of this name"));
-        } else if (!isEquivalent(create, present) && run(server, command("FT.DROPINDEX", create.at(1)))) {
+        } else if (!isEquivalent(create, present) && run(server, arguments("FT.DROPINDEX", create.at(1)))) {
             notes.accept(Printable.of("Replacing the search index '" + Errors.abbreviate(create.at(1))
                     + "', which has another definition in the target."));
             run(server, create);
@@ -198,12 +199,12 @@ public final class IndexCopier {
     }
 
     /** Returns the error that a reply is, but throws if a retry may fix it. */
-    static Optional<String> error(RespClient server, @Nullable Object reply) throws UnavailableException {
+    static Optional<String> error(RespClient server, Reply reply) throws UnavailableException {
         try {
             server.checked(reply);
             return Optional.empty();
         } catch (CommandFailedException permanent) {
-            return Optional.of(reply instanceof JedisDataException error ? text(error.getMessage()) : "");
+            return Optional.of(text(reply));
         }
     }
 
@@ -231,7 +232,5 @@ public final class IndexCopier {
         notes.accept(Printable.of(warning));
     }
 
-    private static Arguments command(Object... words) {
-        return new Arguments(RespClient.command(words));
-    }
+
 }

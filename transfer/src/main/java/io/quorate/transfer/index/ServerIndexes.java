@@ -1,18 +1,19 @@
 package io.quorate.transfer.index;
 
-import static io.quorate.transfer.redis.RespClient.bytes;
-import static io.quorate.transfer.redis.RespClient.list;
-import static io.quorate.transfer.redis.RespClient.text;
+import static io.quorate.transfer.redis.Resp.bytes;
+import static io.quorate.transfer.redis.Resp.list;
+import static io.quorate.transfer.redis.Resp.text;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.redis.search.IndexCatalog;
 import io.quorate.redis.search.IndexCommands;
 import io.quorate.transfer.rdb.SearchModule;
+import io.quorate.transfer.redis.Resp;
 import io.quorate.transfer.redis.RespClient;
-import io.quorate.transfer.source.RedisCollections;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -21,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import redis.clients.jedis.exceptions.JedisDataException;
 
 /** Reads the indexes of a running server. Quorate lists its commands, and for Redis they are derived from {@code FT.INFO}. */
 public final class ServerIndexes {
@@ -75,10 +75,10 @@ public final class ServerIndexes {
         for (int database = Databases.COUNT - 1; database >= 0; database--) {
             commands.addAll(List.of(List.of("SELECT", database), List.of("FT._LIST")));
         }
-        List<?> replies = quorate.pipeline(commands, each -> each).reversed();
+        List<Reply> replies = quorate.pipeline(commands, each -> each).reversed();
         return IntStream.range(0, Databases.COUNT)
                 .filter(database -> !list(replies.get(2 * database)).isEmpty()
-                        && !(replies.get(2 * database + 1) instanceof JedisDataException))
+                        && !(replies.get(2 * database + 1) instanceof Reply.ErrorReply))
                 .boxed()
                 .toList();
     }
@@ -87,41 +87,41 @@ public final class ServerIndexes {
     public static IndexCatalog read(RespClient server, Consumer<String> warnings)
             throws IOException, CommandFailedException {
         IndexCatalog catalog = IndexCatalog.empty();
-        Object listed =
+        Reply listed =
                 server.attempt("FT._LIST", isQuorate(server) ? List.of(IndexCommands.WITH_COMMANDS) : List.of());
         // Redis replies that a command is unknown before it checks the permission.
         IndexCopier.error(server, listed)
                 .filter(error -> error.startsWith("NOPERM"))
                 .ifPresent(_ -> warnings.accept(
                         "Warning: any search indexes are left out, because the user may not run FT._LIST."));
-        for (Object each : list(listed)) {
-            if (each instanceof List<?> command) {
-                catalog.add(new Arguments(RespClient.command(command)));
+        for (Reply each : list(listed)) {
+            if (each instanceof Reply.Array command) {
+                catalog.add(new Arguments(Resp.command(command)));
                 continue;
             }
-            Object info = server.attempt("FT.INFO", each);
+            Reply info = server.attempt("FT.INFO", each);
             Optional<String> error = IndexCopier.error(server, info);
             if (error.isPresent()) {
-                warnings.accept(IndexCopier.warning(new Arguments(RespClient.command("FT.CREATE", each)), error.get()));
+                warnings.accept(IndexCopier.warning(new Arguments(Resp.command("FT.CREATE", each)), error.get()));
             } else {
-                catalog.add(create(bytes(each), RedisCollections.members(info)));
+                catalog.add(create(bytes(each), Resp.members(info)));
             }
         }
         return catalog;
     }
 
     /** What is unknown stays in the command, so that the parser names it. */
-    static Arguments create(Bytes name, Map<String, Object> info) {
-        List<Bytes> words = RespClient.command("FT.CREATE", name, list(info.get("index_options")));
-        RedisCollections.members(info.get("index_definition")).forEach((member, value) -> {
+    static Arguments create(Bytes name, Map<String, Reply> info) {
+        List<Bytes> words = Resp.command("FT.CREATE", name, list(info.get("index_options")));
+        Resp.members(info.get("index_definition")).forEach((member, value) -> {
             if (member.equals("prefixes")) {
-                words.addAll(RespClient.command("PREFIX", list(value).size(), value));
+                words.addAll(Resp.command("PREFIX", list(value).size(), value));
             } else if (OPTIONS.containsKey(member) && !text(value).equals(SearchModule.DEFAULT_PAYLOAD_FIELD)) {
-                words.addAll(RespClient.command(OPTIONS.get(member), value));
+                words.addAll(Resp.command(OPTIONS.get(member), value));
             }
         });
-        if (info.get("stopwords_list") instanceof List<?> stopWords) {
-            words.addAll(RespClient.command("STOPWORDS", stopWords.size(), stopWords));
+        if (info.get("stopwords_list") instanceof Reply.Array(List<Reply> stopWords)) {
+            words.addAll(Resp.command("STOPWORDS", stopWords.size(), stopWords));
         }
         words.add(bytes("SCHEMA"));
         list(info.get("attributes")).forEach(attribute -> words.addAll(field(list(attribute))));
@@ -137,19 +137,19 @@ public final class ServerIndexes {
             boolean isPair = !member.matches("(?!M$|WEIGHT|SEPARATOR)[A-Z]+") && items.hasNext();
             Bytes value = isPair ? bytes(items.next()) : Bytes.EMPTY;
             if (VECTOR_OPTIONS.containsKey(member)) {
-                vector.addAll(RespClient.command(VECTOR_OPTIONS.get(member), value));
+                vector.addAll(Resp.command(VECTOR_OPTIONS.get(member), value));
             } else if (!isPair || !value.isEmpty()) {
                 words.addAll(
                         switch (member) {
                             case "identifier", "type", "algorithm" -> List.of(value);
-                            case "attribute" -> RespClient.command("AS", value);
-                            default -> RespClient.command(member, isPair ? value : List.of());
+                            case "attribute" -> Resp.command("AS", value);
+                            default -> Resp.command(member, isPair ? value : List.of());
                         });
             }
         }
         if (!vector.isEmpty()) {
             // They follow the identifier, AS, the name, VECTOR and the algorithm.
-            words.addAll(Math.min(5, words.size()), RespClient.command(vector.size(), vector));
+            words.addAll(Math.min(5, words.size()), Resp.command(vector.size(), vector));
         }
         return words;
     }

@@ -1,8 +1,9 @@
 package io.quorate.transfer.load;
 
+import static io.quorate.transfer.redis.Resp.arguments;
+
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
-import io.quorate.transfer.redis.RespClient;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayDeque;
@@ -47,16 +48,13 @@ final class CommandPipeline {
         this.node = node;
     }
 
-    /** See {@link RespClient#command}. */
-    static Arguments command(Object... words) {
-        return new Arguments(RespClient.command(words));
-    }
+
 
     /** @param database its number for clients */
     void add(int database, Arguments command) throws IOException {
         if (database != selected) {
             selected = database;
-            open.add(command("SELECT", database));
+            open.add(arguments("SELECT", database));
         }
         open.add(command);
         openBytes += command.bytes();
@@ -72,7 +70,7 @@ final class CommandPipeline {
     List<Reply> call(int database, List<Arguments> commands) throws IOException {
         send();
         selected = database;
-        open.add(command("SELECT", database));
+        open.add(arguments("SELECT", database));
         open.addAll(commands);
         List<Reply> replies = flush();
         return replies.subList(1, replies.size());

@@ -1,5 +1,7 @@
 package io.quorate.transfer.load;
 
+import static io.quorate.transfer.redis.Resp.arguments;
+
 import io.quorate.api.Bytes;
 import io.quorate.core.Checksums;
 import io.quorate.core.redis.Arguments;
@@ -56,6 +58,6 @@ final class LoggedScripts {
         Bytes before = Bytes.utf8(PRELUDE + "return replayLogged(" + swapped + ", function() ");
         ByteBuffer wrapped = ByteBuffer.allocate(before.length() + source.length() + AFTER.length());
         wrapped.put(before.asBuffer()).put(source.asBuffer()).put(AFTER.asBuffer());
-        return Optional.of(CommandPipeline.command("EVAL", wrapped.array(), call.from(2)));
+        return Optional.of(arguments("EVAL", Bytes.wrap(wrapped.array()), call.from(2)));
     }
 }

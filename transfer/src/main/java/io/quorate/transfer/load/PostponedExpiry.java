@@ -1,13 +1,13 @@
 package io.quorate.transfer.load;
 
-import static io.quorate.transfer.load.CommandPipeline.command;
+import static io.quorate.transfer.redis.Resp.arguments;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Element;
 import io.quorate.api.Record;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
-import io.quorate.transfer.redis.RespClient;
+import io.quorate.transfer.redis.Resp;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,8 +60,8 @@ final class PostponedExpiry {
             return field;
         }
         hasFields = true;
-        long millis = postponed(RespClient.number(field.parts().getLast()));
-        return new Element(field.kind(), RespClient.command(field.parts().subList(0, 2), millis));
+        long millis = postponed(Resp.number(field.parts().getLast()));
+        return new Element(field.kind(), Resp.command(field.parts().subList(0, 2), millis));
     }
 
     /** Returns a command of {@code CommandEffect} with its time postponed. As in Redis, a relative TTL starts now. */
@@ -72,7 +72,7 @@ final class PostponedExpiry {
             case "EXPIREAT", "HEXPIREAT" -> withTime(command, "EXAT");
             case "PEXPIREAT", "HPEXPIREAT" -> withTime(command, "PXAT");
             case "SET" -> withOption(command, 3);
-            case "MSETEX" -> withOption(command, 2 + 2 * Math.toIntExact(RespClient.number(command.at(1))));
+            case "MSETEX" -> withOption(command, 2 + 2 * Math.toIntExact(Resp.number(command.at(1))));
             case "GETEX", "INCREX", "HSETEX", "HGETEX" -> withOption(command, 2);
             // The script postpones its own times.
             case "EVAL" -> {
@@ -84,7 +84,7 @@ final class PostponedExpiry {
     }
 
     private Arguments withTime(Arguments command, String form) {
-        return command(
+        return arguments(
                 isForFields(command) ? "HPEXPIREAT" : "PEXPIREAT",
                 command.at(1),
                 time(command, form, 2),
@@ -96,7 +96,7 @@ final class PostponedExpiry {
         while (at < command.count() - 1 && !command.keyword(at).equals("FIELDS")) {
             String option = command.keyword(at);
             if (List.of("EX", "PX", "EXAT", "PXAT").contains(option)) {
-                return command(
+                return arguments(
                         command.argv().subList(0, at), "PXAT", time(command, option, at + 1), command.from(at + 2));
             }
             at += WITH_OPERAND.contains(option) ? 2 : 1;
@@ -107,7 +107,7 @@ final class PostponedExpiry {
     private long time(Arguments command, String form, int index) {
         hasFields |= isForFields(command);
         hasKeys |= !isForFields(command);
-        long number = RespClient.number(command.at(index));
+        long number = Resp.number(command.at(index));
         long millis = form.startsWith("EX") ? Math.multiplyExact(number, 1_000) : number;
         return postponed(form.endsWith("AT") ? millis : Math.addExact(millis, clockMillis.getAsLong()));
     }
@@ -156,7 +156,7 @@ final class PostponedExpiry {
             throws IOException {
         Bytes cursor = FIRST_CURSOR;
         do {
-            Page page = Page.of(pipeline.call(database, List.of(command("SCAN", cursor, options)))
+            Page page = Page.of(pipeline.call(database, List.of(arguments("SCAN", cursor, options)))
                     .getFirst());
             handler.accept(page.names());
             cursor = page.cursor();
@@ -165,11 +165,11 @@ final class PostponedExpiry {
 
     private static void restoreKeys(CommandPipeline pipeline, int database, List<Bytes> keys) throws IOException {
         List<Reply> times = pipeline.call(
-                database, keys.stream().map(key -> command("PEXPIRETIME", key)).toList());
+                database, keys.stream().map(key -> arguments("PEXPIRETIME", key)).toList());
         for (int index = 0; index < keys.size(); index++) {
             long millis = ((Reply.Int) times.get(index)).number();
             if (isPostponed(millis)) {
-                pipeline.add(database, command("PEXPIREAT", keys.get(index), millis - DELAY_MILLIS));
+                pipeline.add(database, arguments("PEXPIREAT", keys.get(index), millis - DELAY_MILLIS));
             }
         }
     }
@@ -182,7 +182,7 @@ final class PostponedExpiry {
             List<Reply> pages = pipeline.call(
                     database,
                     open.stream()
-                            .map(hash -> command(
+                            .map(hash -> arguments(
                                     "HSCAN", hash.key(), hash.page().cursor(), "COUNT", PAGE_FIELDS, "NOVALUES"))
                             .toList());
             List<Hash> read = new ArrayList<>();
@@ -203,7 +203,7 @@ final class PostponedExpiry {
         List<Reply> times = pipeline.call(
                 database,
                 hashes.stream()
-                        .map(hash -> command(
+                        .map(hash -> arguments(
                                 "HPEXPIRETIME",
                                 hash.key(),
                                 "FIELDS",
@@ -218,7 +218,7 @@ final class PostponedExpiry {
                 if (isPostponed(millis)) {
                     pipeline.add(
                             database,
-                            command(
+                            arguments(
                                     "HPEXPIREAT",
                                     hash.key(),
                                     millis - DELAY_MILLIS,

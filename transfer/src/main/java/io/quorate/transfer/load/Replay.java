@@ -1,6 +1,6 @@
 package io.quorate.transfer.load;
 
-import static io.quorate.transfer.load.CommandPipeline.command;
+import static io.quorate.transfer.redis.Resp.arguments;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
@@ -25,7 +25,7 @@ import io.quorate.transfer.migrate.translate.KeyCopy;
 import io.quorate.transfer.rdb.AppendOnlyFiles.LaterWrites;
 import io.quorate.transfer.rdb.RdbReader;
 import io.quorate.transfer.rdb.RdbRecord;
-import io.quorate.transfer.redis.RespClient;
+import io.quorate.transfer.redis.Resp;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -124,7 +124,7 @@ final class Replay {
             for (Optional<RdbRecord> next = reader.next(); next.isPresent(); next = reader.next()) {
                 switch (next.get()) {
                     case RdbRecord.Selected _ -> {}
-                    case RdbRecord.Library(Bytes source) -> pipeline.add(0, command("FUNCTION", "LOAD", source));
+                    case RdbRecord.Library(Bytes source) -> pipeline.add(0, arguments("FUNCTION", "LOAD", source));
                     case RdbRecord.Indexes(int database, IndexCatalog catalog, List<String> warnings) -> {
                         int target = databases.get(ReplayPlan.database(file, database));
                         warnings.forEach(warning -> lost.add(target, warning));
@@ -188,17 +188,16 @@ final class Replay {
 
     private void replayCommands(ReplayPlan.Part part) throws IOException {
         selected = 0;
-        try (AofReader reader = new AofReader(file, part.start(), part.end())) {
-            for (Optional<Arguments> next = reader.next(); next.isPresent(); next = reader.next()) {
-                try {
-                    replay(next.get());
-                } catch (IndexOutOfBoundsException | IllegalArgumentException | ArithmeticException malformed) {
-                    throw explain(next.get(), "ERR its arguments are invalid, before byte " + reader.offset());
-                }
-                progress.loaded(earlierBytes + reader.offset(), keys, ++commands);
+        part.forEachCommand((command, end) -> {
+            try {
+                replay(command);
+            } catch (IndexOutOfBoundsException | IllegalArgumentException | ArithmeticException malformed) {
+                throw explain(command, "ERR its arguments are invalid, before byte " + end);
             }
-        }
+            progress.loaded(earlierBytes + end, keys, ++commands);
+        });
     }
+
 
     private void replay(Arguments command) throws IOException {
         int database = databases.get(selected);
@@ -209,12 +208,12 @@ final class Replay {
                         databases, ReplayPlan.database(file, command.at(1)), ReplayPlan.database(file, command.at(2)));
             case "MOVE" -> {
                 copy(database, command.at(1), command.at(2), command.at(1));
-                send(database, command("DEL", command.at(1)));
+                send(database, arguments("DEL", command.at(1)));
             }
             case "COPY" -> {
                 int option = CommandEffect.indexOf(command, "DB", 3);
                 if (option < 0 || ReplayPlan.database(file, command.at(option + 1)) == selected) {
-                    send(database, command("COPY", command.at(1), command.at(2), "REPLACE"));
+                    send(database, arguments("COPY", command.at(1), command.at(2), "REPLACE"));
                 } else {
                     copy(database, command.at(1), command.at(option + 1), command.at(2));
                 }
@@ -287,7 +286,7 @@ final class Replay {
 
     /** The payload may have the times of fields, and may be larger than one request. */
     private void restore(int database, Arguments command) throws IOException {
-        long ttl = RespClient.number(command.at(2));
+        long ttl = Resp.number(command.at(2));
         boolean isAbsolute = CommandEffect.indexOf(command, "ABSTTL", 4) > 0;
         long expiresMillis = ttl == 0 ? Record.NEVER : isAbsolute ? ttl : Math.addExact(clockMillis.getAsLong(), ttl);
         Optional<WholeKey> whole = decode(command.at(1), expiresMillis, command.at(3));
@@ -299,7 +298,7 @@ final class Replay {
     /** Unlike MOVE and COPY, this is not limited to the size of a transaction. The times are postponed already. */
     private void copy(int database, Bytes key, Bytes toDatabase, Bytes toKey) throws IOException {
         int target = databases.get(ReplayPlan.database(file, toDatabase));
-        List<Reply> replies = pipeline.call(database, List.of(command("DUMP", key), command("PEXPIRETIME", key)));
+        List<Reply> replies = pipeline.call(database, List.of(arguments("DUMP", key), arguments("PEXPIRETIME", key)));
         if (replies.getFirst() instanceof Reply.Bulk(Bytes payload)
                 && replies.getLast() instanceof Reply.Int(long millis)) {
             try (WholeKey whole = decode(toKey, Record.NEVER, payload).orElseThrow()) {

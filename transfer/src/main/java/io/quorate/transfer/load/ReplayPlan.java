@@ -1,11 +1,16 @@
 package io.quorate.transfer.load;
 
+import io.quorate.api.Limits;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Databases;
+import io.quorate.platform.heap.HeapLimits;
 import io.quorate.transfer.rdb.AppendOnlyFiles.LaterWrites;
 import io.quorate.transfer.rdb.RdbReader;
+import io.quorate.transfer.redis.RespReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ProtocolException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,13 +28,50 @@ import java.util.stream.IntStream;
  * @param hasCommands whether any command follows or replaces the snapshot
  */
 record ReplayPlan(List<Part> parts, List<Integer> databases, boolean hasCommands) {
+    /** The memory of one command: the largest value that the heap allows, and its other arguments. */
+    private static final long MAX_COMMAND_BYTES = Math.min(Integer.MAX_VALUE,
+            Math.max(HeapLimits.AFFORDABLE_VALUE_BYTES, Runtime.getRuntime().maxMemory() / 8)
+                    + 2L * Limits.MAX_VALUE_BYTES);
+
     /**
      * A file, which may begin with a snapshot.
      *
      * @param start where its commands begin; 0 without a snapshot
      * @param end where its last complete command or transaction ends
      */
-    record Part(Path file, long start, long end) {}
+    record Part(Path file, long start, long end) {
+        /** Passes on its commands, and returns the end of the last complete one, or of an annotation after it. */
+        long forEachCommand(CommandHandler handler) throws IOException {
+            try (FileChannel channel = FileChannel.open(file)) {
+                RespReader reader = new RespReader(channel::read, start);
+                for (Optional<Arguments> next = next(reader); next.isPresent(); next = next(reader)) {
+                    handler.accept(next.get(), reader.position());
+                }
+                return reader.position();
+            }
+        }
+
+        private Optional<Arguments> next(RespReader reader) throws IOException {
+            try {
+                return reader.command(end, MAX_COMMAND_BYTES, true);
+            } catch (RespReader.TooLargeException e) {
+                throw new LoadException(
+                        file,
+                        "the command at byte " + reader.position() + " needs more than " + MAX_COMMAND_BYTES + " bytes of memory",
+                        "raise the heap (QUORATE_JAVA_OPTS=-Xmx), or " + LoadException.REWRITE);
+            } catch (ProtocolException e) {
+                throw new LoadException(
+                        file,
+                        "the command at byte " + reader.position() + " is corrupt",
+                        "restore the file, or keep a copy and cut off the rest with 'redis-check-aof --fix'");
+            }
+        }
+    }
+
+    interface CommandHandler {
+        /** @param end the offset after the command */
+        void accept(Arguments command, long end) throws IOException;
+    }
 
     /** Reads append-only files completely, and so also verifies them. */
     static ReplayPlan of(Dataset dataset, boolean loadsTruncated, Consumer<String> warnings) throws IOException {
@@ -97,28 +139,28 @@ record ReplayPlan(List<Part> parts, List<Integer> databases, boolean hasCommands
 
         boolean hasCommands;
 
+        /** The same, with the swaps of a transaction that may remain incomplete. */
+        private List<Integer> swapped = origins;
+        private boolean isInTransaction;
+        private long committed;
+
         Part read(Path file, long size) throws IOException {
             long start = snapshotBytes(file);
-            long end = start;
-            List<Integer> swapped = origins;
-            boolean isInTransaction = false;
-            try (AofReader reader = new AofReader(file, start, size)) {
-                for (Optional<Arguments> next = reader.next(); next.isPresent(); next = reader.next()) {
-                    Arguments command = next.get();
-                    String name = command.keyword(0);
-                    if (name.equals("SWAPDB") && command.count() == 3) {
-                        swapped = new ArrayList<>(swapped);
-                        Collections.swap(swapped, database(file, command.at(1)), database(file, command.at(2)));
-                    }
-                    isInTransaction = name.equals("MULTI") || (isInTransaction && !name.equals("EXEC"));
-                    if (!isInTransaction) {
-                        origins = swapped;
-                        end = reader.offset();
-                        hasCommands = true;
-                    }
+            committed = start;
+            long end = new Part(file, start, size).forEachCommand((command, offset) -> {
+                String name = command.keyword(0);
+                if (name.equals("SWAPDB") && command.count() == 3) {
+                    swapped = new ArrayList<>(swapped);
+                    Collections.swap(swapped, database(file, command.at(1)), database(file, command.at(2)));
                 }
-                return new Part(file, start, isInTransaction ? end : reader.offset());
-            }
+                isInTransaction = name.equals("MULTI") || (isInTransaction && !name.equals("EXEC"));
+                if (!isInTransaction) {
+                    origins = swapped;
+                    committed = offset;
+                    hasCommands = true;
+                }
+            });
+            return new Part(file, start, isInTransaction ? committed : end);
         }
 
         private static long snapshotBytes(Path file) throws IOException {

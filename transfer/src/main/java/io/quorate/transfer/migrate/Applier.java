@@ -1,7 +1,7 @@
 package io.quorate.transfer.migrate;
 
-import static io.quorate.transfer.redis.RespClient.bytes;
-import static io.quorate.transfer.redis.RespClient.list;
+import static io.quorate.transfer.redis.Resp.bytes;
+import static io.quorate.transfer.redis.Resp.list;
 
 import io.quorate.api.Bytes;
 import io.quorate.platform.failure.CommandFailedException;
@@ -16,6 +16,7 @@ import io.quorate.transfer.migrate.translate.Operation;
 import io.quorate.transfer.migrate.translate.Operation.Mode;
 import io.quorate.transfer.migrate.translate.ResyncException;
 import io.quorate.transfer.redis.RedisAddress;
+import io.quorate.transfer.redis.Resp;
 import io.quorate.transfer.redis.RespClient;
 import io.quorate.transfer.redis.Servers;
 import java.io.IOException;
@@ -207,7 +208,7 @@ final class Applier implements AutoCloseable {
             return Map.of();
         }
         return list(server.call("FUNCTION", "LIST", "WITHCODE")).stream()
-                .map(RespClient::list)
+                .map(Resp::list)
                 .collect(Collectors.toMap(library -> bytes(library.get(1)), library -> bytes(library.getLast())));
     }
 

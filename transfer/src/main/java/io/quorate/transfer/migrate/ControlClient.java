@@ -2,6 +2,7 @@ package io.quorate.transfer.migrate;
 
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
+import io.quorate.platform.files.Closing;
 import io.quorate.platform.threads.Pause;
 import io.quorate.transfer.migrate.ControlSocket.Description;
 import java.io.IOException;
@@ -14,7 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import redis.clients.jedis.util.IOUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
@@ -39,7 +39,7 @@ public record ControlClient(Path directory, long timeoutMillis) {
         CompletableFuture<Boolean> isLate = new CompletableFuture<Boolean>()
                 .completeOnTimeout(true, timeoutMillis + RESPONSE_MILLIS, TimeUnit.MILLISECONDS);
         try (SocketChannel connection = SocketChannel.open(StandardProtocolFamily.UNIX)) {
-            var _ = isLate.thenRun(() -> IOUtils.closeQuietly(connection));
+            var _ = isLate.thenRun(() -> Closing.quietly(connection));
             connection.connect(ControlSocket.address(directory));
             Channels.newOutputStream(connection).write(message);
             connection.shutdownOutput();

@@ -1,6 +1,6 @@
 package io.quorate.transfer.migrate;
 
-import static io.quorate.transfer.redis.RespClient.text;
+import static io.quorate.transfer.redis.Resp.text;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.quorate.platform.failure.CommandFailedException;

@@ -1,10 +1,11 @@
 package io.quorate.transfer.migrate;
 
-import static io.quorate.transfer.redis.RespClient.list;
-import static io.quorate.transfer.redis.RespClient.text;
+import static io.quorate.transfer.redis.Resp.list;
+import static io.quorate.transfer.redis.Resp.text;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
+import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.text.Printable;
 import io.quorate.redis.json.JsonCommands;
@@ -17,6 +18,7 @@ import io.quorate.transfer.index.ServerIndexes;
 import io.quorate.transfer.migrate.Compatibility.Finding;
 import io.quorate.transfer.migrate.translate.DatabaseKey;
 import io.quorate.transfer.redis.RedisAddress;
+import io.quorate.transfer.redis.Resp;
 import io.quorate.transfer.redis.RespClient;
 import io.quorate.transfer.redis.Servers;
 import io.quorate.transfer.source.RedisCollections;
@@ -162,17 +164,17 @@ public final class DryRun {
             ofTarget.merge(
                     "maxmemory", Long.toString(limit(target, database)), (one, other) -> one.equals("0") ? other : one);
         }
-        List<?> known = list(source.attempt("COMMAND", "INFO", Habits.GUARDED_COMMANDS));
+        List<Reply> known = list(source.attempt("COMMAND", "INFO", Habits.GUARDED_COMMANDS));
         var revealed = new Habits.Source(
                 facts,
                 list(source.attempt("ACL", "LIST")).stream()
-                        .map(RespClient::text)
+                        .map(Resp::text)
                         .toList(),
-                source.attempt("CLIENT", "LIST") instanceof byte[] clients
+                source.attempt("CLIENT", "LIST") instanceof Reply.Bulk clients
                         ? text(clients).lines().toList()
                         : List.of(),
                 IntStream.range(0, known.size())
-                        .filter(at -> known.get(at) == null)
+                        .filter(at -> known.get(at) instanceof Reply.Null)
                         .mapToObj(Habits.GUARDED_COMMANDS::get)
                         .toList());
         Habits.of(revealed, ofTarget).forEach(text -> findings.add(new Finding(false, text)));
@@ -208,7 +210,7 @@ public final class DryRun {
     private static Set<String> supported(RespClient target, List<String> used)
             throws IOException, CommandFailedException {
         Set<String> supported = list(target.call("COMMAND", "LIST")).stream()
-                .map(RespClient::text)
+                .map(Resp::text)
                 .collect(Collectors.toCollection(HashSet::new));
         for (String command : List.copyOf(supported)) {
             if (used.stream().anyMatch(name -> name.startsWith(command + "|"))) {
@@ -264,7 +266,7 @@ public final class DryRun {
                         "The source has functions, which the user of --credentials may not load: " + denial + ".")));
         if (list(source.attempt("FUNCTION", "LIST", "WITHCODE")).stream()
                         .mapToLong(library ->
-                                RespClient.bytes(list(library).getLast()).length())
+                                Resp.bytes(list(library).getLast()).length())
                         .sum()
                 > Limits.MAX_VALUE_BYTES) {
             findings.add(new Finding(
@@ -284,7 +286,7 @@ public final class DryRun {
         for (Bytes name : page) {
             DatabaseKey key = new DatabaseKey(database.getValue(), name);
             String type = text(source.reply());
-            long size = source.replyOrError() instanceof Long known ? known : 0;
+            long size = source.replyOrError() instanceof Reply.Int(long known) ? known : 0;
             Optional<String> obstacle =
                     type.equals("string") || type.equals("none") || RedisCollections.TYPES.contains(type)
                             ? key.obstacle()
@@ -320,9 +322,9 @@ public final class DryRun {
     /** A later release of the source may store a type in a form that the snapshot's reader does not know. */
     private void checkEncodings(RespClient source, int database, List<DatabaseKey> samples) throws IOException {
         for (DatabaseKey key : samples) {
-            if (source.attempt("DUMP", key.name()) instanceof byte[] payload) {
+            if (source.attempt("DUMP", key.name()) instanceof Reply.Bulk(Bytes payload)) {
                 try {
-                    Payload.decode(Bytes.wrap(payload), _ -> {});
+                    Payload.decode(payload, _ -> {});
                 } catch (RdbException e) {
                     report(true, key, database, "cannot be read: " + Printable.of(text(e.getMessage())));
                 }
@@ -332,10 +334,10 @@ public final class DryRun {
 
     /** The statistics of commands do not show their options, but a stream counts its idempotent entries. */
     private void checkProducers(RespClient source, int database, List<DatabaseKey> streams) throws IOException {
-        Iterator<?> replies = source.pipeline(streams, key -> List.of("XINFO", "STREAM", key.name()))
+        Iterator<Reply> replies = source.pipeline(streams, key -> List.of("XINFO", "STREAM", key.name()))
                 .iterator();
         for (DatabaseKey key : streams) {
-            if (RespClient.number(RedisCollections.members(replies.next()).getOrDefault("iids-added", 0)) > 0) {
+            if (Resp.number(Resp.members(replies.next()).getOrDefault("iids-added", Reply.ZERO)) > 0) {
                 report(true, key, database, "is written with XADD IDMP or IDMPAUTO, which Quorate does not support");
             }
         }

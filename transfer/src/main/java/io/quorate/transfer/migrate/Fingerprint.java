@@ -1,6 +1,6 @@
 package io.quorate.transfer.migrate;
 
-import static io.quorate.transfer.redis.RespClient.number;
+import static io.quorate.transfer.redis.Resp.number;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Element;
@@ -10,7 +10,7 @@ import io.quorate.platform.text.Printable;
 import io.quorate.redis.json.JsonCommands;
 import io.quorate.redis.rdb.Payload;
 import io.quorate.redis.rdb.RdbException;
-import io.quorate.transfer.redis.RespClient;
+import io.quorate.transfer.redis.Resp;
 import java.util.List;
 
 /** What a comparison looks at in a key. It does not depend on the key's encoding, and performs no I/O. */
@@ -73,7 +73,7 @@ final class Fingerprint {
             case VALUE -> hash(elements, parts);
             case MEMBER, ENTRY, CHUNK -> hash(0, parts);
             case SCORED_MEMBER ->
-                hash(0, parts.getLast().toString().equals("-0") ? RespClient.command(parts.getFirst(), 0) : parts);
+                hash(0, parts.getLast().toString().equals("-0") ? Resp.command(parts.getFirst(), 0) : parts);
             case STREAM_STATE, STRING_HEADER -> hash(1, parts.subList(0, 1));
             case FIELD, EXPIRING_FIELD, GROUP -> hash(2, parts.subList(0, 2));
             case PENDING -> hash(3, parts.subList(0, 3));

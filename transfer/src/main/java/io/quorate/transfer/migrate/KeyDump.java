@@ -1,10 +1,10 @@
 package io.quorate.transfer.migrate;
 
-import static io.quorate.transfer.redis.RespClient.bytes;
-import static io.quorate.transfer.redis.RespClient.number;
+import static io.quorate.transfer.redis.Resp.number;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.text.Printable;
 import io.quorate.redis.rdb.Payload;
@@ -12,12 +12,11 @@ import io.quorate.redis.rdb.RdbException;
 import io.quorate.transfer.collection.WholeKey;
 import io.quorate.transfer.migrate.translate.CommandTranslator;
 import io.quorate.transfer.migrate.translate.DatabaseKey;
+import io.quorate.transfer.redis.Resp;
 import io.quorate.transfer.redis.RespClient;
 import io.quorate.transfer.redis.UnavailableException;
 import java.io.IOException;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
  * A key as a server has returned it.
@@ -48,7 +47,7 @@ record KeyDump(Bytes payload, long expiresMillis, String error) {
 
     /** Takes the reply to the {@link #ttlCommand}. The payload is empty. */
     static KeyDump readTtl(RespClient server) throws IOException, CommandFailedException {
-        return of(server, null, server.replyOrError());
+        return of(server, Reply.NULL, server.replyOrError());
     }
 
     /** Returns empty if the key does not exist. */
@@ -69,15 +68,12 @@ record KeyDump(Bytes payload, long expiresMillis, String error) {
         return new Fingerprint(this, nowMillis).difference(new Fingerprint(copy, nowMillis));
     }
 
-    private static KeyDump of(RespClient server, @Nullable Object dump, @Nullable Object expiry)
+    private static KeyDump of(RespClient server, Reply dump, Reply expiry)
             throws IOException, CommandFailedException {
-        if (dump instanceof JedisDataException error
-                && String.valueOf(error.getMessage()).matches("(ERR|OOM) .*")) {
-            return new KeyDump(Bytes.EMPTY, Record.NEVER, Printable.of(String.valueOf(error.getMessage())));
-        }
-        long millis = number(server.checked(expiry));
+        if (Resp.error(dump).matches("(ERR|OOM) .*")) { return new KeyDump(Bytes.EMPTY, Record.NEVER, Printable.of(Resp.error(dump))); }
+long millis = number(server.checked(expiry));
         return new KeyDump(
-                server.checked(dump) == null || millis < -1 ? Bytes.EMPTY : bytes(dump),
+                server.checked(dump) instanceof Reply.Bulk(Bytes payload) && millis >= -1 ? payload : Bytes.EMPTY,
                 millis < 0 ? Record.NEVER : millis + (server.isAtLeast(7, 0, 0) ? 0 : System.currentTimeMillis()),
                 "");
     }

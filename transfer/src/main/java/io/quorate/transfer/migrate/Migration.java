@@ -1,6 +1,6 @@
 package io.quorate.transfer.migrate;
 
-import static io.quorate.transfer.redis.RespClient.text;
+import static io.quorate.transfer.redis.Resp.text;
 
 import io.quorate.api.Bytes;
 import io.quorate.platform.failure.CommandFailedException;

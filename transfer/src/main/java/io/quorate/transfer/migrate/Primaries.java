@@ -1,6 +1,6 @@
 package io.quorate.transfer.migrate;
 
-import static io.quorate.transfer.redis.RespClient.number;
+import static io.quorate.transfer.redis.Resp.number;
 
 import io.quorate.api.Bytes;
 import io.quorate.platform.failure.CommandFailedException;
@@ -10,6 +10,7 @@ import io.quorate.transfer.migrate.translate.CommandTranslator;
 import io.quorate.transfer.migrate.translate.DatabaseKey;
 import io.quorate.transfer.migrate.translate.KeyHistory;
 import io.quorate.transfer.redis.RedisAddress;
+import io.quorate.transfer.redis.Resp;
 import io.quorate.transfer.redis.RespClient;
 import io.quorate.transfer.redis.Servers;
 import io.quorate.transfer.redis.UnavailableException;
@@ -122,7 +123,7 @@ final class Primaries implements AutoCloseable {
         }
         try (WholeKey whole = dump.decode(key).orElse(null)) {
             return whole == null
-                    ? RespClient.command("UNLINK", key.name())
+                    ? Resp.command("UNLINK", key.name())
                     : whole.restore(format(primary, whole), true);
         }
     }

@@ -1,12 +1,13 @@
 package io.quorate.transfer.migrate;
 
-import static io.quorate.transfer.redis.RespClient.bytes;
-import static io.quorate.transfer.redis.RespClient.list;
-import static io.quorate.transfer.redis.RespClient.number;
-import static io.quorate.transfer.redis.RespClient.text;
+import static io.quorate.transfer.redis.Resp.bytes;
+import static io.quorate.transfer.redis.Resp.list;
+import static io.quorate.transfer.redis.Resp.number;
+import static io.quorate.transfer.redis.Resp.text;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.Reply;
 import io.quorate.core.wire.CopyCommandsV1;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.threads.Pause;
@@ -153,12 +154,12 @@ final class ReverseCopier {
 
         Iterator<String> position = positions.iterator();
         worker.select(0);
-        List<?> replies = worker.pipeline(parts, part -> List.of(CopyCommandsV1.CHANGES, part, position.next()));
+        List<Reply> replies = worker.pipeline(parts, part -> List.of(CopyCommandsV1.CHANGES, part, position.next()));
         boolean isAtEnd = true;
         for (int at = 0; at < parts.size(); at++) {
-            List<?> reply = list(worker.checked(replies.get(at)));
+            List<Reply> reply = list(worker.checked(replies.get(at)));
             int database = Databases.of(parts.get(at));
-            if (reply.getLast() == null
+            if (reply.getLast() instanceof Reply.Null
                     && uncopied.add(database)
                     && !positions.get(at).isEmpty()) {
                 progress.notes.accept("Copying database " + worker.swapped(database)

@@ -5,7 +5,9 @@ import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.transfer.redis.Resp;
 import io.quorate.transfer.redis.RespClient;
 import io.quorate.transfer.redis.Servers;
 import io.quorate.transfer.redis.UnavailableException;
@@ -125,7 +127,7 @@ public record Route(
 
     /** Whether all leaders count their evictions, and can make a database read-only without waiting (ADR 103). */
     static boolean isUpgraded(RespClient worker) throws UnavailableException {
-        return worker.attempt("QUORATE.LEVEL") instanceof Long level && level >= FeatureLevel.V0_6;
+        return worker.attempt("QUORATE.LEVEL") instanceof Reply.Int(long level) && level >= FeatureLevel.V0_6;
     }
 
     static Partitioning partitioning(RespClient worker) throws UnavailableException {
@@ -142,7 +144,7 @@ public record Route(
     static List<Integer> tags(Partitioning partitioning, int database) {
         SortedMap<Integer, Integer> found = new TreeMap<>();
         for (int tag = 0; found.size() < (database > 0 ? 1 : partitioning.partitions()); tag++) {
-            found.putIfAbsent(partitioning.of(RespClient.bytes(tag)), tag);
+            found.putIfAbsent(partitioning.of(Resp.bytes(tag)), tag);
         }
         return List.copyOf(found.values());
     }
@@ -152,7 +154,7 @@ public record Route(
         Partitioning partitioning = partitioning(worker);
         return stored.stream()
                 .flatMap(database -> tags(partitioning, database).stream()
-                        .map(tag -> Databases.stored(database, RespClient.bytes(tag))))
+                        .map(tag -> Databases.stored(database, Resp.bytes(tag))))
                 .toList();
     }
 }

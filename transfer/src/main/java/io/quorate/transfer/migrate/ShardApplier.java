@@ -1,11 +1,12 @@
 package io.quorate.transfer.migrate;
 
-import static io.quorate.transfer.redis.RespClient.list;
-import static io.quorate.transfer.redis.RespClient.number;
-import static io.quorate.transfer.redis.RespClient.text;
+import static io.quorate.transfer.redis.Resp.list;
+import static io.quorate.transfer.redis.Resp.number;
+import static io.quorate.transfer.redis.Resp.text;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.threads.Pause;
 import io.quorate.redis.rdb.RdbException;
@@ -21,6 +22,7 @@ import io.quorate.transfer.migrate.translate.ResyncException;
 import io.quorate.transfer.rdb.RdbReader;
 import io.quorate.transfer.rdb.RdbRecord;
 import io.quorate.transfer.redis.RespClient;
+import io.quorate.transfer.redis.RespReader;
 import io.quorate.transfer.redis.UnavailableException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -50,7 +52,7 @@ final class ShardApplier implements AutoCloseable {
     private final Replication replication;
     private final ReplicaLink link;
     private final StreamSpool spool;
-    private final StreamSpool.Reader reader;
+    private final RespReader reader;
     private final TargetWriter target;
     private final MigrationStateV1 state;
     private final Progress progress;
@@ -80,12 +82,12 @@ final class ShardApplier implements AutoCloseable {
                         ? state.value(link.name() + ".applied")
                         : link.start() + " 0")
                 .split(" ", 2);
-        reader = spool.new Reader(Long.parseLong(saved[0]));
+        reader = spool.reader(Long.parseLong(saved[0]));
         selected = Integer.parseInt(saved[1]);
     }
 
     long pendingBytes() {
-        return link.snapshot().toFile().length() + spool.end() - reader.offset();
+        return link.snapshot().toFile().length() + spool.end() - reader.position();
     }
 
     /** @param pendingBytes those of all shards */
@@ -158,9 +160,9 @@ final class ShardApplier implements AutoCloseable {
 
     /** Queues a part of what has been received, which needs no connection to the source. Returns whether much is left. */
     boolean advance() throws IOException, CommandFailedException {
-        long start = reader.offset();
+        long start = reader.position();
         advance(spool.end());
-        return reader.offset() - start >= STEP_BYTES;
+        return reader.position() - start >= STEP_BYTES;
     }
 
     /** Queues the stream up to an offset that the primary has reported. */
@@ -172,23 +174,23 @@ final class ShardApplier implements AutoCloseable {
                     || !primary().address().equals(link.primary())) {
                 throw new UnavailableException("the primary of the source has changed");
             }
-            long start = reader.offset();
+            long start = reader.position();
             advance(hasArrived ? offset : start);
-            if (hasArrived && reader.offset() == start && start != offset) {
+            if (hasArrived && reader.position() == start && start != offset) {
                 throw new ResyncException("the stream does not match the offset of " + link.primary());
             }
             if (!hasArrived) {
                 Pause.millis(POLL_MILLIS);
             }
-        } while (reader.offset() != offset);
+        } while (reader.position() != offset);
     }
 
     private void advance(long limit) throws IOException, CommandFailedException {
         replication.check();
         // The target must not get ahead of what a restart finds in the spool.
         durableOffset = limit > durableOffset ? spool.sync() : durableOffset;
-        for (long end = reader.offset() + STEP_BYTES; reader.offset() < end; ) {
-            Arguments command = reader.next(limit).orElse(null);
+        for (long end = reader.position() + STEP_BYTES; reader.position() < end; ) {
+            Arguments command = StreamSpool.next(reader, limit).orElse(null);
             if (command == null) {
                 break;
             }
@@ -201,7 +203,7 @@ final class ShardApplier implements AutoCloseable {
                         define(selected, List.of(definition.get()));
                         // The target has no position for it, so a restart must not repeat an earlier one.
                         checkpoint();
-                    } else if (target.add(link.name(), reader.offset(), translator.translate(selected, command))) {
+                    } else if (target.add(link.name(), reader.position(), translator.translate(selected, command))) {
                         progress.changes.incrementAndGet();
                     }
                 }
@@ -215,8 +217,8 @@ final class ShardApplier implements AutoCloseable {
     /** Saves where the next run begins to read. The target's positions say what it skips from there. */
     private void checkpoint() throws IOException, CommandFailedException {
         target.flush();
-        state.put(link.name() + ".applied", reader.offset() + " " + selected);
-        spool.discardBefore(reader.offset());
+        state.put(link.name() + ".applied", reader.position() + " " + selected);
+        spool.discardBefore(reader.position());
         checkpointNanos = System.nanoTime();
     }
 
@@ -232,7 +234,7 @@ final class ShardApplier implements AutoCloseable {
         return offset(primary().call("ROLE"));
     }
 
-    private long offset(@Nullable Object role) throws UnavailableException {
+    private long offset(Reply role) throws UnavailableException {
         if (!text(list(role).getFirst()).equals("master")) {
             throw new UnavailableException(link.primary() + " is no longer a primary");
         }

@@ -1,18 +1,17 @@
 package io.quorate.transfer.migrate;
 
-import io.quorate.api.Bytes;
-import io.quorate.api.Limits;
 import io.quorate.core.redis.Arguments;
 import io.quorate.platform.files.Directories;
+import io.quorate.transfer.redis.RespReader;
 import java.io.IOException;
+import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
@@ -24,7 +23,7 @@ import java.util.stream.Stream;
 final class StreamSpool implements AutoCloseable {
     static final int SEGMENT_BYTES = 64 << 20;
 
-    private static final int BUFFER_BYTES = 64 << 10;
+    
     private static final String SUFFIX = ".stream";
 
     private final Path directory;
@@ -88,78 +87,28 @@ final class StreamSpool implements AutoCloseable {
         last.close();
     }
 
-    /** Parses the commands from an offset on. */
-    final class Reader {
-        private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES).limit(0);
-        private long offset;
-
-        Reader(long offset) {
-            this.offset = offset;
-        }
-
-        long offset() {
-            return offset;
-        }
-
-        /** Returns the next command, if it ends at or before the limit. */
-        Optional<Arguments> next(long limit) throws IOException {
-            long start = offset;
-            long count = header('*', limit);
-            List<Bytes> words = new ArrayList<>();
-            while (words.size() < count) {
-                long length = header('$', limit);
-                if (length < 0 || offset + length + 2 > limit) {
-                    break;
+    /** Returns a reader for {@link #next} that begins at an offset. */
+    RespReader reader(long offset) {
+        return new RespReader((target, position) -> {
+            long start = Objects.requireNonNullElse(segments.floor(position), -1L);
+            if (start < 0) {
+                throw new ProtocolException("its file has been deleted");
+            }
+            try (FileChannel file = FileChannel.open(directory.resolve(start + SUFFIX))) {
+                if (file.read(target, position - start) <= 0) {
+                    throw new ProtocolException("its file is too short");
                 }
-                byte[] word = new byte[(int) length];
-                for (int at = 0; at < word.length; at++) {
-                    word[at] = read();
-                }
-                require(read() == '\r');
-                require(read() == '\n');
-                words.add(Bytes.wrap(word));
             }
-            require(count != 0);
-            if (words.size() == count) {
-                return Optional.of(new Arguments(words));
-            }
-            offset = start;
-            buffer.limit(0);
-            return Optional.empty();
-        }
+            return target.position();
+        }, offset);
+    }
 
-        /** Returns the number on a line; -1 if the line is incomplete. */
-        private long header(char type, long limit) throws IOException {
-            require(offset >= limit || read() == type);
-            for (long number = 0; offset + 2 <= limit; ) {
-                byte next = read();
-                if (next == '\r') {
-                    require(read() == '\n');
-                    return number;
-                }
-                number = 10 * number + next - '0';
-                require(next >= '0' && next <= '9' && number <= Limits.MAX_STRING_BYTES);
-            }
-            return -1;
-        }
-
-        private byte read() throws IOException {
-            if (!buffer.hasRemaining()) {
-                require(segments.first() <= offset);
-                long start = segments.headSet(offset, true).last();
-                try (FileChannel file = FileChannel.open(directory.resolve(start + SUFFIX))) {
-                    require(file.read(buffer.clear(), offset - start) > 0);
-                }
-                buffer.flip();
-            }
-            offset++;
-            return buffer.get();
-        }
-
-        private void require(boolean isValid) throws IOException {
-            if (!isValid) {
-                throw new IOException("the replication stream is malformed at offset " + offset + "; add --resync");
-            }
+    /** Returns the next command, if it ends at or before the limit. */
+    static Optional<Arguments> next(RespReader reader, long limit) throws IOException {
+        try {
+            return reader.command(limit, Long.MAX_VALUE, false);
+        } catch (ProtocolException e) {
+            throw new IOException("the replication stream is malformed at offset " + reader.position() + "; add --resync", e);
         }
     }
 }

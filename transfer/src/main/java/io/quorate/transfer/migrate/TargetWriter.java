@@ -1,13 +1,15 @@
 package io.quorate.transfer.migrate;
 
-import static io.quorate.transfer.redis.RespClient.bytes;
-import static io.quorate.transfer.redis.RespClient.list;
-import static io.quorate.transfer.redis.RespClient.number;
-import static io.quorate.transfer.redis.RespClient.text;
+import static io.quorate.transfer.redis.Resp.bytes;
+import static io.quorate.transfer.redis.Resp.error;
+import static io.quorate.transfer.redis.Resp.list;
+import static io.quorate.transfer.redis.Resp.number;
+import static io.quorate.transfer.redis.Resp.text;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ReservedKeys;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.files.Resources;
@@ -20,9 +22,9 @@ import io.quorate.transfer.migrate.translate.KeyHistory;
 import io.quorate.transfer.migrate.translate.KeyHistory.Fact;
 import io.quorate.transfer.migrate.translate.Operation;
 import io.quorate.transfer.migrate.translate.Operation.Mode;
+import io.quorate.transfer.redis.Resp;
 import io.quorate.transfer.redis.RespClient;
 import io.quorate.transfer.redis.UnavailableException;
-import io.quorate.transfer.source.RedisCollections;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,8 +36,6 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
-import org.jspecify.annotations.Nullable;
-import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
  * Applies operations to Quorate exactly once. Each partition of each database has a reserved hash with the position that
@@ -98,7 +98,7 @@ final class TargetWriter {
 
         Partition(int tag) {
             reservedKeys =
-                    RespClient.command(ReservedKeys.ofMigration(tag), ".quorate-migration{" + tag + "}{ttl}stale");
+                    Resp.command(ReservedKeys.ofMigration(tag), ".quorate-migration{" + tag + "}{ttl}stale");
         }
 
         Bytes setOf(Stale kind) {
@@ -141,12 +141,12 @@ final class TargetWriter {
             requireEmpty(client, database);
         }
         List<Partition> partitions = partitions(database);
-        List<@Nullable Object> replies =
+        List<Reply> replies =
                 run(database, partitions, CLAIM, _ -> List.of(state.value("id"), writer, isNew));
         for (int index = 0; index < partitions.size(); index++) {
-            List<?> reply = owned(database, client.checked(replies.get(index)));
+            List<Reply> reply = owned(database, client.checked(replies.get(index)));
             partitions.get(index).staleKeys = number(reply.getFirst());
-            partitions.get(index).positions.putAll(RedisCollections.members(reply.getLast()));
+            partitions.get(index).positions.putAll(Resp.members(reply.getLast()));
         }
         state.put("database." + database, "claimed");
         databases.put(database, partitions);
@@ -176,8 +176,8 @@ final class TargetWriter {
         return "The database " + worker.address() + "/" + worker.swapped(database);
     }
 
-    private List<?> owned(int database, @Nullable Object reply) throws CommandFailedException {
-        if (reply == null) {
+    private List<Reply> owned(int database, Reply reply) throws CommandFailedException {
+        if (reply instanceof Reply.Null) {
             throw new CommandFailedException(
                     describe(client, database) + " belongs to another migration, or has been flushed or replaced."
                             + " To start over, empty it with FLUSHDB, and use a new --state directory.");
@@ -277,9 +277,9 @@ final class TargetWriter {
     }
 
     private void apply(int database, List<Partition> partitions) throws IOException, CommandFailedException {
-        List<@Nullable Object> replies = run(database, partitions, script, partition -> {
+        List<Reply> replies = run(database, partitions, script, partition -> {
             List<Bytes> arguments =
-                    RespClient.command(state.value("id") + " " + writer, shard, state.has(state.current(UNCOUNTED)));
+                    Resp.command(state.value("id") + " " + writer, shard, state.has(state.current(UNCOUNTED)));
             partition.queued.forEach(each -> arguments.addAll(each.encoded()));
             return arguments;
         });
@@ -287,19 +287,18 @@ final class TargetWriter {
             Partition partition = partitions.get(index);
             List<Queued> sent = List.copyOf(partition.queued);
             partition.queued.clear();
-            if (replies.get(index) instanceof JedisDataException error
-                    && text(error.getMessage()).startsWith("ERR")
+            if (error(replies.get(index)).startsWith("ERR")
                     && !sent.isEmpty()) {
                 // A limit has undone the whole script, without saying which operation exceeded it.
                 if (sent.size() == 1) {
-                    throw failure(sent.getFirst().operation(), error.getMessage());
+                    throw failure(sent.getFirst().operation(), replies.get(index));
                 }
                 for (Queued each : sent) {
                     partition.queued.add(each);
                     apply(database, List.of(partition));
                 }
             } else {
-                List<?> reply = owned(database, client.checked(replies.get(index)));
+                List<Reply> reply = owned(database, client.checked(replies.get(index)));
                 partition.staleKeys = number(reply.getFirst());
                 partition.evictions = number(reply.get(2));
                 if (number(reply.get(1)) < sent.size()) {
@@ -309,7 +308,7 @@ final class TargetWriter {
         }
     }
 
-    private static CommandFailedException failure(Operation operation, @Nullable Object error) {
+    private static CommandFailedException failure(Operation operation, Reply error) {
         String name = operation.command().isEmpty()
                 ? "a change"
                 : Arguments.keyword(operation.command().getFirst());
@@ -318,21 +317,19 @@ final class TargetWriter {
     }
 
     /** Runs a script in each of the partitions, concurrently. */
-    private List<@Nullable Object> run(
+    private List<Reply> run(
             int database, List<Partition> partitions, Object source, Function<Partition, List<?>> arguments)
             throws IOException, CommandFailedException {
         if (!partitions.isEmpty()) {
             client.select(database);
         }
         try {
-            List<@Nullable Object> replies = client.pipeline(
+            List<Reply> replies = client.pipeline(
                     partitions,
-                    each -> RespClient.command(
+                    each -> Resp.command(
                             "EVAL", source, each.reservedKeys.size(), each.reservedKeys, arguments.apply(each)));
-            for (Object reply : replies) {
-                if (reply instanceof JedisDataException error
-                        && text(error.getMessage()).startsWith("OOM")) {
-                    client.checked(error);
+            for (Reply reply : replies) {
+                if (error(reply).startsWith("OOM")) { client.checked(reply);
                 }
             }
             return replies;
@@ -453,7 +450,7 @@ final class TargetWriter {
     /** Deletes the reserved keys, which also fences all writers. */
     void release() throws IOException, CommandFailedException {
         for (int database : state.databases()) {
-            for (Object reply : run(database, partitions(database), RELEASE, _ -> List.of(state.value("id")))) {
+            for (Reply reply : run(database, partitions(database), RELEASE, _ -> List.of(state.value("id")))) {
                 client.checked(reply);
             }
         }

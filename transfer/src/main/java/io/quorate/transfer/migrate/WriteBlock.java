@@ -1,16 +1,19 @@
 package io.quorate.transfer.migrate;
 
-import static io.quorate.transfer.redis.RespClient.list;
-import static io.quorate.transfer.redis.RespClient.number;
-import static io.quorate.transfer.redis.RespClient.text;
+import static io.quorate.transfer.redis.Resp.error;
+import static io.quorate.transfer.redis.Resp.list;
+import static io.quorate.transfer.redis.Resp.number;
+import static io.quorate.transfer.redis.Resp.text;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.Reply;
 import io.quorate.core.wire.CopyCommandsV1;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.threads.Pause;
 import io.quorate.transfer.redis.RedisAddress;
+import io.quorate.transfer.redis.Resp;
 import io.quorate.transfer.redis.RespClient;
 import io.quorate.transfer.redis.Servers;
 import io.quorate.transfer.redis.UnavailableException;
@@ -27,7 +30,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
  * Makes the source reject writes. Quorate has a command for that. The primaries of Redis do so if they need more replicas
@@ -207,7 +209,7 @@ public final class WriteBlock {
         primary.send("PERSIST", key);
         primary.send("EVAL", "return redis.call('PERSIST', KEYS[1])", 1, key);
         for (String kind : List.of("commands", "scripts")) {
-            if (!(primary.replyOrError() instanceof JedisDataException)) {
+            if (!(primary.replyOrError() instanceof Reply.ErrorReply)) {
                 return Optional.of("lets " + kind + " write despite " + MIN_REPLICAS);
             }
         }
@@ -296,14 +298,13 @@ public final class WriteBlock {
                 : parts.stream().map(List::of).toList();
         worker.select(0);
         List<Bytes> locked = new ArrayList<>();
-        for (Object reply : worker.pipeline(
+        for (Reply reply : worker.pipeline(
                 groups,
-                keys -> RespClient.command(
+                keys -> Resp.command(
                         CopyCommandsV1.READ_ONLY, keys.getFirst(), mode, keys.subList(1, keys.size())))) {
             if (isRequired
-                    || !(reply instanceof JedisDataException error
-                            && text(error.getMessage()).startsWith("NOPERM"))) {
-                list(worker.checked(reply)).forEach(key -> locked.add(RespClient.bytes(key)));
+                    || !error(reply).startsWith("NOPERM")) {
+                list(worker.checked(reply)).forEach(key -> locked.add(Resp.bytes(key)));
             }
         }
         return locked;

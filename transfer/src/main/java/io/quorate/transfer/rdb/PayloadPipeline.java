@@ -3,6 +3,7 @@ package io.quorate.transfer.rdb;
 import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
 import io.quorate.client.BulkResult;
+import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.text.Printable;
 import io.quorate.redis.rdb.RdbFormat;
@@ -15,10 +16,9 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import redis.clients.jedis.exceptions.JedisDataException;
-import redis.clients.jedis.util.IOUtils;
 
 /**
  * Writes small collections through the Redis port of a worker, many at a time. Over HTTP, each takes a request of its own. The
@@ -56,7 +56,7 @@ public final class PayloadPipeline implements AutoCloseable {
             } catch (IOException | CommandFailedException unusable) {
                 reason = String.valueOf(unusable.getMessage());
             }
-            IOUtils.closeQuietly(client);
+            Optional.ofNullable(client).ifPresent(RespClient::close);
         }
         throw new UnavailableException(reason);
     }
@@ -74,11 +74,11 @@ public final class PayloadPipeline implements AutoCloseable {
             // In the sharded database, every key has the name under which it is stored.
             worker.select(0);
             small.forEach(each -> results.put(each.key(), new BulkResult.Unknown("")));
-            List<?> replies = worker.pipeline(small, each -> each.restore(RdbFormat.REDIS_7_2, replaces));
+            List<Reply> replies = worker.pipeline(small, each -> each.restore(RdbFormat.REDIS_7_2, replaces));
             for (int at = 0; at < small.size(); at++) {
-                if (!(replies.get(at) instanceof JedisDataException error)) {
+                if (!(replies.get(at) instanceof Reply.ErrorReply(String error))) {
                     results.put(small.get(at).key(), new BulkResult.Applied(Revision.NONE));
-                } else if (String.valueOf(error.getMessage()).startsWith("BUSYKEY")) {
+                } else if (error.startsWith("BUSYKEY")) {
                     results.put(small.get(at).key(), new BulkResult.ConditionFailed(false));
                 }
             }
@@ -96,7 +96,7 @@ public final class PayloadPipeline implements AutoCloseable {
 
     @Override
     public void close() {
-        IOUtils.closeQuietly(worker);
+        Optional.ofNullable(worker).ifPresent(RespClient::close);
         worker = null;
     }
 }

@@ -1,7 +1,7 @@
 package io.quorate.transfer.rdb;
 
 import static io.quorate.redis.rdb.RdbException.require;
-import static io.quorate.transfer.redis.RespClient.command;
+import static io.quorate.transfer.redis.Resp.command;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;

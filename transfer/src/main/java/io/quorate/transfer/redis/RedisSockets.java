@@ -2,9 +2,12 @@ package io.quorate.transfer.redis;
 
 import io.quorate.client.http.UnderscoredHostVerifier;
 import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.files.Closing;
 import io.quorate.platform.tls.InvalidCertificateException;
 import io.quorate.platform.tls.PemFiles;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -17,16 +20,11 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
-import redis.clients.jedis.DefaultJedisClientConfig;
-import redis.clients.jedis.DefaultJedisSocketFactory;
-import redis.clients.jedis.HostAndPort;
-import redis.clients.jedis.JedisClientConfig;
-import redis.clients.jedis.exceptions.JedisConnectionException;
-import redis.clients.jedis.util.IOUtils;
 
 /** Connects to a Redis server. Over TLS, the server's certificate chain and host name are always verified. */
 public final class RedisSockets {
-    private static final int TIMEOUT_MILLIS = 30_000;
+    private static final int CONNECT_MILLIS = 2_000;
+ private static final int TLS_HANDSHAKE_MILLIS = 30_000;
 
     private final RedisAddress address;
     private final Optional<SSLContext> tls;
@@ -73,38 +71,47 @@ public final class RedisSockets {
         return address;
     }
 
-    Socket createSocket() {
-        JedisClientConfig config = DefaultJedisClientConfig.builder()
-                .socketTimeoutMillis(TIMEOUT_MILLIS)
-                .build();
-        Socket plaintext =
-                new DefaultJedisSocketFactory(new HostAndPort(address.host(), address.port()), config).createSocket();
+    /** Tries each address of the host. Closing the socket resets the connection, which discards what has not been sent. */
+    Socket connect(ServerKind kind) throws UnavailableException {
+        InetAddress[] hosts;
         try {
-            return tls.isPresent() ? startTls(plaintext, tls.get()) : plaintext;
-        } catch (IOException | CertificateException failed) {
-            IOUtils.closeQuietly(plaintext);
-            throw new JedisConnectionException(failed);
+            hosts = InetAddress.getAllByName(address.host());
+        } catch (UnknownHostException e) {
+            throw new UnavailableException(address + ": the host " + address.host() + " is unknown");
         }
+        String reason = "Failed to connect to " + address.host() + ":" + address.port();
+        for (InetAddress host : hosts) {
+            Socket socket = new Socket();
+            try {
+                socket.setKeepAlive(true);
+                socket.setTcpNoDelay(true);
+                socket.setSoLinger(true, 0);
+                socket.setSoTimeout(TLS_HANDSHAKE_MILLIS);
+                socket.connect(new InetSocketAddress(host, address.port()), CONNECT_MILLIS);
+                return tls.isPresent() ? startTls(socket, tls.get()) : socket;
+            } catch (IOException | CertificateException failed) {
+                reason = socket.isConnected() ? withAdvice(failed, kind) : reason;
+                Closing.quietly(socket);
+            }
+        }
+        throw new UnavailableException(address + ": " + reason);
     }
 
-    /** Translates the failure into a cause and a remedy, worded as the end of a sentence. */
-    String withAdvice(Exception failure) {
-        Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-        String reason = String.valueOf(cause.getMessage()).replaceFirst("\\.$", "");
+
+    /** Translates the failure of a handshake into a cause and a remedy, worded as the end of a sentence. */
+    String withAdvice(Exception failure, ServerKind kind) {
+        String reason = String.valueOf(failure.getMessage()).replaceFirst("\\.$", "");
         if (reason.contains("PKIX path building")) {
-            reason = "its certificate is not signed by a trusted CA; specify the CA certificate with --redis-ca";
-        } else if (cause instanceof UnknownHostException) {
-            reason = "the host " + address.host() + " is unknown";
+            return "its certificate is not signed by a trusted CA; specify the CA certificate with " + kind.caOption;
         } else if (reason.contains("subject alternative") || reason.contains("No name matching")) {
-            reason = "its certificate is not valid for " + address.host() + ": use a host name that it lists";
-        } else if (failure.getSuppressed().length == 0) {
-            reason += address.tls()
+            return "its certificate is not valid for " + address.host() + ": use a host name that it lists";
+        }
+        return reason + (address.tls()
                     ? ". If the server requires a client certificate, specify one with --redis-cert and"
                             + " --redis-key; if it does not use TLS, use redis://"
-                    : ". If the server requires TLS, use rediss://";
-        }
-        return reason;
+                    : ". If the server requires TLS, use rediss://");
     }
+
 
     private Socket startTls(Socket plaintext, SSLContext context) throws IOException, CertificateException {
         SSLSocket socket =

@@ -1,10 +1,17 @@
 package io.quorate.transfer.redis;
 
+import static io.quorate.transfer.redis.Resp.command;
+import static io.quorate.transfer.redis.Resp.error;
+import static io.quorate.transfer.redis.Resp.list;
+import static io.quorate.transfer.redis.Resp.text;
+
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.RedisConfig;
+import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
+import io.quorate.platform.files.Closing;
 import io.quorate.platform.text.Printable;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -21,14 +28,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
-import redis.clients.jedis.Protocol;
-import redis.clients.jedis.PushConsumerChain;
-import redis.clients.jedis.PushConsumerChainImpl;
-import redis.clients.jedis.exceptions.JedisDataException;
-import redis.clients.jedis.exceptions.JedisException;
-import redis.clients.jedis.util.IOUtils;
-import redis.clients.jedis.util.RedisInputStream;
 
 /**
  * A pipelined connection to Redis, Sentinel or Quorate, which can also receive a replication stream. An error that a
@@ -44,7 +43,7 @@ public final class RespClient implements AutoCloseable {
     /** Outlasts a worker's default REDIS_TIMEOUT. */
     private static final int TIMEOUT_MILLIS = 60_000;
 
-    private static final PushConsumerChain NO_PUSHES = PushConsumerChainImpl.of();
+    
     private static final byte[] CRLF = {'\r', '\n'};
     private static final Pattern TRANSIENT = Pattern.compile(
             "(ASK|BUSY|CLUSTERDOWN|LOADING|MASTERDOWN|MISCONF|MOVED|NOMASTERLINK|NOREPLICAS|OOM|READONLY|TRYAGAIN|UNKNOWN) ");
@@ -63,7 +62,7 @@ public final class RespClient implements AutoCloseable {
     private final RedisAddress address;
     private final Socket socket;
     private final OutputStream out;
-    private final RedisInputStream in;
+    private final RespReader in;
     private Map<String, String> info = Map.of();
     private int[] version = {};
     private int selected;
@@ -72,20 +71,14 @@ public final class RespClient implements AutoCloseable {
         this.address = address;
         this.socket = socket;
         this.out = new BufferedOutputStream(socket.getOutputStream(), BUFFER_BYTES);
-        this.in = new RedisInputStream(socket.getInputStream(), BUFFER_BYTES);
+        this.in = new RespReader(socket.getInputStream());
     }
 
     /** A user who may not run INFO gets a connection without {@link #info}. */
     public static RespClient open(RedisSockets sockets, ServerKind kind) throws IOException, CommandFailedException {
         RedisAddress address = sockets.address();
-        RespClient client;
-        try {
-            client = new RespClient(address, sockets.createSocket());
-        } catch (JedisException e) {
-            throw new UnavailableException(
-                    address + ": " + sockets.withAdvice(e).replace(ServerKind.REDIS.caOption, kind.caOption));
-        }
-        try {
+        RespClient client = new RespClient(address, sockets.connect(kind));
+try {
             client.timeout(HANDSHAKE_TIMEOUT_MILLIS);
             if (!address.password().isEmpty()) {
                 // In Quorate, an empty user is the owner of a token.
@@ -94,7 +87,7 @@ public final class RespClient implements AutoCloseable {
                         address.user().isEmpty() && kind != ServerKind.QUORATE ? List.of() : address.user(),
                         address.password());
             }
-            Object reply = client.attempt("INFO", "server");
+            Reply reply = client.attempt("INFO", "server");
             client.info = denial(reply).isPresent() ? Map.of() : fields(client.checked(reply));
             client.version = NUMBER.matcher(client.info("redis_version"))
                     .results()
@@ -108,7 +101,7 @@ public final class RespClient implements AutoCloseable {
         } catch (IOException e) {
             client.close();
             throw text(e.getMessage()).matches(".*(reset|end of stream|Broken pipe|alert|closed).*")
-                    ? new UnavailableException(sockets.withAdvice(e))
+                    ? new UnavailableException(sockets.withAdvice(e, kind))
                     : e;
         }
     }
@@ -131,7 +124,7 @@ public final class RespClient implements AutoCloseable {
         return fields(call("INFO", name));
     }
 
-    private static Map<String, String> fields(@Nullable Object reply) {
+    private static Map<String, String> fields(Reply reply) {
         Map<String, String> fields = new TreeMap<>();
         text(reply)
                 .lines()
@@ -143,9 +136,8 @@ public final class RespClient implements AutoCloseable {
 
     /** Returns a parameter, unless the server withholds it. */
     public Optional<String> config(String name) throws IOException {
-        return attempt("CONFIG", "GET", name) instanceof List<?> pair && pair.size() == 2
-                ? Optional.of(text(pair.getLast()))
-                : Optional.empty();
+        List<Reply> pair = list(attempt("CONFIG", "GET", name));
+return pair.size() == 2 ? Optional.of(text(pair.getLast())) : Optional.empty();
     }
 
     /** Converts between a stored database number and that of this server's clients, which REDIS_DATABASE may swap. */
@@ -178,31 +170,31 @@ public final class RespClient implements AutoCloseable {
         String cursor = "0";
         do {
             select(database);
-            List<?> page = list(call("SCAN", cursor, "COUNT", PIPELINE_KEYS));
+            List<Reply> page = list(call("SCAN", cursor, "COUNT", PIPELINE_KEYS));
             cursor = text(page.getFirst());
             List<Bytes> keys =
-                    list(page.getLast()).stream().map(RespClient::bytes).toList();
+                    list(page.getLast()).stream().map(Resp::bytes).toList();
             if (!keys.isEmpty()) {
                 consumer.accept(keys);
             }
         } while (!cursor.equals("0"));
     }
 
-    public @Nullable Object call(Object... arguments) throws IOException, CommandFailedException {
+    public Reply call(Object... arguments) throws IOException, CommandFailedException {
         send(arguments);
         return reply();
     }
 
     /** Like {@link #call}, but returns an error as {@link #replyOrError} does. */
-    public @Nullable Object attempt(Object... arguments) throws UnavailableException {
+    public Reply attempt(Object... arguments) throws UnavailableException {
         send(arguments);
         return replyOrError();
     }
 
     /** Sends at most {@link #PIPELINE_KEYS} commands at a time, and returns their replies or errors. */
-    public <T> List<@Nullable Object> pipeline(List<T> items, Function<T, List<?>> command)
+    public <T> List<Reply> pipeline(List<T> items, Function<T, List<?>> command)
             throws UnavailableException {
-        List<@Nullable Object> replies = new ArrayList<>();
+        List<Reply> replies = new ArrayList<>();
         for (int sent = 1; sent <= items.size(); sent++) {
             send(command.apply(items.get(sent - 1)));
             while (replies.size() < sent && (sent % PIPELINE_KEYS == 0 || sent == items.size())) {
@@ -212,7 +204,7 @@ public final class RespClient implements AutoCloseable {
         return replies;
     }
 
-    /** Buffers a {@link #command}. */
+    /** Buffers a {@link Resp#command}. */
     public void send(Object... arguments) throws UnavailableException {
         List<Bytes> words = command(arguments);
         try {
@@ -227,44 +219,38 @@ public final class RespClient implements AutoCloseable {
         }
     }
 
-    public @Nullable Object reply() throws IOException, CommandFailedException {
+    public Reply reply() throws IOException, CommandFailedException {
         return checked(replyOrError());
     }
 
-    /** Returns the next reply. An error is a {@link JedisDataException}. */
-    public @Nullable Object replyOrError() throws UnavailableException {
+    /** Returns the next reply, which may be an error. */
+    public Reply replyOrError() throws UnavailableException {
         try {
             out.flush();
-            return Protocol.read(in, NO_PUSHES);
-        } catch (JedisDataException error) {
-            return error;
-        } catch (IOException | JedisException e) {
+            return in.reply();
+        } catch (IOException e) {
             throw unavailable(e);
         }
     }
+
 
     /** Takes the next reply, and returns it if it says that the command is forbidden or missing. */
     public Optional<String> denial() throws UnavailableException {
         return denial(replyOrError());
     }
 
-    private static Optional<String> denial(@Nullable Object reply) {
-        return reply instanceof JedisDataException error
-                ? Optional.of(text(error.getMessage()))
-                        .filter(message -> !TRANSIENT.matcher(message).lookingAt()
-                                && DENIAL.matcher(message).find())
-                        .map(message -> Printable.of(message.strip().replaceFirst("\\.$", "")))
-                : Optional.empty();
+    private static Optional<String> denial(Reply reply) {
+        return Optional.of(error(reply))
+                .filter(message -> !TRANSIENT.matcher(message).lookingAt() && DENIAL.matcher(message).find())
+                .map(message -> Printable.of(message.strip().replaceFirst("\\.$", "")));
     }
 
+
     /** Throws if the reply is an error. */
-    public @Nullable Object checked(@Nullable Object reply) throws UnavailableException, CommandFailedException {
-        if (!(reply instanceof JedisDataException error)) {
-            return reply;
-        }
-        String message = String.valueOf(error.getMessage());
+    public Reply checked(Reply reply) throws UnavailableException, CommandFailedException {
+        if (!(reply instanceof Reply.ErrorReply(String message))) { return reply; }
         if (TRANSIENT.matcher(message).lookingAt()) {
-            throw unavailable(error);
+            throw unavailable(new IOException(message));
         }
         throw new CommandFailedException(
                 message.matches("(NOAUTH|NOPERM|WRONGPASS).*") ? Problem.FORBIDDEN.exitCode() : ExitCode.FAILED,
@@ -273,30 +259,25 @@ public final class RespClient implements AutoCloseable {
 
     /** Reads a line of the replication handshake, after the newlines with which a primary keeps the connection alive. */
     public String line() throws IOException, CommandFailedException {
+        String line = "";
         try {
             out.flush();
-            while (in.peek((byte) '\n')) {
-                in.readByte();
+            while (line.isEmpty()) {
+                line = in.line();
             }
-            if (!in.peek((byte) '-')) {
-                return in.readLine();
-            }
-        } catch (IOException | JedisException e) {
+        } catch (IOException e) {
             throw unavailable(e);
         }
-        return text(reply());
+        return line.startsWith("-") ? text(checked(new Reply.ErrorReply(line.substring(1)))) : line;
     }
+
 
     /** Reads raw bytes. Returns their number, which is 0 after a timeout. */
     public int receive(byte[] buffer, int offset, int length) throws UnavailableException {
         try {
             out.flush();
             return in.read(buffer, offset, length);
-        } catch (IOException | JedisException e) {
-            if (e.getCause() instanceof SocketTimeoutException) {
-                return 0;
-            }
-            throw unavailable(e);
+        } catch (SocketTimeoutException silent) { return 0; } catch (IOException e) {throw unavailable(e);
         }
     }
 
@@ -314,40 +295,18 @@ public final class RespClient implements AutoCloseable {
         return new UnavailableException(address + ": " + Printable.of(reason.replaceFirst("\\.$", "")));
     }
 
-    /** Converts bytes, text, numbers and lists of them to the words of a command. */
-    public static List<Bytes> command(Object... arguments) {
-        List<Bytes> words = new ArrayList<>();
-        for (Object argument : arguments) {
-            if (argument instanceof List<?> several) {
-                several.forEach(each -> words.add(bytes(each)));
-            } else {
-                words.add(bytes(argument));
-            }
-        }
-        return words;
-    }
 
-    public static Bytes bytes(@Nullable Object value) {
-        if (value instanceof byte[] array) {
-            return Bytes.wrap(array);
-        }
-        return value instanceof Bytes bytes ? bytes : Bytes.utf8(String.valueOf(value));
-    }
 
-    public static String text(@Nullable Object reply) {
-        return reply instanceof byte[] array ? new String(array, StandardCharsets.UTF_8) : String.valueOf(reply);
-    }
 
-    public static long number(@Nullable Object reply) {
-        return Long.parseLong(text(reply));
-    }
 
-    public static List<?> list(@Nullable Object reply) {
-        return reply instanceof List<?> items ? items : List.of();
-    }
+
+
+
+
+
 
     @Override
     public void close() {
-        IOUtils.closeQuietly(socket);
+        Closing.quietly(socket);
     }
 }

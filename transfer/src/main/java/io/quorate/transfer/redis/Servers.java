@@ -1,11 +1,12 @@
 package io.quorate.transfer.redis;
 
-import static io.quorate.transfer.redis.RespClient.list;
-import static io.quorate.transfer.redis.RespClient.number;
-import static io.quorate.transfer.redis.RespClient.text;
+import static io.quorate.transfer.redis.Resp.list;
+import static io.quorate.transfer.redis.Resp.number;
+import static io.quorate.transfer.redis.Resp.text;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
+import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.text.Printable;
 import java.io.IOException;
@@ -141,7 +142,7 @@ public final class Servers {
                                 : " is a Sentinel. Name its master with --sentinel."));
             }
             if (sentinel.isPresent()) {
-                List<?> master = list(seed.call(
+                List<Reply> master = list(seed.call(
                         "SENTINEL", "get-master-addr-by-name", sentinel.get().master()));
                 if (master.isEmpty()) {
                     throw CommandFailedException.usage(seed.address() + " monitors no master named '"
@@ -158,15 +159,13 @@ public final class Servers {
     }
 
     private Topology cluster(RespClient seed) throws IOException, CommandFailedException {
-        List<Object> ranges = new ArrayList<>(list(seed.call("CLUSTER", "SLOTS")));
+        List<Reply> ranges = new ArrayList<>(list(seed.call("CLUSTER", "SLOTS")));
         ranges.sort(Comparator.comparingLong(range -> number(list(range).getFirst())));
         Map<RedisAddress, BitSet> slots = new LinkedHashMap<>();
-        for (Object each : ranges) {
-            List<?> range = list(each);
-            List<?> node = list(range.get(2));
-            String host = node.getFirst() instanceof byte[] name && name.length > 0
-                    ? text(name)
-                    : seed.address().host();
+        for (Reply each : ranges) {
+            List<Reply> range = list(each);
+            List<Reply> node = list(range.get(2));
+            String host = text(node.getFirst()).isEmpty() ? seed.address().host() : text(node.getFirst());
             slots.computeIfAbsent(at(host, number(node.get(1))), _ -> new BitSet())
                     .set((int) number(range.get(0)), (int) number(range.get(1)) + 1);
         }

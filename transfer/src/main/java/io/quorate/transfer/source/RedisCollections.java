@@ -1,14 +1,16 @@
 package io.quorate.transfer.source;
 
-import static io.quorate.transfer.redis.RespClient.bytes;
-import static io.quorate.transfer.redis.RespClient.list;
-import static io.quorate.transfer.redis.RespClient.text;
+import static io.quorate.transfer.redis.Resp.bytes;
+import static io.quorate.transfer.redis.Resp.list;
+import static io.quorate.transfer.redis.Resp.members;
+import static io.quorate.transfer.redis.Resp.text;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Element;
 import io.quorate.api.Element.Kind;
 import io.quorate.api.Value;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.text.Printable;
 import io.quorate.redis.json.JsonCommands;
@@ -19,11 +21,11 @@ import io.quorate.transfer.collection.ClusterCalls;
 import io.quorate.transfer.collection.ElementSpool;
 import io.quorate.transfer.collection.WholeKey;
 import io.quorate.transfer.rdb.RdbRecord;
+import io.quorate.transfer.redis.Resp;
 import io.quorate.transfer.redis.RespClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -35,8 +37,6 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import redis.clients.jedis.exceptions.JedisDataException;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -49,7 +49,8 @@ public final class RedisCollections {
     public static final Set<String> TYPES = Set.of("hash", "list", "set", "zset", "stream", JsonCommands.TYPE);
     public static final long NO_TTL = -1;
 
-    private static final int STEP_ELEMENTS = 1_000;
+    private static final Reply UNKNOWN = new Reply.Int(-1);
+private static final int STEP_ELEMENTS = 1_000;
     private static final int MAX_NAMED_KEYS = 5;
 
     private final RespClient redis;
@@ -81,11 +82,11 @@ public final class RedisCollections {
                         : unsupported(database, "its type " + type + " cannot be imported");
             }
             if (type.equals(JsonCommands.TYPE)) {
-                Object text = redis.attempt("JSON.GET", key);
-                if (text instanceof byte[] json) {
-                    return document(database, named, Bytes.wrap(json));
-                } else if (text instanceof JedisDataException error && !isWrongType(error)) {
-                    return unsupported(database, "JSON.GET failed: " + error.getMessage());
+                Reply text = redis.attempt("JSON.GET", key);
+                if (text instanceof Reply.Bulk(Bytes json)) {
+                    return document(database, named, json);
+                } else if (text instanceof Reply.ErrorReply(String error) && !error.matches("(?s)WRONGTYPE.*|.*wrong Redis type")) {
+                    return unsupported(database, "JSON.GET failed: " + error);
                 }
                 continue;
             }
@@ -100,9 +101,7 @@ public final class RedisCollections {
         return unsupported(database, "it kept changing while it was read; pause its writers");
     }
 
-    private static boolean isWrongType(JedisDataException error) {
-        return text(error.getMessage()).matches("(?s)WRONGTYPE.*|.*wrong Redis type");
-    }
+
 
     private Optional<RdbRecord> document(int database, WholeKey named, Bytes json) {
         try {
@@ -168,12 +167,12 @@ public final class RedisCollections {
     private void scan(Kind kind, String command, Object... whole) throws IOException, CommandFailedException {
         String cursor = "0";
         do {
-            List<?> reply = asJson ? List.of(0, call(whole)) : call(command, key, cursor, "COUNT", STEP_ELEMENTS);
+            List<Reply> reply = asJson ? List.of(Reply.ZERO, redis.call(whole)) : call(command, key, cursor, "COUNT", STEP_ELEMENTS);
             cursor = text(reply.getFirst());
             List<?> parts = list(reply.getLast());
             List<?> times = kind == Kind.FIELD && mayHaveFieldTtls && !parts.isEmpty() ? expiries(parts) : List.of();
             for (int at = 0; at < parts.size(); at += kind.names().size()) {
-                long millis = times.isEmpty() ? NO_TTL : RespClient.number(times.get(at / 2));
+                long millis = times.isEmpty() ? NO_TTL : Resp.number(times.get(at / 2));
                 if (millis == NO_TTL) {
                     add(kind, parts.subList(at, at + kind.names().size()));
                 } else if (millis >= 0) {
@@ -188,10 +187,10 @@ public final class RedisCollections {
         List<?> fields = IntStream.range(0, pairs.size() / 2)
                 .mapToObj(pair -> pairs.get(2 * pair))
                 .toList();
-        Object reply = redis.attempt("HPEXPIRETIME", key, "FIELDS", fields.size(), fields);
-        if (reply instanceof JedisDataException error) {
-            mayHaveFieldTtls = !text(error.getMessage()).startsWith("ERR unknown command");
-            if (mayHaveFieldTtls && !text(error.getMessage()).startsWith("WRONGTYPE")) {
+        Reply reply = redis.attempt("HPEXPIRETIME", key, "FIELDS", fields.size(), fields);
+        if (reply instanceof Reply.ErrorReply(String error)) {
+            mayHaveFieldTtls = !error.startsWith("ERR unknown command");
+            if (mayHaveFieldTtls && !error.startsWith("WRONGTYPE")) {
                 lose("the server denied HPEXPIRETIME, so it is unknown whether hash fields have lost their TTLs");
             }
         }
@@ -212,29 +211,29 @@ public final class RedisCollections {
             values.forEach(value -> add(Kind.VALUE, value));
         }
         redis.call("MULTI");
-        return redis.call("EXEC") != null;
+        return !(redis.call("EXEC") instanceof Reply.Null);
     }
 
     /** The groups are read first, so that an entry that is delivered meanwhile is delivered again, not lost. */
     private void stream() throws IOException, CommandFailedException {
-        for (Object each : call("XINFO", "GROUPS", key)) {
-            Map<String, Object> group = members(each);
+        for (Reply each : call("XINFO", "GROUPS", key)) {
+            Map<String, Reply> group = members(each);
             Bytes name = bytes(group.get("name"));
-            add(Kind.GROUP, name, bytes(group.get("last-delivered-id")), group.getOrDefault("entries-read", -1));
+            add(Kind.GROUP, name, bytes(group.get("last-delivered-id")), group.getOrDefault("entries-read", UNKNOWN));
             consumers(name);
         }
-        Map<String, Object> state = members(call("XINFO", "STREAM", key));
+        Map<String, Reply> state = members(redis.call("XINFO", "STREAM", key));
         Bytes lastId = bytes(state.get("last-generated-id"));
         forEachById(List.of("XRANGE", key), List.of(lastId, "COUNT"), entry -> add(Kind.ENTRY, entry.toArray()));
-        Object added = state.getOrDefault("entries-added", bytes(state.get("length")));
-        add(Kind.STREAM_STATE, lastId, added, state.getOrDefault("max-deleted-entry-id", "0-0"));
+        Bytes added = bytes(state.getOrDefault("entries-added", state.get("length")));
+        add(Kind.STREAM_STATE, lastId, added, state.getOrDefault("max-deleted-entry-id", Reply.bulk("0-0")));
     }
 
     private void consumers(Bytes group) throws IOException, CommandFailedException {
         Set<Bytes> known = new HashSet<>();
-        for (Object each : call("XINFO", "CONSUMERS", key, group)) {
-            Map<String, Object> consumer = members(each);
-            Object idle = consumer.getOrDefault("idle", -1);
+        for (Reply each : call("XINFO", "CONSUMERS", key, group)) {
+            Map<String, Reply> consumer = members(each);
+            Reply idle = consumer.getOrDefault("idle", UNKNOWN);
             Bytes name = bytes(consumer.get("name"));
             known.add(name);
             add(Kind.CONSUMER, group, name, ago(idle), ago(consumer.getOrDefault("inactive", idle)));
@@ -249,10 +248,10 @@ public final class RedisCollections {
     }
 
     /** Repeats a command that consists of {@code before}, a start ID, {@code after} and a count. */
-    private void forEachById(List<?> before, List<?> after, Consumer<List<?>> action)
+    private void forEachById(List<?> before, List<?> after, Consumer<List<Reply>> action)
             throws IOException, CommandFailedException {
         for (String start = "-"; !start.isEmpty(); ) {
-            List<?> rows = call(before, start, after, STEP_ELEMENTS);
+            List<Reply> rows = call(before, start, after, STEP_ELEMENTS);
             rows.forEach(row -> action.accept(list(row)));
             // Redis before 6.2 has no exclusive ranges.
             Bytes last = rows.size() < STEP_ELEMENTS
@@ -266,27 +265,17 @@ public final class RedisCollections {
     }
 
     /** Converts an idle time to a Unix time; -1 means never in both. */
-    private static long ago(Object idleMillis) {
-        return idleMillis instanceof Long millis && millis >= 0 ? Math.max(0, System.currentTimeMillis() - millis) : -1;
+    private static long ago(Reply idleMillis) {
+        return idleMillis instanceof Reply.Int(long millis) && millis >= 0 ? Math.max(0, System.currentTimeMillis() - millis) : -1;
     }
 
-    /** Returns the members of a flat map that are not null. */
-    public static Map<String, Object> members(@Nullable Object reply) {
-        List<?> flat = list(reply);
-        Map<String, Object> members = new HashMap<>();
-        for (int at = 0; at < flat.size(); at += 2) {
-            if (flat.get(at + 1) != null) {
-                members.put(text(flat.get(at)), flat.get(at + 1));
-            }
-        }
-        return members;
-    }
+
 
     private void add(Kind kind, Object... parts) {
-        elements.add(new Element(kind, RespClient.command(parts)));
+        elements.add(new Element(kind, Resp.command(parts)));
     }
 
-    private List<?> call(Object... command) throws IOException, CommandFailedException {
+    private List<Reply> call(Object... command) throws IOException, CommandFailedException {
         return list(redis.call(command));
     }
 

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Reply;
 import io.quorate.redis.search.IndexCatalog;
 import io.quorate.redis.search.IndexDefinition;
-import io.quorate.transfer.redis.RespClient;
+import io.quorate.transfer.redis.Resp;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -18,13 +19,16 @@ class ServerIndexesTest {
         return List.of(text.split(" ", -1));
     }
 
+    private static Reply reply(Object value) {
+        return value instanceof List<?> items ? Reply.array(items, ServerIndexesTest::reply) : Reply.bulk(value.toString());
+    }
+
     private static Arguments create(String... attributes) {
         return ServerIndexes.create(
                 Bytes.utf8("i"),
                 Map.of(
-                        "index_options", List.of("NOHL"),
-                        "index_definition",
-                                List.of(
+                        "index_options", reply(List.of("NOHL")),
+                        "index_definition", reply(List.of(
                                         "key_type",
                                         "JSON",
                                         "prefixes",
@@ -34,12 +38,10 @@ class ServerIndexesTest {
                                         "payload_field",
                                         "__payload",
                                         "indexes_all",
-                                        "false"),
-                        "stopwords_list", List.of(),
+                                        "false")),
+                        "stopwords_list", Reply.array(),
                         "attributes",
-                                Stream.of(attributes)
-                                        .map(ServerIndexesTest::words)
-                                        .toList()));
+                                reply(Stream.of(attributes).map(ServerIndexesTest::words).toList())));
     }
 
     @Test
@@ -52,7 +54,7 @@ class ServerIndexesTest {
                 "FT.CREATE i ON JSON PREFIX 2 a: b: SCORE 0.5 NOHL STOPWORDS 0 SCHEMA $.t AS t TEXT NOSTEM WEIGHT 2 SORTABLE UNF"
                         + " $.g AS g TAG CASESENSITIVE $.v AS v VECTOR HNSW 10 TYPE FLOAT32 DIM 4 DISTANCE_METRIC IP M 8 EF_CONSTRUCTION 50 INDEXMISSING";
         assertThat(IndexDefinition.parse(derived))
-                .isEqualTo(IndexDefinition.parse(new Arguments(RespClient.command(words(original)))));
+                .isEqualTo(IndexDefinition.parse(new Arguments(Resp.command(words(original)))));
     }
 
     @Test
@@ -60,7 +62,7 @@ class ServerIndexesTest {
         IndexCatalog catalog = IndexCatalog.empty();
         catalog.add(create("identifier t attribute t type TAG"));
         assertThat(IndexCatalog.decode(catalog.encode())).contains(catalog);
-        catalog.add(new Arguments(RespClient.command("SET", "key", "value")));
+        catalog.add(new Arguments(Resp.command("SET", "key", "value")));
         assertThat(IndexCatalog.decode(catalog.encode())).isEmpty();
     }
 

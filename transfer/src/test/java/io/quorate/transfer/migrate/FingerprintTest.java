@@ -7,7 +7,7 @@ import io.quorate.api.Element;
 import io.quorate.api.Record;
 import io.quorate.redis.rdb.Payload;
 import io.quorate.redis.rdb.RdbFormat;
-import io.quorate.transfer.redis.RespClient;
+import io.quorate.transfer.redis.Resp;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -42,7 +42,7 @@ class FingerprintTest {
         List<Element> elements = Stream.of(text.split("; "))
                 .map(each -> List.of(each.split(" ")))
                 .map(words -> new Element(
-                        Element.Kind.valueOf(words.getFirst()), RespClient.command(words.subList(1, words.size()))))
+                        Element.Kind.valueOf(words.getFirst()), Resp.command(words.subList(1, words.size()))))
                 .toList();
         return new Fingerprint(new KeyDump(Payload.encode(elements, RdbFormat.VALKEY_9), Record.NEVER, ""), 0);
     }

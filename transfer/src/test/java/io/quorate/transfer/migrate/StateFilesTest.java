@@ -7,8 +7,8 @@ import io.quorate.api.Bytes;
 import io.quorate.transfer.migrate.translate.DatabaseKey;
 import io.quorate.transfer.migrate.translate.KeyHistory;
 import io.quorate.transfer.migrate.translate.KeyHistory.Fact;
+import io.quorate.transfer.redis.RespReader;
 import java.io.IOException;
-import java.io.Reader;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,9 +69,9 @@ class StateFilesTest {
                 .toArray()) {
             try (StreamSpool spool = new StreamSpool(directory, 100, 7)) {
                 spool.append(new byte[] {next}, 1);
-                StreamSpool.Reader reader = spool.new Reader(offset);
-                reader.next(spool.end()).ifPresent(command -> commands.add(command.argv() + " " + reader.offset()));
-                offset = reader.offset();
+                RespReader reader = spool.reader(offset);
+                StreamSpool.next(reader, spool.end()).ifPresent(command -> commands.add(command.argv() + " " + reader.position()));
+                offset = reader.position();
                 spool.discardBefore(offset);
             }
         }
@@ -89,10 +89,10 @@ class StateFilesTest {
                 text.insert(
                         random.nextInt(text.length()),
                         String.valueOf("*$09-\r\nx".charAt(random.nextInt(8))).repeat(1 + random.nextInt(20)));
-                StreamSpool.Reader reader = spool.new Reader(spool.end());
+                RespReader reader = spool.reader(spool.end());
                 spool.append(Bytes.utf8(text.toString()).toArray(), text.length());
                 try {
-                    reader.next(spool.end())
+                    StreamSpool.next(reader, spool.end())
                             .ifPresent(command -> assertThat(command.argv()).hasToString("[INCR, a]"));
                 } catch (IOException e) {
                     assertThat(e).hasMessageContaining("malformed at offset");

@@ -53,7 +53,7 @@ class PayloadPipelineTest {
                                 .toArray());
                 socket.shutdownOutput();
                 socket.getInputStream().transferTo(bytes);
-            } catch (SocketException reset) { // That is how Jedis closes a connection.
+            } catch (SocketException reset) { // That is how the client closes a connection.
             }
             return bytes.toString(StandardCharsets.UTF_8);
         });

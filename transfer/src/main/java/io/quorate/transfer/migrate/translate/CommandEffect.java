@@ -2,7 +2,7 @@ package io.quorate.transfer.migrate.translate;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
-import io.quorate.transfer.redis.RespClient;
+import io.quorate.transfer.redis.Resp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,9 +33,9 @@ public final class CommandEffect {
         Optional<List<Bytes>> words = switch (command.keyword(0)) {
             case "XADD", "XTRIM" -> ofStream(command);
             // Its condition has held.
-            case "DELEX" -> Optional.of(RespClient.command("DEL", command.at(1)));
-            case "SETEX" -> Optional.of(RespClient.command("SET", command.at(1), command.at(3), "EX", command.at(2)));
-            case "PSETEX" -> Optional.of(RespClient.command("SET", command.at(1), command.at(3), "PX", command.at(2)));
+            case "DELEX" -> Optional.of(Resp.command("DEL", command.at(1)));
+            case "SETEX" -> Optional.of(Resp.command("SET", command.at(1), command.at(3), "EX", command.at(2)));
+            case "PSETEX" -> Optional.of(Resp.command("SET", command.at(1), command.at(3), "PX", command.at(2)));
             case "HPEXPIREAT", "HEXPIREAT", "HPERSIST" -> Optional.of(withFieldsLast(command, 1));
             case "HSETEX" -> Optional.of(withFieldsLast(command, 2));
             default -> Optional.of(command.argv());
@@ -76,8 +76,8 @@ public final class CommandEffect {
     /** Redis 8 also accepts options after the fields, and propagates them there. */
     private static List<Bytes> withFieldsLast(Arguments command, int wordsPerField) {
         int start = indexOf(command, "FIELDS", 2);
-        int end = start + 2 + wordsPerField * (int) RespClient.number(command.at(start + 1));
-        return RespClient.command(
+        int end = start + 2 + wordsPerField * (int) Resp.number(command.at(start + 1));
+        return Resp.command(
                 command.argv().subList(0, start),
                 command.from(end),
                 command.argv().subList(start, end));

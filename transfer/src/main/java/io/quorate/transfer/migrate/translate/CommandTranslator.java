@@ -12,7 +12,7 @@ import io.quorate.redis.command.CommandFamily;
 import io.quorate.redis.command.CommandSpec;
 import io.quorate.transfer.migrate.translate.KeyHistory.Fact;
 import io.quorate.transfer.migrate.translate.Operation.Mode;
-import io.quorate.transfer.redis.RespClient;
+import io.quorate.transfer.redis.Resp;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -140,7 +140,7 @@ public final class CommandTranslator {
 
     /** An assignment is in the stream only if its condition held. */
     private List<Operation> assignment(DatabaseKey key, Bytes value, List<Bytes> options) {
-        List<Bytes> plain = RespClient.command("SET", key.name(), value);
+        List<Bytes> plain = Resp.command("SET", key.name(), value);
         boolean isRelative = false;
         int at = 0;
         while (at < options.size()) {
@@ -155,7 +155,7 @@ public final class CommandTranslator {
                     at++;
                 }
                 case "KEEPTTL" -> {
-                    return List.of(update("SET", List.of(key), new Arguments(RespClient.command(plain, option))));
+                    return List.of(update("SET", List.of(key), new Arguments(Resp.command(plain, option))));
                 }
                 default -> {
                     return List.of(Operation.of(Mode.INVALIDATE, key));

@@ -10,6 +10,7 @@ import io.quorate.transfer.collection.ElementSpool;
 import io.quorate.transfer.collection.WholeKey;
 import io.quorate.transfer.migrate.translate.KeyHistory.Fact;
 import io.quorate.transfer.migrate.translate.Operation.Mode;
+import io.quorate.transfer.redis.Resp;
 import io.quorate.transfer.redis.RespClient;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -86,14 +87,14 @@ public record KeyCopy(
 
     private List<Bytes> ttlCommand() {
         return expiresMillis == Record.NEVER
-                ? RespClient.command("PERSIST", key.name())
-                : RespClient.command("PEXPIREAT", key.name(), expiry());
+                ? Resp.command("PERSIST", key.name())
+                : Resp.command("PEXPIREAT", key.name(), expiry());
     }
 
     /** Creates a stream without entries. Only RESTORE can make an entry pending that has been deleted. */
     private void groups(ElementSpool elements) throws IOException, CommandFailedException {
         List<Element> groups = new ArrayList<>();
-        groups.add(new Element(Element.Kind.STREAM_STATE, RespClient.command("0-0", 0, "0-0")));
+        groups.add(new Element(Element.Kind.STREAM_STATE, Resp.command("0-0", 0, "0-0")));
         for (Element element : elements) {
             if (element.kind() != Element.Kind.ENTRY && element.kind() != Element.Kind.STREAM_STATE) {
                 groups.add(element);
@@ -107,7 +108,7 @@ public record KeyCopy(
         List<List<Bytes>> commands = new ArrayList<>();
         Map<String, List<Bytes>> variadic = new TreeMap<>();
         Function<String, List<Bytes>> commandOf =
-                name -> variadic.computeIfAbsent(name, _ -> RespClient.command(name, key.name()));
+                name -> variadic.computeIfAbsent(name, _ -> Resp.command(name, key.name()));
         for (Element element : elements) {
             List<Bytes> parts = element.parts();
             switch (element.kind()) {
@@ -115,9 +116,9 @@ public record KeyCopy(
                 case VALUE -> commandOf.apply("RPUSH").addAll(parts);
                 case MEMBER -> commandOf.apply("SADD").addAll(parts);
                 case SCORED_MEMBER -> commandOf.apply("ZADD").addAll(parts.reversed());
-                case ENTRY -> commands.add(RespClient.command("XADD", key.name(), parts));
+                case ENTRY -> commands.add(Resp.command("XADD", key.name(), parts));
                 case STREAM_STATE ->
-                    commands.add(RespClient.command(
+                    commands.add(Resp.command(
                             "XSETID",
                             key.name(),
                             parts.get(0),
@@ -127,8 +128,8 @@ public record KeyCopy(
                             parts.get(2)));
                 case STRING_HEADER ->
                     commands.add(
-                            RespClient.command("SETRANGE", key.name(), RespClient.number(parts.getFirst()) - 1, "\0"));
-                case CHUNK -> commands.add(RespClient.command("SETRANGE", key.name(), parts));
+                            Resp.command("SETRANGE", key.name(), Resp.number(parts.getFirst()) - 1, "\0"));
+                case CHUNK -> commands.add(Resp.command("SETRANGE", key.name(), parts));
                 case GROUP, CONSUMER, PENDING -> {}
             }
         }

@@ -1,7 +1,7 @@
 package io.quorate.transfer.migrate.translate;
 
 import io.quorate.api.Bytes;
-import io.quorate.transfer.redis.RespClient;
+import io.quorate.transfer.redis.Resp;
 import java.util.List;
 
 /**
@@ -34,7 +34,7 @@ public record Operation(
     }
 
     public static Operation of(Mode mode, DatabaseKey key, Object... command) {
-        return new Operation(mode, List.of(key), List.of(), List.of(), RespClient.command(command));
+        return new Operation(mode, List.of(key), List.of(), List.of(), Resp.command(command));
     }
 
     /**
@@ -42,7 +42,7 @@ public record Operation(
      * @param writtenKeys keys that may have been evicted if they are missing
      */
     public List<Bytes> encode(String position, List<Bytes> writtenKeys) {
-        return RespClient.command(
+        return Resp.command(
                 mode,
                 position,
                 keys.size(),

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Partitioning;
 import io.quorate.core.redis.Arguments;
-import io.quorate.transfer.redis.RespClient;
+import io.quorate.transfer.redis.Resp;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -88,7 +88,7 @@ class CommandTranslatorTest {
     private List<Operation> translate(int database, String commands) throws Exception {
         List<Operation> last = List.of();
         for (String command : commands.split("; ", -1)) {
-            last = translator.translate(database, new Arguments(RespClient.command(List.of(command.split(" ")))));
+            last = translator.translate(database, new Arguments(Resp.command(List.of(command.split(" ")))));
         }
         return last;
     }
