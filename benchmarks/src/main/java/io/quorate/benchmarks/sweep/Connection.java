@@ -30,13 +30,13 @@ final class Connection implements AutoCloseable {
 
     private final Socket socket = new Socket();
     private final byte[] skipped = new byte[BUFFER_BYTES];
-private final RespReader in;
+    private final RespReader in;
 
-Connection(InetSocketAddress address) throws IOException {
+    Connection(InetSocketAddress address) throws IOException {
         socket.connect(address, Store.TIMEOUT_MILLIS);
         socket.setSoTimeout(Store.TIMEOUT_MILLIS);
         socket.setTcpNoDelay(true);
-in = new RespReader(socket.getInputStream());
+        in = new RespReader(socket.getInputStream());
     }
 
     static byte[] encode(List<List<String>> commands) {
@@ -63,7 +63,7 @@ in = new RespReader(socket.getInputStream());
                 default -> in.line();
             }
         }
-if (error != null) {
+        if (error != null) {
             throw new ErrorReply(error);
         }
     }

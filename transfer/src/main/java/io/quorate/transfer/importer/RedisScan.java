@@ -77,9 +77,8 @@ final class RedisScan implements RedisSource.Records {
     private void inspectServer() throws IOException, CommandFailedException {
         if (redis.attempt("INFO", "server") instanceof Reply.ErrorReply) {
             // No ACL can deny HELLO, but servers before Redis 6 and some proxies do not support it.
-            List<String> hello = list(redis.attempt("HELLO", 2)).stream()
-                    .map(Resp::text)
-                    .toList();
+            List<String> hello =
+                    list(redis.attempt("HELLO", 2)).stream().map(Resp::text).toList();
             if (hello.contains("cluster")) {
                 warnings.add(ONE_SHARD);
             } else if (!findDatabases() || hello.isEmpty()) {
@@ -154,8 +153,8 @@ final class RedisScan implements RedisSource.Records {
         if (mapping.target(database).isPresent() && database != selected) {
             if (redis.attempt("SELECT", database) instanceof Reply.ErrorReply(String denied)) {
                 if (!mapping.includesOthers()) {
-                    return Optional.of(new RdbRecord.Unsupported(
-                            database, Bytes.EMPTY, "the server rejected SELECT: " + denied));
+                    return Optional.of(
+                            new RdbRecord.Unsupported(database, Bytes.EMPTY, "the server rejected SELECT: " + denied));
                 }
                 isIncomplete = true;
                 warnings.add("Warning: database " + database + " was not imported, because the server denied SELECT.");
@@ -203,8 +202,10 @@ final class RedisScan implements RedisSource.Records {
         if (error(value).startsWith("WRONGTYPE")) {
             return collections.read(selected, WholeKey.of(key, Bytes.EMPTY, expiresMillis));
         }
-        return values.checked(value) instanceof Reply.Bulk(Bytes string) ? Optional.of(new RdbRecord.Key(selected, WholeKey.of(key, string, expiresMillis))) : Optional.empty();
-}
+        return values.checked(value) instanceof Reply.Bulk(Bytes string)
+                ? Optional.of(new RdbRecord.Key(selected, WholeKey.of(key, string, expiresMillis)))
+                : Optional.empty();
+    }
 
     /** The caller's message begins with the address. */
     private static IOException withAdvice(Exception failure) {

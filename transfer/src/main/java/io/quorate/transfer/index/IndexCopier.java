@@ -231,6 +231,4 @@ public final class IndexCopier {
         hasWarned = true;
         notes.accept(Printable.of(warning));
     }
-
-
 }

@@ -87,8 +87,7 @@ public final class ServerIndexes {
     public static IndexCatalog read(RespClient server, Consumer<String> warnings)
             throws IOException, CommandFailedException {
         IndexCatalog catalog = IndexCatalog.empty();
-        Reply listed =
-                server.attempt("FT._LIST", isQuorate(server) ? List.of(IndexCommands.WITH_COMMANDS) : List.of());
+        Reply listed = server.attempt("FT._LIST", isQuorate(server) ? List.of(IndexCommands.WITH_COMMANDS) : List.of());
         // Redis replies that a command is unknown before it checks the permission.
         IndexCopier.error(server, listed)
                 .filter(error -> error.startsWith("NOPERM"))

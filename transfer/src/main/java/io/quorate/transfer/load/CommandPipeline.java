@@ -3,11 +3,16 @@ package io.quorate.transfer.load;
 import static io.quorate.transfer.redis.Resp.arguments;
 
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
+import io.quorate.platform.text.Printable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -37,6 +42,9 @@ final class CommandPipeline {
 
     private record Batch(List<Arguments> commands, long bytes, CompletableFuture<List<Reply>> replies) {}
 
+    /** The databases that {@link #add} has had. */
+    final BitSet written = new BitSet();
+
     private final Function<List<Arguments>, CompletableFuture<List<Reply>>> node;
     private final Deque<Batch> sent = new ArrayDeque<>();
     private List<Arguments> open = new ArrayList<>();
@@ -48,14 +56,13 @@ final class CommandPipeline {
         this.node = node;
     }
 
-
-
     /** @param database its number for clients */
     void add(int database, Arguments command) throws IOException {
         if (database != selected) {
             selected = database;
             open.add(arguments("SELECT", database));
         }
+        written.set(database);
         open.add(command);
         openBytes += command.bytes();
         if (open.size() >= BATCH_COMMANDS || openBytes >= BATCH_BYTES) {
@@ -66,12 +73,12 @@ final class CommandPipeline {
         }
     }
 
-    /** Returns the replies to a few commands, once all earlier ones have succeeded. */
-    List<Reply> call(int database, List<Arguments> commands) throws IOException {
+    /** Returns the replies to one command for each of a few items, once all earlier ones have succeeded. */
+    <T> List<Reply> call(int database, Collection<T> items, Function<T, Arguments> command) throws IOException {
         send();
         selected = database;
         open.add(arguments("SELECT", database));
-        open.addAll(commands);
+        items.forEach(item -> open.add(command.apply(item)));
         List<Reply> replies = flush();
         return replies.subList(1, replies.size());
     }
@@ -113,5 +120,32 @@ final class CommandPipeline {
             }
         }
         return replies;
+    }
+
+    /** Names the command of a file, and the remedy for its error. */
+    static LoadException explain(Path file, Arguments command, String error) {
+        String name = Errors.abbreviate(command.at(0));
+        int keyIndex = name.matches("(?i)XGROUP|BITOP") ? 2 : 1;
+        boolean isOnKey = command.count() > keyIndex && !name.matches("(?i)EVAL.*|FUNCTION|SCAN|SELECT|FLUSH.*");
+        String subject = isOnKey ? name + " of the key '" + Errors.abbreviate(command.at(keyIndex)) + "'" : name;
+        String remedy = switch (error.split(" ", 2)[0]) {
+            case "MISCONF" -> "free disk space";
+            case "OOM" -> "raise the heap (QUORATE_JAVA_OPTS=-Xmx)";
+            case "TRYAGAIN", "UNKNOWN", "NOREPLICAS", "LOADING" ->
+                "start again, on a slow disk with a higher REDIS_TIMEOUT";
+            case "CROSSSLOT" -> "set REDIS_DATABASE to a database that Redis did not use";
+            // Redis gets the same error when it loads the files, and ignores it.
+            case "WRONGTYPE", "BUSYGROUP", "NOGROUP" -> LoadException.REWRITE;
+            case "AMBIGUOUS" -> LoadException.REWRITE_AS_SNAPSHOT;
+            default ->
+                isOnKey && name.matches("(?i)JSON\\..*")
+                        ? LoadException.REWRITE_AS_SNAPSHOT
+                        : isOnKey
+                                ? "raise a limit that this names, or " + LoadException.REMOVE
+                                : name.equalsIgnoreCase("FUNCTION")
+                                        ? "start Redis on these files, delete that library, and run SAVE and BGREWRITEAOF"
+                                        : LoadException.REWRITE;
+        };
+        return new LoadException(file, subject + " failed with '" + Printable.of(error) + "'", remedy);
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.transfer.load;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Errors;
 import io.quorate.transfer.index.IndexCopier;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,12 @@ final class LostIndexes {
     private record Loss(int database, String warning) {}
 
     private final List<Loss> losses = new ArrayList<>();
+    private final CommandPipeline pipeline;
     private boolean hasMore;
+
+    LostIndexes(CommandPipeline pipeline) {
+        this.pipeline = pipeline;
+    }
 
     /** @param warning has the name of its index in quotes, if it concerns one */
     void add(int database, String warning) {
@@ -32,12 +38,21 @@ final class LostIndexes {
         }
     }
 
-    /** An alias of a lost index is no further loss. */
-    void refused(int database, Arguments command, String error) {
-        boolean isAliasOfLost = command.keyword(0).startsWith("FT.ALIAS")
-                && losses.stream().anyMatch(loss -> concerns(loss, database, command, command.count() - 1));
-        if (!isAliasOfLost) {
-            new IndexCopier(warning -> add(database, warning)).refused(command, error);
+    /** Runs a command on indexes. An error with another code than ERR is temporary, and an alias of a lost index is no further loss. */
+    void define(int database, Arguments command) throws IOException {
+        pipeline.flush();
+        follow(database, command);
+        try {
+            pipeline.call(database, List.of(command), each -> each);
+        } catch (CommandPipeline.RejectedException rejected) {
+            String error = String.valueOf(rejected.getMessage());
+            if (error.matches("(?s)(?!ERR )[A-Z]{3,} .*")) {
+                throw rejected;
+            }
+            if (!command.keyword(0).startsWith("FT.ALIAS")
+                    || losses.stream().noneMatch(loss -> concerns(loss, database, command, command.count() - 1))) {
+                new IndexCopier(warning -> add(database, warning)).refused(command, error);
+            }
         }
     }
 

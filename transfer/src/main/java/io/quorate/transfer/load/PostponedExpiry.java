@@ -1,6 +1,9 @@
 package io.quorate.transfer.load;
 
 import static io.quorate.transfer.redis.Resp.arguments;
+import static io.quorate.transfer.redis.Resp.bytes;
+import static io.quorate.transfer.redis.Resp.list;
+import static io.quorate.transfer.redis.Resp.number;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Element;
@@ -9,8 +12,10 @@ import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
 import io.quorate.transfer.redis.Resp;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
@@ -135,102 +140,69 @@ final class PostponedExpiry {
     }
 
     private interface PageHandler {
-        void accept(List<Bytes> keys) throws IOException;
+        void accept(List<Reply> keys) throws IOException;
     }
-
-    /** A key, or the fields of a hash, and the cursor for the rest. */
-    private record Page(Bytes cursor, List<Bytes> names) {
-        static Page of(Reply reply) {
-            List<Reply> parts = items(reply);
-            return new Page(
-                    ((Reply.Bulk) parts.getFirst()).bytes(),
-                    items(parts.getLast()).stream()
-                            .map(name -> ((Reply.Bulk) name).bytes())
-                            .toList());
-        }
-    }
-
-    private record Hash(Bytes key, Page page) {}
 
     private static void scan(CommandPipeline pipeline, int database, List<?> options, PageHandler handler)
             throws IOException {
         Bytes cursor = FIRST_CURSOR;
         do {
-            Page page = Page.of(pipeline.call(database, List.of(arguments("SCAN", cursor, options)))
+            List<Reply> page = list(pipeline.call(database, List.of(cursor), from -> arguments("SCAN", from, options))
                     .getFirst());
-            handler.accept(page.names());
-            cursor = page.cursor();
+            handler.accept(list(page.getLast()));
+            cursor = bytes(page.getFirst());
         } while (!cursor.equals(FIRST_CURSOR));
     }
 
-    private static void restoreKeys(CommandPipeline pipeline, int database, List<Bytes> keys) throws IOException {
-        List<Reply> times = pipeline.call(
-                database, keys.stream().map(key -> arguments("PEXPIRETIME", key)).toList());
+    private static void restoreKeys(CommandPipeline pipeline, int database, List<Reply> keys) throws IOException {
+        List<Reply> times = pipeline.call(database, keys, key -> arguments("PEXPIRETIME", key));
         for (int index = 0; index < keys.size(); index++) {
-            long millis = ((Reply.Int) times.get(index)).number();
+            long millis = number(times.get(index));
             if (isPostponed(millis)) {
                 pipeline.add(database, arguments("PEXPIREAT", keys.get(index), millis - DELAY_MILLIS));
             }
         }
     }
 
-    private static void restoreFields(CommandPipeline pipeline, int database, List<Bytes> keys) throws IOException {
-        List<Hash> open = keys.stream()
-                .map(key -> new Hash(key, new Page(FIRST_CURSOR, List.of())))
-                .toList();
-        while (!open.isEmpty()) {
-            List<Reply> pages = pipeline.call(
-                    database,
-                    open.stream()
-                            .map(hash -> arguments(
-                                    "HSCAN", hash.key(), hash.page().cursor(), "COUNT", PAGE_FIELDS, "NOVALUES"))
-                            .toList());
-            List<Hash> read = new ArrayList<>();
-            for (int index = 0; index < open.size(); index++) {
-                read.add(new Hash(open.get(index).key(), Page.of(pages.get(index))));
-            }
-            restorePages(
-                    pipeline,
-                    database,
-                    read.stream().filter(hash -> !hash.page().names().isEmpty()).toList());
-            open = read.stream()
-                    .filter(hash -> !hash.page().cursor().equals(FIRST_CURSOR))
-                    .toList();
-        }
-    }
-
-    private static void restorePages(CommandPipeline pipeline, int database, List<Hash> hashes) throws IOException {
-        List<Reply> times = pipeline.call(
-                database,
-                hashes.stream()
-                        .map(hash -> arguments(
-                                "HPEXPIRETIME",
-                                hash.key(),
-                                "FIELDS",
-                                hash.page().names().size(),
-                                hash.page().names()))
-                        .toList());
-        for (int index = 0; index < hashes.size(); index++) {
-            Hash hash = hashes.get(index);
-            List<Reply> ofFields = items(times.get(index));
-            for (int field = 0; field < ofFields.size(); field++) {
-                long millis = ((Reply.Int) ofFields.get(field)).number();
-                if (isPostponed(millis)) {
-                    pipeline.add(
+    /** Scans all of the hashes together, a page of each at a time. */
+    private static void restoreFields(CommandPipeline pipeline, int database, List<Reply> keys) throws IOException {
+        Map<Reply, Bytes> cursors = new LinkedHashMap<>();
+        keys.forEach(key -> cursors.put(key, FIRST_CURSOR));
+        while (!cursors.isEmpty()) {
+            Iterator<Reply> pages = pipeline.call(
                             database,
-                            arguments(
-                                    "HPEXPIREAT",
-                                    hash.key(),
-                                    millis - DELAY_MILLIS,
+                            cursors.keySet(),
+                            key -> arguments("HSCAN", key, bytes(cursors.get(key)), "COUNT", PAGE_FIELDS, "NOVALUES"))
+                    .iterator();
+            Map<Reply, List<Reply>> fields = new LinkedHashMap<>();
+            for (Map.Entry<Reply, Bytes> hash : cursors.entrySet()) {
+                List<Reply> page = list(pages.next());
+                hash.setValue(bytes(page.getFirst()));
+                fields.put(hash.getKey(), list(page.getLast()));
+            }
+            cursors.values().removeIf(FIRST_CURSOR::equals);
+            fields.values().removeIf(List::isEmpty);
+            Iterator<Reply> times = pipeline.call(
+                            database,
+                            fields.entrySet(),
+                            hash -> arguments(
+                                    "HPEXPIRETIME",
+                                    hash.getKey(),
                                     "FIELDS",
-                                    1,
-                                    hash.page().names().get(field)));
+                                    hash.getValue().size(),
+                                    hash.getValue()))
+                    .iterator();
+            for (Map.Entry<Reply, List<Reply>> hash : fields.entrySet()) {
+                Iterator<Reply> ofFields = list(times.next()).iterator();
+                for (Reply field : hash.getValue()) {
+                    long millis = number(ofFields.next());
+                    if (isPostponed(millis)) {
+                        pipeline.add(
+                                database,
+                                arguments("HPEXPIREAT", hash.getKey(), millis - DELAY_MILLIS, "FIELDS", 1, field));
+                    }
                 }
             }
         }
-    }
-
-    private static List<Reply> items(Reply reply) {
-        return ((Reply.Array) reply).items();
     }
 }

@@ -29,7 +29,8 @@ import java.util.stream.IntStream;
  */
 record ReplayPlan(List<Part> parts, List<Integer> databases, boolean hasCommands) {
     /** The memory of one command: the largest value that the heap allows, and its other arguments. */
-    private static final long MAX_COMMAND_BYTES = Math.min(Integer.MAX_VALUE,
+    private static final long MAX_COMMAND_BYTES = Math.min(
+            Integer.MAX_VALUE,
             Math.max(HeapLimits.AFFORDABLE_VALUE_BYTES, Runtime.getRuntime().maxMemory() / 8)
                     + 2L * Limits.MAX_VALUE_BYTES);
 
@@ -57,7 +58,8 @@ record ReplayPlan(List<Part> parts, List<Integer> databases, boolean hasCommands
             } catch (RespReader.TooLargeException e) {
                 throw new LoadException(
                         file,
-                        "the command at byte " + reader.position() + " needs more than " + MAX_COMMAND_BYTES + " bytes of memory",
+                        "the command at byte " + reader.position() + " needs more than " + MAX_COMMAND_BYTES
+                                + " bytes of memory",
                         "raise the heap (QUORATE_JAVA_OPTS=-Xmx), or " + LoadException.REWRITE);
             } catch (ProtocolException e) {
                 throw new LoadException(
@@ -141,6 +143,7 @@ record ReplayPlan(List<Part> parts, List<Integer> databases, boolean hasCommands
 
         /** The same, with the swaps of a transaction that may remain incomplete. */
         private List<Integer> swapped = origins;
+
         private boolean isInTransaction;
         private long committed;
 

@@ -1,31 +1,27 @@
 package io.quorate.transfer.migrate;
 
-import static io.quorate.transfer.redis.Resp.bytes;
-import static io.quorate.transfer.redis.Resp.list;
+import static io.quorate.transfer.redis.Resp.text;
 
-import io.quorate.api.Bytes;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.threads.Pause;
+import io.quorate.redis.rdb.RdbException;
+import io.quorate.transfer.collection.ElementSpool;
 import io.quorate.transfer.collection.WholeKey;
+import io.quorate.transfer.dump.KeyDump;
 import io.quorate.transfer.migrate.TargetWriter.Stale;
+import io.quorate.transfer.migrate.translate.CommandTranslator;
 import io.quorate.transfer.migrate.translate.DatabaseKey;
 import io.quorate.transfer.migrate.translate.KeyCopy;
-import io.quorate.transfer.migrate.translate.KeyHistory;
-import io.quorate.transfer.migrate.translate.KeyHistory.Fact;
 import io.quorate.transfer.migrate.translate.Operation;
-import io.quorate.transfer.migrate.translate.Operation.Mode;
 import io.quorate.transfer.migrate.translate.ResyncException;
 import io.quorate.transfer.redis.RedisAddress;
-import io.quorate.transfer.redis.Resp;
 import io.quorate.transfer.redis.RespClient;
 import io.quorate.transfer.redis.Servers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
@@ -72,7 +68,8 @@ final class Applier implements AutoCloseable {
             }
             target.flush();
             if (state.value("functions").equals("changed")) {
-                copyFunctions();
+                FunctionCopier.copy(primaries(), target.client, target.history, false);
+                state.put("functions", "copied");
             }
             progress.evicted(target.countEvictions());
             progress.reached(startNanos, target.countStale());
@@ -86,9 +83,8 @@ final class Applier implements AutoCloseable {
     }
 
     private void loadSnapshots() throws IOException, CommandFailedException {
-        if (state.value(state.current("cleared")).equals("yes")) {
-            // That release numbers the operations of a snapshot differently, and may have replayed changes onto evicted
-            // keys.
+        if (state.value(state.current("cleared")).equals("yes") || state.has(state.current("uncounted"))) {
+            // Changes may have been replayed onto evicted keys, which nothing has counted.
             throw new ResyncException("release 0.5.0 or earlier began this copy");
         }
         for (int database : state.databases()) {
@@ -111,7 +107,7 @@ final class Applier implements AutoCloseable {
         if (!state.has(state.current("cleared"))) {
             if (!state.value("generation").equals("1")) {
                 progress.update(Progress.Phase.CLEARING, 0);
-                target.clear();
+                PreviousCopy.delete(target, state.databases());
             }
             state.put("functions", state.has("functions") ? "changed" : "");
             state.put(state.current("cleared"), "done");
@@ -121,6 +117,14 @@ final class Applier implements AutoCloseable {
         for (ShardApplier shard : shards) {
             shard.loadSnapshot(pendingBytes());
         }
+    }
+
+    private List<RespClient> primaries() throws IOException, CommandFailedException {
+        List<RespClient> primaries = new ArrayList<>();
+        for (ShardApplier shard : shards) {
+            primaries.add(shard.primary());
+        }
+        return primaries;
     }
 
     private long pendingBytes() {
@@ -149,17 +153,19 @@ final class Applier implements AutoCloseable {
 
     private void copy(ShardApplier.Read read) throws IOException, CommandFailedException {
         DatabaseKey key = read.key();
-        try (WholeKey whole = read.dump().decode(key).orElse(null)) {
+        try (WholeKey whole = read.dump().decode(key.name(), new ElementSpool()).orElse(null)) {
             if (whole == null) {
-                target.add(Operation.of(Mode.REPLACE, key, "DEL", key.name()));
+                target.add(Operation.delete(key));
             } else {
-                new KeyCopy(key, read.dump().expiresMillis(), target.history::add, target::add).write(whole);
+                new KeyCopy(key, target.history, target::add).write(whole);
             }
+        } catch (RdbException e) {
+            throw CommandTranslator.cannotApply("the key " + key, text(e.getMessage()));
         }
     }
 
     private void copyTtl(ShardApplier.Read read) throws IOException, CommandFailedException {
-        new KeyCopy(read.key(), read.dump().expiresMillis(), target.history::add, target::add).ttl();
+        new KeyCopy(read.key(), target.history, target::add).ttl(read.dump().expiresMillis());
     }
 
     /** A stale key is copied first, as it would be before a cutover. */
@@ -172,54 +178,15 @@ final class Applier implements AutoCloseable {
         }
         String difference = read.dump().difference(KeyDump.read(target.client, key.database(), key.name()));
         progress.rechecked(
-                key,
-                difference.equals(Fingerprint.MISSING) && target.hasEvicted(key) ? Comparison.EVICTED : difference);
-    }
-
-    /** Functions cannot change atomically with a position, so their current state is copied instead of their changes. */
-    private void copyFunctions() throws IOException, CommandFailedException {
-        Map<Bytes, Bytes> wanted = new TreeMap<>();
-        for (ShardApplier shard : shards) {
-            wanted.putAll(libraries(shard.primary()));
-        }
-        writeLibraries(wanted, target.client, target.history, false);
-        state.put("functions", "copied");
-    }
-
-    /** @param replaces whether a library that the migration has not written may be replaced */
-    static void writeLibraries(Map<Bytes, Bytes> wanted, RespClient server, KeyHistory history, boolean replaces)
-            throws IOException, CommandFailedException {
-        for (Map.Entry<Bytes, Bytes> present : libraries(server).entrySet()) {
-            if (!wanted.remove(present.getKey(), present.getValue())
-                    && history.has(Fact.LIBRARY, new DatabaseKey(0, present.getValue()))) {
-                server.call("FUNCTION", "DELETE", present.getKey());
-            }
-        }
-        for (Bytes code : wanted.values()) {
-            history.add(Fact.LIBRARY, new DatabaseKey(0, code));
-            history.save();
-            server.call("FUNCTION", "LOAD", replaces ? "REPLACE" : List.of(), code);
-        }
-    }
-
-    static Map<Bytes, Bytes> libraries(RespClient server) throws IOException, CommandFailedException {
-        // Only reading the code needs a permission, which the user of a database may lack.
-        if (list(server.call("FUNCTION", "LIST")).isEmpty()) {
-            return Map.of();
-        }
-        return list(server.call("FUNCTION", "LIST", "WITHCODE")).stream()
-                .map(Resp::list)
-                .collect(Collectors.toMap(library -> bytes(library.get(1)), library -> bytes(library.getLast())));
+                key, difference.equals(KeyDump.MISSING) && target.hasEvicted(key) ? Comparison.EVICTED : difference);
     }
 
     /** The servers that were drained must be those whose writes were stopped, and must still be the primaries. */
     private boolean finish(Progress.Drain drain) throws IOException, CommandFailedException {
         target.confirmOwnership();
         progress.evicted(target.countEvictions());
-        List<RedisAddress> primaries = new ArrayList<>();
-        for (ShardApplier shard : shards) {
-            primaries.add(shard.primary().address());
-        }
+        List<RedisAddress> primaries =
+                primaries().stream().map(RespClient::address).toList();
         boolean isSame = drain.topology()
                         .equals(new Servers.Topology(
                                 primaries, replication.topology().slots()))

@@ -2,6 +2,7 @@ package io.quorate.transfer.migrate;
 
 import io.quorate.api.Bytes;
 import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.transfer.dump.KeyDump;
 import io.quorate.transfer.redis.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ public final class Comparison implements AutoCloseable {
 
     /**
      * @param database that of Redis
-     * @param difference see {@link Fingerprint#difference}
+     * @param difference see {@link KeyDump#difference}
      */
     public record Difference(int database, Bytes key, String difference) {}
 

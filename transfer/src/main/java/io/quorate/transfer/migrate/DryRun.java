@@ -3,30 +3,26 @@ package io.quorate.transfer.migrate;
 import static io.quorate.transfer.redis.Resp.list;
 import static io.quorate.transfer.redis.Resp.text;
 
-import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
+import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.ReservedKeys;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.text.Printable;
 import io.quorate.redis.json.JsonCommands;
-import io.quorate.redis.rdb.Payload;
-import io.quorate.redis.rdb.RdbException;
 import io.quorate.redis.search.IndexCatalog;
 import io.quorate.redis.search.IndexCommands;
+import io.quorate.transfer.dump.KeyDump;
 import io.quorate.transfer.index.IndexCopier;
 import io.quorate.transfer.index.ServerIndexes;
 import io.quorate.transfer.migrate.Compatibility.Finding;
-import io.quorate.transfer.migrate.translate.DatabaseKey;
 import io.quorate.transfer.redis.RedisAddress;
 import io.quorate.transfer.redis.Resp;
 import io.quorate.transfer.redis.RespClient;
 import io.quorate.transfer.redis.Servers;
-import io.quorate.transfer.source.RedisCollections;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -37,16 +33,11 @@ import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Reads a source's keys and statistics, and reports what would not work. It changes nothing. Not thread-safe. */
 public final class DryRun {
-    /** Findings about further keys are only counted. */
-    private static final int MAX_FINDINGS = 200;
-
     private static final String ABSENT_KEY = ".quorate-migration-probe";
-
-    /** Reading a larger key would block the source for too long. */
-    private static final long MAX_SAMPLE_BYTES = 1 << 20;
 
     /** @param bytes the memory that the keys take in the source */
     public record Result(long keys, long bytes, long problems, List<String> databases, List<Finding> findings) {}
@@ -54,10 +45,6 @@ public final class DryRun {
     private final Route route;
     private final LongConsumer progress;
     private final Set<Finding> findings = new LinkedHashSet<>();
-    private final Set<String> sampledTypes = new HashSet<>();
-    private final Map<Integer, Long> bytesByStoredDatabase = new TreeMap<>();
-    private long omittedProblems;
-    private long keys;
 
     public DryRun(Route route, LongConsumer progress) {
         this.route = route;
@@ -75,44 +62,78 @@ public final class DryRun {
         route.sharedSourceWarning().ifPresent(text -> findings.add(new Finding(false, text)));
         try (RespClient target = route.quorate().connect()) {
             for (int stored : databases.values()) {
-                try {
-                    TargetWriter.requireWritable(target, stored);
-                    TargetWriter.requireEmpty(target, stored);
-                } catch (CommandFailedException e) {
-                    findings.add(new Finding(true, text(e.getMessage())));
-                }
+                checkTarget(target, stored);
             }
-            long maxBytes = target.config("proto-max-bulk-len")
-                    .map(Long::valueOf)
-                    .filter(limit -> limit < Limits.MAX_LARGE_VALUE_BYTES)
-                    .orElse((long) Limits.MAX_LARGE_VALUE_BYTES);
+            Map<Integer, SizeLimit> limits = route.limits(databases.keySet());
+            Map<String, String> ofTarget = facts(target, "server");
+            ofTarget.put(
+                    "maxmemory",
+                    limits.values().stream()
+                            .map(limit -> text(limit.maxBytes()))
+                            .findFirst()
+                            .orElse("0"));
+            long maxBytes = Long.parseLong(ofTarget.getOrDefault("proto-max-bulk-len", text(Long.MAX_VALUE)));
+            KeyCheck keys = new KeyCheck(findings, Math.min(maxBytes, Limits.MAX_LARGE_VALUE_BYTES));
             route.redis().forEach(topology, source -> {
-                checkServer(source, target, !topology.isCluster() && databases.containsValue(0));
-                checkHabits(source, target, databases.values());
+                Map<String, String> facts = facts(source, "all");
+                checkServer(source, facts, target, !topology.isCluster() && databases.containsValue(0));
+                checkHabits(source, facts, ofTarget);
                 checkPermissions(source.address());
                 checkIndexes(source);
                 for (Map.Entry<Integer, Integer> pair : databases.entrySet()) {
-                    source.scan(pair.getKey(), page -> checkKeys(source, pair, page, maxBytes));
+                    source.scan(pair.getKey(), page -> {
+                        keys.check(source, pair.getKey(), pair.getValue(), page);
+                        progress.accept(keys.keys);
+                    });
                 }
             });
-            checkSizeLimits(target);
+            limits.forEach((database, limit) -> checkSize(limit, keys.bytes.getOrDefault(database, 0L)));
+            return new Result(
+                    keys.keys,
+                    keys.bytes.values().stream().mapToLong(Long::longValue).sum(),
+                    keys.omittedProblems
+                            + findings.stream().filter(Finding::isProblem).count(),
+                    descriptions,
+                    List.copyOf(findings));
         }
-        return new Result(
-                keys,
-                bytesByStoredDatabase.values().stream()
-                        .mapToLong(Long::longValue)
-                        .sum(),
-                omittedProblems + findings.stream().filter(Finding::isProblem).count(),
-                descriptions,
-                List.copyOf(findings));
     }
 
-    private void checkServer(RespClient source, RespClient target, boolean becomesSharded)
+    /** Returns a section of INFO, and the parameters that the server reveals. */
+    private static Map<String, String> facts(RespClient server, String section)
             throws IOException, CommandFailedException {
-        Map<String, String> facts = source.section("all");
-        for (String parameter : Compatibility.PARAMETERS) {
-            source.config(parameter).ifPresent(value -> facts.put(parameter, value));
+        Map<String, String> facts = server.section(section);
+        for (String parameter : Stream.concat(Compatibility.PARAMETERS.stream(), Habits.PARAMETERS.stream())
+                .toList()) {
+            server.config(parameter).ifPresent(value -> facts.put(parameter, value));
         }
+        return facts;
+    }
+
+    /** The user must be allowed to run the scripts that write the database. */
+    private void checkTarget(RespClient target, int stored) throws IOException {
+        try {
+            target.select(stored);
+            target.send(
+                    "EVAL",
+                    "return redis.call('PERSIST', KEYS[1])",
+                    1,
+                    ReservedKeys.ofMigration(0).getFirst());
+            Optional<String> denial = target.denial();
+            if (denial.isPresent()) {
+                findings.add(new Finding(
+                        true,
+                        Route.nameOf(target, stored) + " cannot be written: " + denial.get()
+                                + ". Give the user of --credentials write access to all its keys."));
+            } else {
+                TargetWriter.requireEmpty(target, stored);
+            }
+        } catch (CommandFailedException e) {
+            findings.add(new Finding(true, text(e.getMessage())));
+        }
+    }
+
+    private void checkServer(RespClient source, Map<String, String> facts, RespClient target, boolean becomesSharded)
+            throws IOException, CommandFailedException {
         findings.addAll(Compatibility.of(facts, supported(target, Compatibility.commandsRun(facts)), becomesSharded));
         WriteBlock.obstacle(source)
                 .ifPresent(reason -> findings.add(
@@ -152,24 +173,12 @@ public final class DryRun {
                                         + reason.replaceFirst("^ERR ", "") + ".")))));
     }
 
-    private void checkHabits(RespClient source, RespClient target, Collection<Integer> stored)
-            throws IOException, CommandFailedException {
-        Map<String, String> facts = source.section("all");
-        Map<String, String> ofTarget = target.section("server");
-        for (String parameter : Habits.PARAMETERS) {
-            source.config(parameter).ifPresent(value -> facts.put(parameter, value));
-            target.config(parameter).ifPresent(value -> ofTarget.put(parameter, value));
-        }
-        for (int database : stored) {
-            ofTarget.merge(
-                    "maxmemory", Long.toString(limit(target, database)), (one, other) -> one.equals("0") ? other : one);
-        }
+    private void checkHabits(RespClient source, Map<String, String> facts, Map<String, String> ofTarget)
+            throws IOException {
         List<Reply> known = list(source.attempt("COMMAND", "INFO", Habits.GUARDED_COMMANDS));
         var revealed = new Habits.Source(
                 facts,
-                list(source.attempt("ACL", "LIST")).stream()
-                        .map(Resp::text)
-                        .toList(),
+                list(source.attempt("ACL", "LIST")).stream().map(Resp::text).toList(),
                 source.attempt("CLIENT", "LIST") instanceof Reply.Bulk clients
                         ? text(clients).lines().toList()
                         : List.of(),
@@ -181,29 +190,17 @@ public final class DryRun {
     }
 
     /** The sizes on the two sides differ, so this is no problem. */
-    private void checkSizeLimits(RespClient target) throws IOException, CommandFailedException {
-        for (Map.Entry<Integer, Long> size : bytesByStoredDatabase.entrySet()) {
-            long limit = limit(target, size.getKey());
-            if (limit > 0 && size.getValue() > limit) {
-                String policy = target.config("maxmemory-policy").orElse("");
-                findings.add(new Finding(
-                        false,
-                        "Database %d of Quorate has a limit of %,d bytes, and its keys take %,d in the source. If they do not fit, %s. To keep all, raise the limit with 'quorate database limit %1$d'."
-                                .formatted(
-                                        target.swapped(size.getKey()),
-                                        limit,
-                                        size.getValue(),
-                                        policy.equals("noeviction")
-                                                ? "the migration will wait"
-                                                : "the migration will stop")));
-            }
+    private void checkSize(SizeLimit limit, long bytes) {
+        if (bytes > limit.maxBytes()) {
+            findings.add(new Finding(
+                    false,
+                    "Database %d of Quorate has a limit of %,d bytes, and its keys take %,d in the source. If they do not fit, the migration will %s. To keep all, raise the limit with 'quorate database limit %1$d'."
+                            .formatted(
+                                    limit.database(),
+                                    limit.maxBytes(),
+                                    bytes,
+                                    limit.policy().mayEvict(true) ? "stop" : "wait")));
         }
-    }
-
-    /** Selects a database, and returns its size limit, or 0. */
-    static long limit(RespClient target, int stored) throws IOException, CommandFailedException {
-        target.select(stored);
-        return target.config("maxmemory").map(Long::valueOf).orElse(0L);
     }
 
     /** Returns the target's commands, and the subcommands of those that the source has run with one. */
@@ -265,89 +262,13 @@ public final class DryRun {
                         true,
                         "The source has functions, which the user of --credentials may not load: " + denial + ".")));
         if (list(source.attempt("FUNCTION", "LIST", "WITHCODE")).stream()
-                        .mapToLong(library ->
-                                Resp.bytes(list(library).getLast()).length())
+                        .mapToLong(
+                                library -> Resp.bytes(list(library).getLast()).length())
                         .sum()
                 > Limits.MAX_VALUE_BYTES) {
             findings.add(new Finding(
                     true,
                     "The source's functions exceed Quorate's limit of %,d bytes.".formatted(Limits.MAX_VALUE_BYTES)));
-        }
-    }
-
-    private void checkKeys(RespClient source, Map.Entry<Integer, Integer> database, List<Bytes> page, long maxBytes)
-            throws IOException, CommandFailedException {
-        for (Bytes key : page) {
-            source.send("TYPE", key);
-            source.send("MEMORY", "USAGE", key);
-        }
-        List<DatabaseKey> streams = new ArrayList<>();
-        List<DatabaseKey> samples = new ArrayList<>();
-        for (Bytes name : page) {
-            DatabaseKey key = new DatabaseKey(database.getValue(), name);
-            String type = text(source.reply());
-            long size = source.replyOrError() instanceof Reply.Int(long known) ? known : 0;
-            Optional<String> obstacle =
-                    type.equals("string") || type.equals("none") || RedisCollections.TYPES.contains(type)
-                            ? key.obstacle()
-                            : Optional.of("Quorate does not have its type, " + type);
-            if (obstacle.isPresent()) {
-                report(true, key, database.getKey(), "cannot be migrated: " + obstacle.get());
-            } else if (size > maxBytes) {
-                report(
-                        false,
-                        key,
-                        database.getKey(),
-                        "takes %,d bytes. A value or element of more than %,d bytes cannot be written%s"
-                                .formatted(
-                                        size,
-                                        maxBytes,
-                                        maxBytes < Limits.MAX_LARGE_VALUE_BYTES
-                                                ? ""
-                                                : " unless the workers' heap is twelve times as large"));
-            } else if (size <= MAX_SAMPLE_BYTES && sampledTypes.add(type)) {
-                samples.add(key);
-            }
-            if (type.equals("stream") && source.isAtLeast(8, 0, 0)) {
-                streams.add(key);
-            }
-            bytesByStoredDatabase.merge(key.database(), size, Long::sum);
-        }
-        checkEncodings(source, database.getKey(), samples);
-        checkProducers(source, database.getKey(), streams);
-        keys += page.size();
-        progress.accept(keys);
-    }
-
-    /** A later release of the source may store a type in a form that the snapshot's reader does not know. */
-    private void checkEncodings(RespClient source, int database, List<DatabaseKey> samples) throws IOException {
-        for (DatabaseKey key : samples) {
-            if (source.attempt("DUMP", key.name()) instanceof Reply.Bulk(Bytes payload)) {
-                try {
-                    Payload.decode(payload, _ -> {});
-                } catch (RdbException e) {
-                    report(true, key, database, "cannot be read: " + Printable.of(text(e.getMessage())));
-                }
-            }
-        }
-    }
-
-    /** The statistics of commands do not show their options, but a stream counts its idempotent entries. */
-    private void checkProducers(RespClient source, int database, List<DatabaseKey> streams) throws IOException {
-        Iterator<Reply> replies = source.pipeline(streams, key -> List.of("XINFO", "STREAM", key.name()))
-                .iterator();
-        for (DatabaseKey key : streams) {
-            if (Resp.number(Resp.members(replies.next()).getOrDefault("iids-added", Reply.ZERO)) > 0) {
-                report(true, key, database, "is written with XADD IDMP or IDMPAUTO, which Quorate does not support");
-            }
-        }
-    }
-
-    private void report(boolean isProblem, DatabaseKey key, int database, String predicate) {
-        if (findings.size() < MAX_FINDINGS) {
-            findings.add(new Finding(isProblem, "The key " + key + " of database " + database + " " + predicate + "."));
-        } else if (isProblem) {
-            omittedProblems++;
         }
     }
 }

@@ -165,7 +165,7 @@ public final class Migration {
         }
     }
 
-    /** Shows the migration in a worker's metrics, and in the console. Workers before release 0.5.0 reject that. */
+    /** Shows the migration in a worker's metrics, and in the console.  */
     private void report() {
         while (!outcome.isDone()) {
             try (RespClient worker = route.quorate().connect()) {

@@ -1,6 +1,7 @@
 package io.quorate.transfer.migrate;
 
 import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.transfer.dump.KeyDump;
 import io.quorate.transfer.migrate.translate.DatabaseKey;
 import io.quorate.transfer.redis.Servers;
 import java.util.HashSet;
@@ -71,7 +72,7 @@ public final class Progress {
         }
     }
 
-    /** A key to compare at equal offsets. The result is its {@linkplain Fingerprint#difference difference}. */
+    /** A key to compare at equal offsets. The result is its {@link KeyDump#difference}. */
     record Recheck(DatabaseKey key, CompletableFuture<String> result) {}
 
     /** A request to end as soon as the target has everything that these primaries have. */

@@ -13,13 +13,12 @@ import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.threads.Pause;
 import io.quorate.redis.search.IndexCatalog;
 import io.quorate.transfer.collection.CollectionSchedule;
+import io.quorate.transfer.dump.KeyDump;
 import io.quorate.transfer.index.IndexCopier;
 import io.quorate.transfer.index.ServerIndexes;
 import io.quorate.transfer.index.StoredIndexes;
-import io.quorate.transfer.migrate.translate.CommandTranslator;
 import io.quorate.transfer.migrate.translate.DatabaseKey;
 import io.quorate.transfer.migrate.translate.KeyHistory;
-import io.quorate.transfer.migrate.translate.KeyHistory.Fact;
 import io.quorate.transfer.redis.RespClient;
 import io.quorate.transfer.redis.UnavailableException;
 import java.io.IOException;
@@ -36,7 +35,6 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Gatherers;
 
 /**
  * Brings Redis up to date, in rounds: it asks the leaders which keys have changed, and copies them (ADR 87). If a leader
@@ -67,6 +65,7 @@ final class ReverseCopier {
     private IndexCopier indexes;
     private RespClient worker;
     private Primaries redis;
+    private ReverseWriter writer;
     private Optional<String> omission = Optional.empty();
     private String checkpoint = "";
     private long checkpointMillis = Long.MIN_VALUE;
@@ -83,13 +82,11 @@ final class ReverseCopier {
         indexes = new IndexCopier(progress.notes);
         worker = route.quorate().connect();
         redis = new Primaries(route);
+        writer = new ReverseWriter(route, worker, redis, history, overwrites);
         try (var _ = worker;
                 var _ = redis) {
-            if (worker.info("quorate_redis_profile").isEmpty()) {
-                throw CommandFailedException.usage("--reverse requires release 0.5.0 on every node.");
-            }
             for (int stored : route.databases().values()) {
-                redis.scan(stored, page -> claim(stored, page));
+                redis.scan(stored, page -> writer.claim(stored, page));
             }
             state.put("cluster", state.has("cluster") ? state.value("cluster") : worker.clusterId());
             for (int stored : route.databases().values()) {
@@ -101,26 +98,11 @@ final class ReverseCopier {
         positions.addAll(saved.length == parts.size() ? List.of(saved) : Collections.nCopies(parts.size(), ""));
     }
 
-    /** Durably takes over keys, unless Redis has one of them that the migration has not written. */
-    private void claim(int stored, List<Bytes> names) throws IOException, CommandFailedException {
-        List<Bytes> unknown = names.stream()
-                .filter(name -> !overwrites && !history.has(Fact.RETURNED, new DatabaseKey(stored, name)))
-                .toList();
-        List<Bytes> foreign = redis.filter(stored, unknown, true);
-        if (!foreign.isEmpty()) {
-            throw new CommandFailedException(
-                    "Database " + route.redisOf(stored).orElseThrow() + " of Redis has the key "
-                            + new DatabaseKey(stored, foreign.getFirst())
-                            + ", which the migration did not write. To replace all keys of the migrated databases, add --overwrite.");
-        }
-        names.forEach(name -> history.add(Fact.RETURNED, new DatabaseKey(stored, name)));
-        history.save();
-    }
-
     /** Returns when a {@link Progress.Drain} has succeeded. */
     void run(RespClient newWorker, Primaries newPrimaries) throws IOException, CommandFailedException {
         worker = newWorker;
         redis = newPrimaries;
+        writer = new ReverseWriter(route, worker, redis, history, overwrites);
         // Following another cluster would delete what may be the only copy of the data.
         if (!worker.clusterId().equals(state.value("cluster"))) {
             throw new CommandFailedException(worker.address()
@@ -185,42 +167,9 @@ final class ReverseCopier {
     }
 
     private void copy(int database, List<Bytes> names) throws IOException, CommandFailedException {
-        for (List<Bytes> page : names.stream()
-                .gather(Gatherers.windowFixed(RespClient.PIPELINE_KEYS))
-                .toList()) {
-            claim(database, page);
-            worker.select(database);
-            for (Bytes name : page) {
-                KeyDump.request(worker, name);
-            }
-            List<DatabaseKey> sent = new ArrayList<>();
-            List<Bytes> refused = new ArrayList<>();
-            for (Bytes name : page) {
-                KeyDump dump = KeyDump.read(worker);
-                if (dump.error().isEmpty() || page.size() == 1) {
-                    sent.add(new DatabaseKey(database, name));
-                    send(sent.getLast(), dump);
-                } else {
-                    refused.add(name);
-                }
-            }
-            for (DatabaseKey key : sent) {
-                redis.confirm(key);
-            }
-            // The worker may have the memory for one large key at a time.
-            for (Bytes name : refused) {
-                copy(database, List.of(name));
-            }
-        }
-    }
-
-    private void send(DatabaseKey key, KeyDump dump) throws IOException, CommandFailedException {
-        Bytes stored = Databases.stored(key.database(), key.name());
-        if (Databases.of(stored) != key.database()) {
-            throw CommandTranslator.cannotApply("the key " + key, "it has the prefix of another database");
-        }
-        var _ = dump.payload().length() > LARGE_BYTES ? large.add(stored) : large.remove(stored);
-        redis.send(key, dump);
+        writer.copy(database, names, (stored, bytes) -> {
+            var _ = bytes > LARGE_BYTES ? large.add(stored) : large.remove(stored);
+        });
     }
 
     private void copyLarge(long dueMillis) throws IOException, CommandFailedException {
@@ -250,7 +199,7 @@ final class ReverseCopier {
             };
             try {
                 progress.update(Progress.Phase.PRUNING, 0);
-                redis.scan(database, page -> copier.accept(absent(database, page)));
+                redis.scan(database, page -> copier.accept(writer.absent(database, page)));
                 progress.update(Progress.Phase.COPYING, 0);
                 worker.scan(database, copier);
             } catch (UnavailableException e) {
@@ -258,14 +207,6 @@ final class ReverseCopier {
                 throw e;
             }
         }
-    }
-
-    /** A key for which EXISTS fails is among them, and is simply copied. */
-    private List<Bytes> absent(int database, List<Bytes> page) throws IOException, CommandFailedException {
-        worker.select(database);
-        Iterator<?> exists =
-                worker.pipeline(page, name -> List.of("EXISTS", name)).iterator();
-        return page.stream().filter(_ -> !text(exists.next()).equals("1")).toList();
     }
 
     /** Evictions are only counted, because another copy would only cause more of them. */
@@ -300,7 +241,10 @@ final class ReverseCopier {
             }
             checkpoint = current;
             checkpointMillis = nowMillis();
-            redis.copyFunctions(worker, history, overwrites);
+            for (RespClient primary :
+                    redis.select(route.databases().firstEntry().getValue())) {
+                FunctionCopier.copy(List.of(worker), primary, history, overwrites);
+            }
             copyIndexes();
             Optional<String> found = isLast ? omission : route.omission(worker);
             if (!found.equals(omission)) {
@@ -342,7 +286,7 @@ final class ReverseCopier {
     private void recheck() throws IOException, CommandFailedException {
         Map<DatabaseKey, String> differences = new HashMap<>();
         for (Progress.Recheck each : List.copyOf(progress.rechecks)) {
-            differences.put(each.key(), compare(each.key(), false));
+            differences.put(each.key(), writer.compare(each.key(), false));
         }
         Set<DatabaseKey> changed = new HashSet<>();
         if (!differences.isEmpty() && round(changed::add) && uncopied.isEmpty()) {
@@ -350,23 +294,12 @@ final class ReverseCopier {
                 DatabaseKey key = each.getKey();
                 boolean isStale =
                         changed.contains(key) || schedule.isStale(Databases.stored(key.database(), key.name()));
-                progress.rechecked(key, isStale && !each.getValue().isEmpty() ? compare(key, true) : each.getValue());
+                String difference = isStale && !each.getValue().isEmpty() ? writer.compare(key, true) : each.getValue();
+                boolean isEvicted =
+                        difference.equals(KeyDump.MISSING) && progress.status().evictedKeys() > 0;
+                progress.rechecked(key, isEvicted ? Comparison.EVICTED : difference);
             }
         }
-    }
-
-    private String compare(DatabaseKey key, boolean copies) throws IOException, CommandFailedException {
-        KeyDump original = KeyDump.read(worker, key.database(), key.name());
-        redis.select(key.database());
-        if (copies) {
-            redis.send(key, original);
-            redis.confirm(key);
-        }
-        KeyDump.request(redis.primaryOf(key.name()), key.name());
-        String difference = original.difference(KeyDump.read(redis.primaryOf(key.name())));
-        return difference.equals(Fingerprint.MISSING) && progress.status().evictedKeys() > 0
-                ? Comparison.EVICTED
-                : difference;
     }
 
     private static long nowMillis() {

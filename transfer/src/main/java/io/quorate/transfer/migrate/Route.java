@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
 import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.CommandFailedException;
@@ -17,6 +18,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -37,8 +39,11 @@ public record Route(
                 RespClient primary = redis.connect(topology.primaries().getFirst())) {
             if (worker.info("quorate_partitions").isEmpty()
                     || !worker.info("redis_mode").equals("standalone")) {
-                throw CommandFailedException.usage(
-                        worker.address() + " is not the Redis port of a Quorate worker of release 0.4.0 or later.");
+                throw CommandFailedException.usage(worker.address() + " is not the Redis port of a Quorate worker.");
+            }
+            if (!(worker.attempt("QUORATE.LEVEL") instanceof Reply.Int(long level)) || level < FeatureLevel.V0_6) {
+                throw new UnavailableException(
+                        worker.address() + " is not ready, or its cluster has not been upgraded to release 0.6.0");
             }
             boolean isSwapped = given.isDefault()
                     ? !topology.isCluster()
@@ -114,6 +119,25 @@ public record Route(
                 .filter(_ -> !omitted.isEmpty());
     }
 
+    /** Returns the size limits of Quorate for databases of Redis. Each has the number that Quorate's clients see. */
+    Map<Integer, SizeLimit> limits(Set<Integer> ofRedis) throws IOException, CommandFailedException {
+        Map<Integer, SizeLimit> limits = new TreeMap<>();
+        try (RespClient worker = quorate.connect()) {
+            for (int database : ofRedis) {
+                int stored = storedOf(database).orElseThrow();
+                worker.select(stored);
+                long maxBytes = worker.config("maxmemory").map(Long::valueOf).orElse(0L);
+                if (maxBytes > 0) {
+                    SizeLimit.Policy policy = worker.config("maxmemory-policy")
+                            .flatMap(SizeLimit.Policy::parse)
+                            .orElse(SizeLimit.Policy.NOEVICTION);
+                    limits.put(database, new SizeLimit(worker.swapped(stored), maxBytes, policy));
+                }
+            }
+        }
+        return limits;
+    }
+
     /** Describes Redis and the mapping. The addresses of Quorate may change between runs. */
     String origin() {
         return (isReverse ? "Quorate back to " : "")
@@ -125,9 +149,9 @@ public record Route(
         return origin() + ", into " + quorate;
     }
 
-    /** Whether all leaders count their evictions, and can make a database read-only without waiting (ADR 103). */
-    static boolean isUpgraded(RespClient worker) throws UnavailableException {
-        return worker.attempt("QUORATE.LEVEL") instanceof Reply.Int(long level) && level >= FeatureLevel.V0_6;
+    /** Names a database of Quorate at the beginning of a sentence. */
+    static String nameOf(RespClient worker, int stored) {
+        return "The database " + worker.address() + "/" + worker.swapped(stored);
     }
 
     static Partitioning partitioning(RespClient worker) throws UnavailableException {
@@ -153,8 +177,8 @@ public record Route(
     static List<Bytes> parts(RespClient worker, Collection<Integer> stored) throws UnavailableException {
         Partitioning partitioning = partitioning(worker);
         return stored.stream()
-                .flatMap(database -> tags(partitioning, database).stream()
-                        .map(tag -> Databases.stored(database, Resp.bytes(tag))))
+                .flatMap(database ->
+                        tags(partitioning, database).stream().map(tag -> Databases.stored(database, Resp.bytes(tag))))
                 .toList();
     }
 }

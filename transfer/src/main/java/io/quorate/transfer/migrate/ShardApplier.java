@@ -12,6 +12,7 @@ import io.quorate.platform.threads.Pause;
 import io.quorate.redis.rdb.RdbException;
 import io.quorate.redis.search.IndexCatalog;
 import io.quorate.transfer.collection.WholeKey;
+import io.quorate.transfer.dump.KeyDump;
 import io.quorate.transfer.index.IndexCopier;
 import io.quorate.transfer.migrate.TargetWriter.Stale;
 import io.quorate.transfer.migrate.translate.CommandTranslator;
@@ -132,7 +133,7 @@ final class ShardApplier implements AutoCloseable {
                     Optional<Integer> stored = route.storedOf(database);
                     if (stored.isPresent()) {
                         DatabaseKey key = new DatabaseKey(stored.get(), whole.key());
-                        new KeyCopy(key, whole.record().expiresMillis(), target.history::add, sink).write(whole);
+                        new KeyCopy(key, target.history, sink).write(whole);
                         progress.keys.incrementAndGet();
                     }
                 }

@@ -5,12 +5,10 @@ import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.transfer.collection.WholeKey;
 import io.quorate.transfer.rdb.RdbReader;
 import io.quorate.transfer.rdb.RdbRecord;
-import io.quorate.transfer.redis.RespClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +20,8 @@ final class SnapshotSizes {
 
     /** It reads the snapshots only if a database has a limit. */
     static void check(Route route, List<Path> snapshots, Progress progress) throws IOException, CommandFailedException {
-        Map<Integer, SizeLimit> limits = snapshots.isEmpty() ? Map.of() : limits(route);
+        Map<Integer, SizeLimit> limits =
+                snapshots.isEmpty() ? Map.of() : route.limits(route.databases().keySet());
         Map<Integer, Long> sizes = new TreeMap<>();
         for (Path snapshot : limits.isEmpty() ? List.<Path>of() : snapshots) {
             measure(snapshot, sizes);
@@ -42,23 +41,6 @@ final class SnapshotSizes {
                 }
             }
         }
-    }
-
-    /** Returns the limits by the databases of the source. Each has the number that Quorate's clients see. */
-    private static Map<Integer, SizeLimit> limits(Route route) throws IOException, CommandFailedException {
-        Map<Integer, SizeLimit> limits = new HashMap<>();
-        try (RespClient target = route.quorate().connect()) {
-            for (Map.Entry<Integer, Integer> pair : route.databases().entrySet()) {
-                long maxBytes = DryRun.limit(target, pair.getValue());
-                if (maxBytes > 0) {
-                    SizeLimit.Policy policy = target.config("maxmemory-policy")
-                            .flatMap(SizeLimit.Policy::parse)
-                            .orElse(SizeLimit.Policy.NOEVICTION);
-                    limits.put(pair.getKey(), new SizeLimit(target.swapped(pair.getValue()), maxBytes, policy));
-                }
-            }
-        }
-        return limits;
     }
 
     private static void measure(Path snapshot, Map<Integer, Long> sizes) throws IOException {

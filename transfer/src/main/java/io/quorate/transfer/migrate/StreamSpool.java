@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 final class StreamSpool implements AutoCloseable {
     static final int SEGMENT_BYTES = 64 << 20;
 
-    
     private static final String SUFFIX = ".stream";
 
     private final Path directory;
@@ -89,18 +88,20 @@ final class StreamSpool implements AutoCloseable {
 
     /** Returns a reader for {@link #next} that begins at an offset. */
     RespReader reader(long offset) {
-        return new RespReader((target, position) -> {
-            long start = Objects.requireNonNullElse(segments.floor(position), -1L);
-            if (start < 0) {
-                throw new ProtocolException("its file has been deleted");
-            }
-            try (FileChannel file = FileChannel.open(directory.resolve(start + SUFFIX))) {
-                if (file.read(target, position - start) <= 0) {
-                    throw new ProtocolException("its file is too short");
-                }
-            }
-            return target.position();
-        }, offset);
+        return new RespReader(
+                (target, position) -> {
+                    long start = Objects.requireNonNullElse(segments.floor(position), -1L);
+                    if (start < 0) {
+                        throw new ProtocolException("its file has been deleted");
+                    }
+                    try (FileChannel file = FileChannel.open(directory.resolve(start + SUFFIX))) {
+                        if (file.read(target, position - start) <= 0) {
+                            throw new ProtocolException("its file is too short");
+                        }
+                    }
+                    return target.position();
+                },
+                offset);
     }
 
     /** Returns the next command, if it ends at or before the limit. */
@@ -108,7 +109,8 @@ final class StreamSpool implements AutoCloseable {
         try {
             return reader.command(limit, Long.MAX_VALUE, false);
         } catch (ProtocolException e) {
-            throw new IOException("the replication stream is malformed at offset " + reader.position() + "; add --resync", e);
+            throw new IOException(
+                    "the replication stream is malformed at offset " + reader.position() + "; add --resync", e);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.transfer.migrate;
 
 import static io.quorate.transfer.redis.Resp.bytes;
+import static io.quorate.transfer.redis.Resp.command;
 import static io.quorate.transfer.redis.Resp.error;
 import static io.quorate.transfer.redis.Resp.list;
 import static io.quorate.transfer.redis.Resp.number;
@@ -15,7 +16,6 @@ import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.files.Resources;
 import io.quorate.platform.text.Printable;
 import io.quorate.transfer.index.IndexCopier;
-import io.quorate.transfer.index.ServerIndexes;
 import io.quorate.transfer.migrate.translate.CommandTranslator;
 import io.quorate.transfer.migrate.translate.DatabaseKey;
 import io.quorate.transfer.migrate.translate.KeyHistory;
@@ -35,7 +35,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.ToLongFunction;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Applies operations to Quorate exactly once. Each partition of each database has a reserved hash with the position that
@@ -70,9 +71,6 @@ final class TargetWriter {
         if string.find(redis.call('HGET', KEYS[1], 'owner') or '', ARGV[1], 1, true) then redis.call('DEL', unpack(KEYS)) end\
         """;
 
-    /** In the state of a generation that has used a cluster whose leaders do not count their evictions. */
-    private static final String UNCOUNTED = "uncounted";
-
     /** What has to be read from the source again. */
     enum Stale {
         KEY,
@@ -83,10 +81,11 @@ final class TargetWriter {
 
     /** The part of a database that is in one partition. */
     private static final class Partition {
+        final int database;
         final List<Bytes> reservedKeys;
 
         /** As of the claim. */
-        final Map<String, Object> positions = new HashMap<>();
+        final Map<String, Reply> positions = new HashMap<>();
 
         final List<Queued> queued = new ArrayList<>();
 
@@ -96,9 +95,9 @@ final class TargetWriter {
         /** As of the last batch. */
         long evictions;
 
-        Partition(int tag) {
-            reservedKeys =
-                    Resp.command(ReservedKeys.ofMigration(tag), ".quorate-migration{" + tag + "}{ttl}stale");
+        Partition(int database, int tag) {
+            this.database = database;
+            reservedKeys = command(ReservedKeys.ofMigration(tag), ".quorate-migration{" + tag + "}{ttl}stale");
         }
 
         Bytes setOf(Stale kind) {
@@ -126,9 +125,6 @@ final class TargetWriter {
         script = Resources.read(TargetWriter.class, "apply.lua");
         writer = Long.parseLong("0" + state.value("writer")) + 1;
         state.put("writer", writer);
-        if (!Route.isUpgraded(client)) {
-            state.put(state.current(UNCOUNTED), "yes");
-        }
     }
 
     /** Takes over a database. One that the migration has not used yet must be empty. */
@@ -141,10 +137,9 @@ final class TargetWriter {
             requireEmpty(client, database);
         }
         List<Partition> partitions = partitions(database);
-        List<Reply> replies =
-                run(database, partitions, CLAIM, _ -> List.of(state.value("id"), writer, isNew));
+        List<Reply> replies = run(partitions, CLAIM, _ -> List.of(state.value("id"), writer, isNew));
         for (int index = 0; index < partitions.size(); index++) {
-            List<Reply> reply = owned(database, client.checked(replies.get(index)));
+            List<Reply> reply = owned(database, replies.get(index));
             partitions.get(index).staleKeys = number(reply.getFirst());
             partitions.get(index).positions.putAll(Resp.members(reply.getLast()));
         }
@@ -154,39 +149,30 @@ final class TargetWriter {
 
     static void requireEmpty(RespClient worker, int database) throws IOException, CommandFailedException {
         worker.scan(database, keys -> {
-            throw new CommandFailedException(describe(worker, database) + " is not empty: it has the key "
+            throw new CommandFailedException(Route.nameOf(worker, database) + " is not empty: it has the key "
                     + new DatabaseKey(database, keys.getFirst())
                     + ". Choose another database with --db, or use the --state directory of the migration that"
                     + " wrote it.");
         });
     }
 
-    /** Fails unless the user may run the scripts that write the database. It changes nothing. */
-    static void requireWritable(RespClient worker, int database) throws IOException, CommandFailedException {
-        worker.select(database);
-        worker.send("EVAL", "return redis.call('PERSIST', KEYS[1])", 1, new Partition(0).reservedKeys.getFirst());
-        Optional<String> denial = worker.denial();
-        if (denial.isPresent()) {
-            throw new CommandFailedException(describe(worker, database) + " cannot be written: " + denial.get()
-                    + ". Give the user of --credentials write access to all its keys.");
-        }
-    }
-
-    private static String describe(RespClient worker, int database) {
-        return "The database " + worker.address() + "/" + worker.swapped(database);
-    }
-
-    private List<Reply> owned(int database, Reply reply) throws CommandFailedException {
-        if (reply instanceof Reply.Null) {
+    private List<Reply> owned(int database, Reply reply) throws IOException, CommandFailedException {
+        if (client.checked(reply) instanceof Reply.Null) {
             throw new CommandFailedException(
-                    describe(client, database) + " belongs to another migration, or has been flushed or replaced."
+                    Route.nameOf(client, database) + " belongs to another migration, or has been flushed or replaced."
                             + " To start over, empty it with FLUSHDB, and use a new --state directory.");
         }
         return list(reply);
     }
 
     private List<Partition> partitions(int database) {
-        return Route.tags(partitioning, database).stream().map(Partition::new).toList();
+        return Route.tags(partitioning, database).stream()
+                .map(tag -> new Partition(database, tag))
+                .toList();
+    }
+
+    private Stream<Partition> claimed() {
+        return databases.values().stream().flatMap(List::stream);
     }
 
     private Partition partitionOf(DatabaseKey key) throws IOException, CommandFailedException {
@@ -203,7 +189,7 @@ final class TargetWriter {
         }
         boolean isNew = false;
         for (Operation operation : operations) {
-            Object reached = partitionOf(operation.keys().getFirst()).positions.get(shard);
+            Reply reached = partitionOf(operation.keys().getFirst()).positions.get(shard);
             if (reached == null || number(reached) < position) {
                 queue(operation, operations.size() == 1 ? Long.toString(position) : "");
                 isNew = true;
@@ -245,13 +231,13 @@ final class TargetWriter {
 
     /** Applies the queued operations, after the history that describes them is durable. */
     void flush() throws IOException, CommandFailedException {
+        flush(partition -> !partition.queued.isEmpty());
+    }
+
+    private void flush(Predicate<Partition> isIncluded) throws IOException, CommandFailedException {
         history.save();
-        for (Map.Entry<Integer, List<Partition>> database : databases.entrySet()) {
-            apply(
-                    database.getKey(),
-                    database.getValue().stream()
-                            .filter(each -> !each.queued.isEmpty())
-                            .toList());
+        for (List<Partition> partitions : databases.values()) {
+            apply(partitions.stream().filter(isIncluded).toList());
         }
         queuedBytes = 0;
     }
@@ -270,16 +256,12 @@ final class TargetWriter {
 
     /** Fails if a database has been flushed or taken over, which an idle writer would not notice. */
     void confirmOwnership() throws IOException, CommandFailedException {
-        flush();
-        for (Map.Entry<Integer, List<Partition>> database : databases.entrySet()) {
-            apply(database.getKey(), database.getValue());
-        }
+        flush(_ -> true);
     }
 
-    private void apply(int database, List<Partition> partitions) throws IOException, CommandFailedException {
-        List<Reply> replies = run(database, partitions, script, partition -> {
-            List<Bytes> arguments =
-                    Resp.command(state.value("id") + " " + writer, shard, state.has(state.current(UNCOUNTED)));
+    private void apply(List<Partition> partitions) throws IOException, CommandFailedException {
+        List<Reply> replies = run(partitions, script, partition -> {
+            List<Bytes> arguments = Resp.command(state.value("id") + " " + writer, shard);
             partition.queued.forEach(each -> arguments.addAll(each.encoded()));
             return arguments;
         });
@@ -287,18 +269,17 @@ final class TargetWriter {
             Partition partition = partitions.get(index);
             List<Queued> sent = List.copyOf(partition.queued);
             partition.queued.clear();
-            if (error(replies.get(index)).startsWith("ERR")
-                    && !sent.isEmpty()) {
+            if (error(replies.get(index)).startsWith("ERR") && !sent.isEmpty()) {
                 // A limit has undone the whole script, without saying which operation exceeded it.
                 if (sent.size() == 1) {
                     throw failure(sent.getFirst().operation(), replies.get(index));
                 }
                 for (Queued each : sent) {
                     partition.queued.add(each);
-                    apply(database, List.of(partition));
+                    apply(List.of(partition));
                 }
             } else {
-                List<Reply> reply = owned(database, client.checked(replies.get(index)));
+                List<Reply> reply = owned(partition.database, replies.get(index));
                 partition.staleKeys = number(reply.getFirst());
                 partition.evictions = number(reply.get(2));
                 if (number(reply.get(1)) < sent.size()) {
@@ -316,34 +297,35 @@ final class TargetWriter {
                 name + " of the key " + operation.keys().getFirst(), Printable.of(text(error)));
     }
 
-    /** Runs a script in each of the partitions, concurrently. */
-    private List<Reply> run(
-            int database, List<Partition> partitions, Object source, Function<Partition, List<?>> arguments)
+    /** Runs a script in partitions of one database, concurrently. */
+    private List<Reply> run(List<Partition> partitions, Object source, Function<Partition, List<?>> arguments)
             throws IOException, CommandFailedException {
-        if (!partitions.isEmpty()) {
-            client.select(database);
+        if (partitions.isEmpty()) {
+            return List.of();
         }
+        client.select(partitions.getFirst().database);
         try {
             List<Reply> replies = client.pipeline(
                     partitions,
                     each -> Resp.command(
                             "EVAL", source, each.reservedKeys.size(), each.reservedKeys, arguments.apply(each)));
             for (Reply reply : replies) {
-                if (error(reply).startsWith("OOM")) { client.checked(reply);
+                if (error(reply).startsWith("OOM")) {
+                    client.checked(reply);
                 }
             }
             return replies;
         } catch (UnavailableException e) {
-            throw withCause(e, database, partitions);
+            throw withCause(e, partitions);
         }
     }
 
     /** Adds the cause to a failure that no retry ends by itself. */
-    private UnavailableException withCause(UnavailableException failure, int database, List<Partition> partitions) {
+    private UnavailableException withCause(UnavailableException failure, List<Partition> partitions) {
         if (text(failure.getMessage()).contains("'maxmemory'")) {
             return new UnavailableException(
                     "database %d of Quorate is at its size limit, and has no key that it may evict. Raise the limit, or choose another policy, with 'quorate database limit %1$d'"
-                            .formatted(client.swapped(database)));
+                            .formatted(client.swapped(partitions.getFirst().database)));
         }
         return partitions.stream()
                 .flatMap(each -> each.queued.stream())
@@ -359,18 +341,11 @@ final class TargetWriter {
     }
 
     long countStale() {
-        return sum(each -> each.staleKeys);
+        return claimed().mapToLong(each -> each.staleKeys).sum();
     }
 
     long countEvictions() {
-        return sum(each -> each.evictions);
-    }
-
-    private long sum(ToLongFunction<Partition> count) {
-        return databases.values().stream()
-                .flatMap(List::stream)
-                .mapToLong(count)
-                .sum();
+        return claimed().mapToLong(each -> each.evictions).sum();
     }
 
     /** Whether the database of a key has evicted any key of this generation. */
@@ -378,7 +353,7 @@ final class TargetWriter {
         Partition partition = partitionOf(key);
         if (partition.evictions == 0) {
             flush();
-            apply(key.database(), List.of(partition));
+            apply(List.of(partition));
         }
         return partition.evictions > 0;
     }
@@ -393,64 +368,28 @@ final class TargetWriter {
 
     List<DatabaseKey> staleKeys(Stale kind, int limit) throws IOException, CommandFailedException {
         List<DatabaseKey> keys = new ArrayList<>();
-        for (Map.Entry<Integer, List<Partition>> database : databases.entrySet()) {
-            for (Partition partition : database.getValue()) {
-                if (partition.staleKeys > 0 && keys.size() < limit) {
-                    client.select(database.getKey());
-                    list(client.call("SRANDMEMBER", partition.setOf(kind), limit - keys.size()))
-                            .forEach(key -> keys.add(new DatabaseKey(database.getKey(), bytes(key))));
-                }
+        for (Partition partition : claimed().toList()) {
+            if (partition.staleKeys > 0 && keys.size() < limit) {
+                client.select(partition.database);
+                list(client.call("SRANDMEMBER", partition.setOf(kind), limit - keys.size()))
+                        .forEach(key -> keys.add(new DatabaseKey(partition.database, bytes(key))));
             }
         }
         return keys;
     }
 
-    /** Deletes what earlier generations have written, unless there is a sign that an application uses the target. */
-    void clear() throws IOException, CommandFailedException {
-        for (boolean deletes : List.of(false, true)) {
-            for (int database : state.databases()) {
-                client.scan(database, names -> {
-                    for (Bytes name : names) {
-                        DatabaseKey key = new DatabaseKey(database, name);
-                        if (!history.has(Fact.WRITTEN, key)) {
-                            throw new CommandFailedException(describe(client, database) + " has the key " + key
-                                    + ", which the migration did not write, so it is not replaced by the new"
-                                    + " snapshot. If no application uses it, delete that key and run the"
-                                    + " command again.");
-                        }
-                        if (deletes) {
-                            add(Operation.of(Mode.REPLACE, key, "DEL", name));
-                        }
-                    }
-                });
-            }
-        }
-        flush();
-        while (countStale() > 0) {
-            for (Stale kind : Stale.values()) {
-                for (DatabaseKey key : staleKeys(kind, MAX_PARTITION_OPERATIONS)) {
-                    add(Operation.of(Mode.REPLACE, key, "DEL", key.name()));
-                }
-            }
-            flush();
-        }
-        for (Map.Entry<Integer, List<Partition>> database : databases.entrySet()) {
-            Partition first = database.getValue().getFirst();
-            client.select(database.getKey());
-            client.call("HDEL", first.reservedKeys.getFirst(), ReservedKeys.EVICTIONS);
-            first.evictions = 0;
-            for (Bytes index : ServerIndexes.read(client, _ -> {}).definitions().keySet()) {
-                if (history.has(Fact.INDEX, new DatabaseKey(database.getKey(), index))) {
-                    client.call("FT.DROPINDEX", index);
-                }
-            }
-        }
+    /** Only the databases with one partition evict. */
+    void forgetEvictions(int database) throws IOException, CommandFailedException {
+        Partition first = Objects.requireNonNull(databases.get(database)).getFirst();
+        client.select(database);
+        client.call("HDEL", first.reservedKeys.getFirst(), ReservedKeys.EVICTIONS);
+        first.evictions = 0;
     }
 
     /** Deletes the reserved keys, which also fences all writers. */
     void release() throws IOException, CommandFailedException {
         for (int database : state.databases()) {
-            for (Reply reply : run(database, partitions(database), RELEASE, _ -> List.of(state.value("id")))) {
+            for (Reply reply : run(partitions(database), RELEASE, _ -> List.of(state.value("id")))) {
                 client.checked(reply);
             }
         }

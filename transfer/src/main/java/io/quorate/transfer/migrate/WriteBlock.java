@@ -6,7 +6,6 @@ import static io.quorate.transfer.redis.Resp.number;
 import static io.quorate.transfer.redis.Resp.text;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Partitioning;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.wire.CopyCommandsV1;
@@ -288,22 +287,16 @@ public final class WriteBlock {
      */
     private static List<Bytes> setReadOnly(RespClient worker, List<Bytes> parts, boolean isOn, boolean isRequired)
             throws IOException, CommandFailedException {
-        boolean isUpgraded = Route.isUpgraded(worker);
-        String mode = !isOn ? "OFF" : isUpgraded ? CopyCommandsV1.NO_WAIT : "ON";
-        Partitioning partitioning = Route.partitioning(worker);
-        List<List<Bytes>> groups = isUpgraded
-                ? List.copyOf(parts.stream()
-                        .collect(Collectors.groupingBy(partitioning::of))
-                        .values())
-                : parts.stream().map(List::of).toList();
+        String mode = isOn ? CopyCommandsV1.NO_WAIT : "OFF";
+        List<List<Bytes>> groups = List.copyOf(parts.stream()
+                .collect(Collectors.groupingBy(Route.partitioning(worker)::of))
+                .values());
         worker.select(0);
         List<Bytes> locked = new ArrayList<>();
         for (Reply reply : worker.pipeline(
                 groups,
-                keys -> Resp.command(
-                        CopyCommandsV1.READ_ONLY, keys.getFirst(), mode, keys.subList(1, keys.size())))) {
-            if (isRequired
-                    || !error(reply).startsWith("NOPERM")) {
+                keys -> Resp.command(CopyCommandsV1.READ_ONLY, keys.getFirst(), mode, keys.subList(1, keys.size())))) {
+            if (isRequired || !error(reply).startsWith("NOPERM")) {
                 list(worker.checked(reply)).forEach(key -> locked.add(Resp.bytes(key)));
             }
         }

@@ -12,8 +12,8 @@
  *
  * <p>For the cutover, a {@code WriteBlock} makes the source reject writes, and the {@code Applier} reaches its last offset.
  *
- * <p>On the way back, a {@code ReverseCopier} finds the changed keys, and
- * replaces them in the {@code Primaries} (ADR 87).
+ * <p>On the way back, a {@code ReverseCopier} finds the changed keys, and a {@code ReverseWriter} replaces them in Redis
+ * (ADR 87).
  */
 @NullMarked
 package io.quorate.transfer.migrate;

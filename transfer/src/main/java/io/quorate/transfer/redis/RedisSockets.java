@@ -24,7 +24,7 @@ import javax.net.ssl.TrustManager;
 /** Connects to a Redis server. Over TLS, the server's certificate chain and host name are always verified. */
 public final class RedisSockets {
     private static final int CONNECT_MILLIS = 2_000;
- private static final int TLS_HANDSHAKE_MILLIS = 30_000;
+    private static final int TLS_HANDSHAKE_MILLIS = 30_000;
 
     private final RedisAddress address;
     private final Optional<SSLContext> tls;
@@ -97,7 +97,6 @@ public final class RedisSockets {
         throw new UnavailableException(address + ": " + reason);
     }
 
-
     /** Translates the failure of a handshake into a cause and a remedy, worded as the end of a sentence. */
     String withAdvice(Exception failure, ServerKind kind) {
         String reason = String.valueOf(failure.getMessage()).replaceFirst("\\.$", "");
@@ -106,12 +105,12 @@ public final class RedisSockets {
         } else if (reason.contains("subject alternative") || reason.contains("No name matching")) {
             return "its certificate is not valid for " + address.host() + ": use a host name that it lists";
         }
-        return reason + (address.tls()
-                    ? ". If the server requires a client certificate, specify one with --redis-cert and"
-                            + " --redis-key; if it does not use TLS, use redis://"
-                    : ". If the server requires TLS, use rediss://");
+        return reason
+                + (address.tls()
+                        ? ". If the server requires a client certificate, specify one with --redis-cert and"
+                                + " --redis-key; if it does not use TLS, use redis://"
+                        : ". If the server requires TLS, use rediss://");
     }
-
 
     private Socket startTls(Socket plaintext, SSLContext context) throws IOException, CertificateException {
         SSLSocket socket =

@@ -43,7 +43,6 @@ public final class RespClient implements AutoCloseable {
     /** Outlasts a worker's default REDIS_TIMEOUT. */
     private static final int TIMEOUT_MILLIS = 60_000;
 
-    
     private static final byte[] CRLF = {'\r', '\n'};
     private static final Pattern TRANSIENT = Pattern.compile(
             "(ASK|BUSY|CLUSTERDOWN|LOADING|MASTERDOWN|MISCONF|MOVED|NOMASTERLINK|NOREPLICAS|OOM|READONLY|TRYAGAIN|UNKNOWN) ");
@@ -78,7 +77,7 @@ public final class RespClient implements AutoCloseable {
     public static RespClient open(RedisSockets sockets, ServerKind kind) throws IOException, CommandFailedException {
         RedisAddress address = sockets.address();
         RespClient client = new RespClient(address, sockets.connect(kind));
-try {
+        try {
             client.timeout(HANDSHAKE_TIMEOUT_MILLIS);
             if (!address.password().isEmpty()) {
                 // In Quorate, an empty user is the owner of a token.
@@ -137,7 +136,7 @@ try {
     /** Returns a parameter, unless the server withholds it. */
     public Optional<String> config(String name) throws IOException {
         List<Reply> pair = list(attempt("CONFIG", "GET", name));
-return pair.size() == 2 ? Optional.of(text(pair.getLast())) : Optional.empty();
+        return pair.size() == 2 ? Optional.of(text(pair.getLast())) : Optional.empty();
     }
 
     /** Converts between a stored database number and that of this server's clients, which REDIS_DATABASE may swap. */
@@ -172,8 +171,7 @@ return pair.size() == 2 ? Optional.of(text(pair.getLast())) : Optional.empty();
             select(database);
             List<Reply> page = list(call("SCAN", cursor, "COUNT", PIPELINE_KEYS));
             cursor = text(page.getFirst());
-            List<Bytes> keys =
-                    list(page.getLast()).stream().map(Resp::bytes).toList();
+            List<Bytes> keys = list(page.getLast()).stream().map(Resp::bytes).toList();
             if (!keys.isEmpty()) {
                 consumer.accept(keys);
             }
@@ -192,8 +190,7 @@ return pair.size() == 2 ? Optional.of(text(pair.getLast())) : Optional.empty();
     }
 
     /** Sends at most {@link #PIPELINE_KEYS} commands at a time, and returns their replies or errors. */
-    public <T> List<Reply> pipeline(List<T> items, Function<T, List<?>> command)
-            throws UnavailableException {
+    public <T> List<Reply> pipeline(List<T> items, Function<T, List<?>> command) throws UnavailableException {
         List<Reply> replies = new ArrayList<>();
         for (int sent = 1; sent <= items.size(); sent++) {
             send(command.apply(items.get(sent - 1)));
@@ -233,7 +230,6 @@ return pair.size() == 2 ? Optional.of(text(pair.getLast())) : Optional.empty();
         }
     }
 
-
     /** Takes the next reply, and returns it if it says that the command is forbidden or missing. */
     public Optional<String> denial() throws UnavailableException {
         return denial(replyOrError());
@@ -241,14 +237,16 @@ return pair.size() == 2 ? Optional.of(text(pair.getLast())) : Optional.empty();
 
     private static Optional<String> denial(Reply reply) {
         return Optional.of(error(reply))
-                .filter(message -> !TRANSIENT.matcher(message).lookingAt() && DENIAL.matcher(message).find())
+                .filter(message -> !TRANSIENT.matcher(message).lookingAt()
+                        && DENIAL.matcher(message).find())
                 .map(message -> Printable.of(message.strip().replaceFirst("\\.$", "")));
     }
 
-
     /** Throws if the reply is an error. */
     public Reply checked(Reply reply) throws UnavailableException, CommandFailedException {
-        if (!(reply instanceof Reply.ErrorReply(String message))) { return reply; }
+        if (!(reply instanceof Reply.ErrorReply(String message))) {
+            return reply;
+        }
         if (TRANSIENT.matcher(message).lookingAt()) {
             throw unavailable(new IOException(message));
         }
@@ -271,13 +269,15 @@ return pair.size() == 2 ? Optional.of(text(pair.getLast())) : Optional.empty();
         return line.startsWith("-") ? text(checked(new Reply.ErrorReply(line.substring(1)))) : line;
     }
 
-
     /** Reads raw bytes. Returns their number, which is 0 after a timeout. */
     public int receive(byte[] buffer, int offset, int length) throws UnavailableException {
         try {
             out.flush();
             return in.read(buffer, offset, length);
-        } catch (SocketTimeoutException silent) { return 0; } catch (IOException e) {throw unavailable(e);
+        } catch (SocketTimeoutException silent) {
+            return 0;
+        } catch (IOException e) {
+            throw unavailable(e);
         }
     }
 
@@ -294,16 +294,6 @@ return pair.size() == 2 ? Optional.of(text(pair.getLast())) : Optional.empty();
                 Objects.requireNonNullElse(failure.getCause(), failure).getMessage());
         return new UnavailableException(address + ": " + Printable.of(reason.replaceFirst("\\.$", "")));
     }
-
-
-
-
-
-
-
-
-
-
 
     @Override
     public void close() {

@@ -43,7 +43,7 @@ public final class RespReader {
 
     /** Reads a stream once, so it cannot return to an incomplete command. */
     public RespReader(InputStream in) {
-        this((target, _) -> in.read(target.array()), 0);
+        this((target, _) -> in.read(target.array(), target.arrayOffset(), target.capacity()), 0);
     }
 
     /** The offset after what has been returned. It stays at the start of a command that is incomplete or invalid. */

@@ -50,7 +50,7 @@ public final class RedisCollections {
     public static final long NO_TTL = -1;
 
     private static final Reply UNKNOWN = new Reply.Int(-1);
-private static final int STEP_ELEMENTS = 1_000;
+    private static final int STEP_ELEMENTS = 1_000;
     private static final int MAX_NAMED_KEYS = 5;
 
     private final RespClient redis;
@@ -85,7 +85,8 @@ private static final int STEP_ELEMENTS = 1_000;
                 Reply text = redis.attempt("JSON.GET", key);
                 if (text instanceof Reply.Bulk(Bytes json)) {
                     return document(database, named, json);
-                } else if (text instanceof Reply.ErrorReply(String error) && !error.matches("(?s)WRONGTYPE.*|.*wrong Redis type")) {
+                } else if (text instanceof Reply.ErrorReply(String error)
+                        && !error.matches("(?s)WRONGTYPE.*|.*wrong Redis type")) {
                     return unsupported(database, "JSON.GET failed: " + error);
                 }
                 continue;
@@ -100,8 +101,6 @@ private static final int STEP_ELEMENTS = 1_000;
         }
         return unsupported(database, "it kept changing while it was read; pause its writers");
     }
-
-
 
     private Optional<RdbRecord> document(int database, WholeKey named, Bytes json) {
         try {
@@ -167,7 +166,9 @@ private static final int STEP_ELEMENTS = 1_000;
     private void scan(Kind kind, String command, Object... whole) throws IOException, CommandFailedException {
         String cursor = "0";
         do {
-            List<Reply> reply = asJson ? List.of(Reply.ZERO, redis.call(whole)) : call(command, key, cursor, "COUNT", STEP_ELEMENTS);
+            List<Reply> reply = asJson
+                    ? List.of(Reply.ZERO, redis.call(whole))
+                    : call(command, key, cursor, "COUNT", STEP_ELEMENTS);
             cursor = text(reply.getFirst());
             List<?> parts = list(reply.getLast());
             List<?> times = kind == Kind.FIELD && mayHaveFieldTtls && !parts.isEmpty() ? expiries(parts) : List.of();
@@ -266,10 +267,10 @@ private static final int STEP_ELEMENTS = 1_000;
 
     /** Converts an idle time to a Unix time; -1 means never in both. */
     private static long ago(Reply idleMillis) {
-        return idleMillis instanceof Reply.Int(long millis) && millis >= 0 ? Math.max(0, System.currentTimeMillis() - millis) : -1;
+        return idleMillis instanceof Reply.Int(long millis) && millis >= 0
+                ? Math.max(0, System.currentTimeMillis() - millis)
+                : -1;
     }
-
-
 
     private void add(Kind kind, Object... parts) {
         elements.add(new Element(kind, Resp.command(parts)));

@@ -1,12 +1,11 @@
 -- Applies operations to one partition, and stores the position of the last one that succeeded.
 -- KEYS: the positions, the stale keys, and the keys with a stale TTL.
--- ARGV: the owner, the shard, whether evictions may be missing from their count, and then the operations; see Operation.
+-- ARGV: the owner, the shard, and then the operations; see Operation.
 -- Returns the numbers of stale keys and TTLs, of applied operations and of evictions, and any error; or nil to another owner.
 local positions, stale, staleTtls, call, args = KEYS[1], KEYS[2], KEYS[3], redis.call, ARGV
 local owner, evictions = unpack(call('HMGET', positions, 'owner', 'evictions'))
 if owner ~= args[1] then return nil end
 evictions = tonumber(evictions) or 0
-local mayHaveEvicted = evictions > 0 or args[3] == 'true'
 local staleCount, ttlCount, applied, position = call('SCARD', stale), call('SCARD', staleTtls), 0, nil
 
 local function isUnreliable(keys, required, written, fields, command)
@@ -15,7 +14,7 @@ local function isUnreliable(keys, required, written, fields, command)
       if call('SISMEMBER', stale, args[i]) == 1 then return true end
     end
   end
-  for i = required, (mayHaveEvicted and fields or written) - 1 do
+  for i = required, (evictions > 0 and fields or written) - 1 do
     if call('EXISTS', args[i]) == 0 then return true end
   end
   for i = fields, command - 1 do
@@ -25,7 +24,7 @@ local function isUnreliable(keys, required, written, fields, command)
 end
 
 local succeeded, failure = pcall(function()
-  local at = 4
+  local at = 3
   while args[at] do
     local mode, keys = args[at], at + 7
     local required = keys + args[at + 2]

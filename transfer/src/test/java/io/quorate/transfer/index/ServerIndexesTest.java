@@ -20,7 +20,9 @@ class ServerIndexesTest {
     }
 
     private static Reply reply(Object value) {
-        return value instanceof List<?> items ? Reply.array(items, ServerIndexesTest::reply) : Reply.bulk(value.toString());
+        return value instanceof List<?> items
+                ? Reply.array(items, ServerIndexesTest::reply)
+                : Reply.bulk(value.toString());
     }
 
     private static Arguments create(String... attributes) {
@@ -28,7 +30,8 @@ class ServerIndexesTest {
                 Bytes.utf8("i"),
                 Map.of(
                         "index_options", reply(List.of("NOHL")),
-                        "index_definition", reply(List.of(
+                        "index_definition",
+                                reply(List.of(
                                         "key_type",
                                         "JSON",
                                         "prefixes",
@@ -41,7 +44,9 @@ class ServerIndexesTest {
                                         "false")),
                         "stopwords_list", Reply.array(),
                         "attributes",
-                                reply(Stream.of(attributes).map(ServerIndexesTest::words).toList())));
+                                reply(Stream.of(attributes)
+                                        .map(ServerIndexesTest::words)
+                                        .toList())));
     }
 
     @Test

@@ -70,7 +70,8 @@ class StateFilesTest {
             try (StreamSpool spool = new StreamSpool(directory, 100, 7)) {
                 spool.append(new byte[] {next}, 1);
                 RespReader reader = spool.reader(offset);
-                StreamSpool.next(reader, spool.end()).ifPresent(command -> commands.add(command.argv() + " " + reader.position()));
+                StreamSpool.next(reader, spool.end())
+                        .ifPresent(command -> commands.add(command.argv() + " " + reader.position()));
                 offset = reader.position();
                 spool.discardBefore(offset);
             }

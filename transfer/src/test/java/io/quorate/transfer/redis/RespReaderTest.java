@@ -45,7 +45,16 @@ class RespReaderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"HTTP/1.1 400\r\n", ":\r\n", ":1x\r\n", ":9223372036854775808\r\n", ":99999999999999999999\r\n", "$1\r\nab\r\n", "$2147483648\r\n"})
+    @ValueSource(
+            strings = {
+                "HTTP/1.1 400\r\n",
+                ":\r\n",
+                ":1x\r\n",
+                ":9223372036854775808\r\n",
+                ":99999999999999999999\r\n",
+                "$1\r\nab\r\n",
+                "$2147483648\r\n"
+            })
     void anythingElseIsRejected(String text) {
         assertThatThrownBy(reader(text)::reply).isInstanceOf(ProtocolException.class);
     }
@@ -63,19 +72,22 @@ class RespReaderTest {
         assertThat(reader.command(text.length() - 1, Long.MAX_VALUE, false)).isEmpty();
         assertThatThrownBy(() -> reader.command(text.length(), Reply.ELEMENT_BYTES + 3, false))
                 .isInstanceOf(RespReader.TooLargeException.class);
-        assertThat(reader.command(text.length(), Reply.ELEMENT_BYTES + 4, false)).contains(Resp.arguments("PING"));
+        assertThat(reader.command(text.length(), Reply.ELEMENT_BYTES + 4, false))
+                .contains(Resp.arguments("PING"));
         assertThat(reader.position()).isEqualTo(text.length());
     }
 
     @Test
     void aTimeoutLosesNoBytesAndInventsNone() throws IOException {
         Iterator<Boolean> arrives = List.of(false, true).iterator();
-        RespReader reader = new RespReader((target, _) -> {
-            if (!arrives.next()) {
-                throw new SocketTimeoutException();
-            }
-            return target.put((byte) 7).position();
-        }, 0);
+        RespReader reader = new RespReader(
+                (target, _) -> {
+                    if (!arrives.next()) {
+                        throw new SocketTimeoutException();
+                    }
+                    return target.put((byte) 7).position();
+                },
+                0);
 
         assertThatThrownBy(reader::next).isInstanceOf(SocketTimeoutException.class);
         assertThat(reader.next()).isEqualTo((byte) 7);

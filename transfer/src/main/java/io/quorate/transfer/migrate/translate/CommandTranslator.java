@@ -89,7 +89,7 @@ public final class CommandTranslator {
         if (name.equals("DEL") || name.equals("UNLINK")) {
             return keys.stream()
                     .filter(key -> key.obstacle().isEmpty())
-                    .map(key -> Operation.of(Mode.REPLACE, key, "DEL", key.name()))
+                    .map(Operation::delete)
                     .toList();
         }
         if (name.equals("SET")) {

@@ -37,6 +37,10 @@ public record Operation(
         return new Operation(mode, List.of(key), List.of(), List.of(), Resp.command(command));
     }
 
+    public static Operation delete(DatabaseKey key) {
+        return of(Mode.REPLACE, key, "DEL", key.name());
+    }
+
     /**
      * @param position what the partition has reached after this operation; empty if it can be repeated
      * @param writtenKeys keys that may have been evicted if they are missing

@@ -1,4 +1,4 @@
-package io.quorate.transfer.migrate;
+package io.quorate.transfer.dump;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

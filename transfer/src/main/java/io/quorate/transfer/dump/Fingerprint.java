@@ -1,4 +1,4 @@
-package io.quorate.transfer.migrate;
+package io.quorate.transfer.dump;
 
 import static io.quorate.transfer.redis.Resp.number;
 
@@ -17,8 +17,6 @@ import java.util.List;
 final class Fingerprint {
     /** Allows for the clocks of the two sides, and for sources that report only relative TTLs. */
     static final long TOLERANCE_MILLIS = 1_000;
-
-    static final String MISSING = "missing";
 
     private static final Bytes HYPERLOGLOG = Bytes.utf8("HYLL");
     private static final int ESTIMATE_START = 8;
@@ -95,7 +93,7 @@ final class Fingerprint {
             return "unreadable (" + (error.isEmpty() ? target.error : error) + ")";
         }
         if (!type.equals(target.type)) {
-            return type.isEmpty() ? "extra" : target.type.isEmpty() ? MISSING : "type";
+            return type.isEmpty() ? "extra" : target.type.isEmpty() ? KeyDump.MISSING : "type";
         }
         if (content != target.content) {
             return "value";

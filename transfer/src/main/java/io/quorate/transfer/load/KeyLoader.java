@@ -1,0 +1,91 @@
+package io.quorate.transfer.load;
+
+import static io.quorate.transfer.redis.Resp.arguments;
+import static io.quorate.transfer.redis.Resp.number;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Record;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Reply;
+import io.quorate.redis.rdb.Payload;
+import io.quorate.redis.rdb.RdbException;
+import io.quorate.transfer.collection.ElementSpool;
+import io.quorate.transfer.collection.WholeKey;
+import io.quorate.transfer.dump.KeyCommands;
+import io.quorate.transfer.migrate.translate.CommandEffect;
+import io.quorate.transfer.migrate.translate.DatabaseKey;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/**
+ * Writes the whole keys of a {@link Replay}: those of a snapshot, and those of RESTORE, MOVE and COPY.
+ *
+ * @param expiry empty if no command follows, so that the real times can be written
+ */
+record KeyLoader(
+        CommandPipeline pipeline, Optional<PostponedExpiry> expiry, Path spoolDirectory, LongSupplier clockMillis) {
+    /** Writes a key with the times that the files have, and closes it. */
+    void load(int database, WholeKey whole) throws IOException {
+        try (whole) {
+            long expiresMillis = whole.record().expiresMillis();
+            if (expiry.isEmpty()) {
+                if (expiresMillis > clockMillis.getAsLong()) {
+                    write(database, whole, expiresMillis);
+                }
+            } else if (whole.elements().filter(ElementSpool::hasExpiringField).isEmpty()) {
+                write(database, whole, expiry.get().ofKey(expiresMillis));
+            } else {
+                try (ElementSpool postponed = new ElementSpool(spoolDirectory)) {
+                    whole.elements()
+                            .orElseThrow()
+                            .forEach(field -> postponed.add(expiry.get().ofField(field)));
+                    write(database, whole.with(postponed), expiry.get().ofKey(expiresMillis));
+                }
+            }
+        }
+    }
+
+    private void write(int database, WholeKey whole, long expiresMillis) throws IOException {
+        for (List<Bytes> command : new KeyCommands(whole, expiresMillis)) {
+            pipeline.add(database, new Arguments(command));
+        }
+    }
+
+    /** The payload may have the times of fields, and may be larger than one request. */
+    void restore(Path file, int database, Arguments command) throws IOException {
+        long ttl = number(command.at(2));
+        boolean isAbsolute = CommandEffect.indexOf(command, "ABSTTL", 4) > 0;
+        long expiresMillis = ttl == 0 ? Record.NEVER : isAbsolute ? ttl : Math.addExact(clockMillis.getAsLong(), ttl);
+        Optional<WholeKey> whole = decode(file, command.at(1), expiresMillis, command.at(3));
+        if (whole.isPresent()) {
+            load(database, whole.get());
+        }
+    }
+
+    /** Unlike MOVE and COPY, this is not limited to the size of a transaction. The times are postponed already. */
+    void copy(Path file, int database, Bytes key, int toDatabase, Bytes toKey) throws IOException {
+        List<Reply> replies = pipeline.call(database, List.of("DUMP", "PEXPIRETIME"), name -> arguments(name, key));
+        if (replies.getFirst() instanceof Reply.Bulk(Bytes payload)
+                && replies.getLast() instanceof Reply.Int(long millis)) {
+            try (WholeKey whole = decode(file, toKey, Record.NEVER, payload).orElseThrow()) {
+                write(toDatabase, whole, millis < 0 ? Record.NEVER : millis);
+            }
+        }
+    }
+
+    private Optional<WholeKey> decode(Path file, Bytes key, long expiresMillis, Bytes payload) throws LoadException {
+        try {
+            return WholeKey.decode(
+                    key, expiresMillis, new ElementSpool(spoolDirectory), sink -> Payload.decode(payload, sink));
+        } catch (RdbException rejected) {
+            throw unsupported(file, new DatabaseKey(0, key).toString(), String.valueOf(rejected.getMessage()));
+        }
+    }
+
+    static LoadException unsupported(Path file, String key, String reason) {
+        return new LoadException(file, "the key " + key + " cannot be stored: " + reason, LoadException.REMOVE);
+    }
+}
