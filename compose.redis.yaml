@@ -1,30 +1,42 @@
-# Adds the ports for Sentinel and Redis Cluster clients:
-#   docker compose -f compose.yaml -f compose.redis.yaml up -d
+# Three nodes in place of one Redis container: docs/install.md#three-nodes-with-compose
 
-x-redis: &redis
-  # For clients outside this network, the host at which they reach the published ports.
-  ADVERTISE_REDIS: ${ADVERTISE_REDIS:-}
-  REDIS_DATABASE: ${REDIS_DATABASE:-}
-  REDELIVER: ${REDELIVER:-}
-  SENTINEL_MASTERS: ${SENTINEL_MASTERS:-}
+x-node: &node
+  image: quorate-redis:local
+  command: redis-server --appendonly yes
+  restart: unless-stopped
+  read_only: true
+  stop_grace_period: 30s
+  healthcheck:
+    test: ["CMD-SHELL", "redis-cli ping | grep PONG"]
+    interval: 5s
+  # Applications connect to "redis", which resolves to the nodes that are running.
+  networks: { default: { aliases: [redis] } }
+
+x-settings: &settings
+  QUORATE_JOIN: http://node1:8000,http://node2:8000,http://node3:8000
+  QUORATE_SECRET: ${SECRET:?}
+  QUORATE_PASSWORD: ${PASSWORD:?}
+  # For the commands quorate and redis-cli in the container.
+  PASSWORD: ${PASSWORD:?}
+  REDISCLI_AUTH: ${PASSWORD:?}
 
 services:
-  controller:
-    environment:
-      PARTITIONER: ${PARTITIONER:-}
+  node1:
+    <<: *node
+    environment: { <<: *settings, QUORATE_ADDRESS: "http://node1:8000" }
+    volumes: ["node1:/data"]
 
-  worker1:
-    environment: { <<: *redis, SENTINEL_PORT: "27001", CLUSTER_PORT: "28001", REPLICA_PORT: "29001" }
-    ports: ["127.0.0.1:27001:27001", "127.0.0.1:28001:28001", "127.0.0.1:29001:29001"]
+  node2:
+    <<: *node
+    environment: { <<: *settings, QUORATE_ADDRESS: "http://node2:8000" }
+    volumes: ["node2:/data"]
 
-  worker2:
-    environment: { <<: *redis, SENTINEL_PORT: "27002", CLUSTER_PORT: "28002", REPLICA_PORT: "29002" }
-    ports: ["127.0.0.1:27002:27002", "127.0.0.1:28002:28002", "127.0.0.1:29002:29002"]
+  node3:
+    <<: *node
+    environment: { <<: *settings, QUORATE_ADDRESS: "http://node3:8000" }
+    volumes: ["node3:/data"]
 
-  worker3:
-    environment: { <<: *redis, SENTINEL_PORT: "27003", CLUSTER_PORT: "28003", REPLICA_PORT: "29003" }
-    ports: ["127.0.0.1:27003:27003", "127.0.0.1:28003:28003", "127.0.0.1:29003:29003"]
-
-  worker4:
-    environment: { <<: *redis, SENTINEL_PORT: "27004", CLUSTER_PORT: "28004", REPLICA_PORT: "29004" }
-    ports: ["127.0.0.1:27004:27004", "127.0.0.1:28004:28004", "127.0.0.1:29004:29004"]
+volumes:
+  node1:
+  node2:
+  node3:

@@ -1,4 +1,4 @@
-# A controller and four workers: docker compose up -d --build
+# A demonstration with a controller and four workers: docker compose up -d --build
 # There is no password, so the ports are published only on this machine's loopback address.
 version: "3.7"
 

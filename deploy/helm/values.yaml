@@ -2,20 +2,14 @@ image: quorate:local
 imagePullPolicy: ""
 imagePullSecrets: []
 
-# serve: nodes that are both controller and worker. separate: controllers and workers. It cannot be changed later.
-# The layout serve generates a password. The layout separate needs tls and auth, or else protectedMode: false.
-layout: separate
-
-# For the layout separate. false gives anyone who can reach the pods full access without a password.
-protectedMode: true
+# serve, the default: nodes that are both controller and worker, with a generated password.
+# separate: controllers and workers, which need tls and auth, or else protectedMode: false.
+# It cannot be changed later. If it is empty, the chart makes sure that it does not replace a release of the layout separate.
+layout: ""
 
 # The name of the service, and the prefix of all other names; at most 41 characters. It cannot be changed later.
 # Default: the name of the release, followed in a subchart by that of the chart.
 fullnameOverride: ""
-
-# For the layout separate: behaves as Redis users expect, and answers Sentinel clients. The cluster stores this, so false
-# does not turn it off again.
-redisProfile: false
 
 # Size limits by the clients' database numbers, such as {"1": {size: 200MiB, policy: allkeys-lru}}. The size "none" removes one.
 databases: {}
@@ -37,7 +31,7 @@ node:
     # A node that returns within this time keeps its replicas.
     HEARTBEAT_TIMEOUT: 20s
 
-# The layout separate.
+# The layout separate has the values from here to auth.
 controller:
   # 3 or 5. It cannot be changed later, nor can the storage of either role.
   replicas: 3
@@ -61,6 +55,24 @@ worker:
   nodeSelector: {}
   tolerations: []
   settings: {}
+
+# Behaves as Redis users expect, and answers Sentinel clients. The cluster stores this, so false does not turn it off again.
+redisProfile: false
+
+# false gives anyone who can reach the pods full access without a password.
+protectedMode: true
+
+tls:
+  # Each pod needs a secret with its own name, and the keys ca.crt, tls.crt and tls.key.
+  enabled: false
+
+auth:
+  # A secret whose key admin-password has the password of the user admin. Requires TLS.
+  secret: ""
+  # To change the password, name a new secret above, and the former one here. Both are valid until you remove this.
+  previousSecret: ""
+  # With a secret: required, so that no pod ever serves an anonymous client; optional; or "" to leave the setting alone.
+  security: required
 
 # The deployment that replaces outdated pods, and the jobs.
 tools: {}
@@ -100,19 +112,6 @@ networkPolicy:
 spread:
   zones: ScheduleAnyway
   nodes: ScheduleAnyway
-
-# For the layout separate, as is auth.
-tls:
-  # Each pod needs a secret with its own name, and the keys ca.crt, tls.crt and tls.key.
-  enabled: false
-
-auth:
-  # A secret whose key admin-password has the password of the user admin. Requires TLS.
-  secret: ""
-  # To change the password, name a new secret above, and the former one here. Both are valid until you remove this.
-  previousSecret: ""
-  # With a secret: required, so that no pod ever serves an anonymous client; optional; or "" to leave the setting alone.
-  security: required
 
 backup:
   # s3://bucket/path. Removing it does not stop a running backup.

@@ -1,5 +1,5 @@
 # promtool test rules alerts-test.yml: the cluster is healthy for 20 minutes, then every alert fires.
-rule_files: [alerts.yml]
+rule_files: [../helm/alerts.yml]
 tests:
   - interval: 1m
     input_series:

@@ -2,9 +2,22 @@
 With --reuse-values, the values are those of an earlier version of the chart, so templates allow newer ones to be missing.
 */}}
 
+{{/* Values without the key are those of a chart that had only the layout separate. */}}
+{{- define "quorate.layout" -}}
+{{ ternary (default "serve" .Values.layout) "separate" (hasKey .Values "layout") }}
+{{- end }}
+
 {{/* Not empty for the layout serve. */}}
 {{- define "quorate.serves" -}}
-{{ if eq (default "separate" .Values.layout) "serve" }}yes{{ end }}
+{{ if eq (include "quorate.layout" .) "serve" }}yes{{ end }}
+{{- end }}
+
+{{/*
+Not empty if the layout is the default, and the chart cannot see whether a release has the other one, as under helm template.
+An API server answers the lookup with a list, even if that has no items.
+*/}}
+{{- define "quorate.guessesLayout" -}}
+{{ if and (include "quorate.serves" .) (not .Values.layout) (not (lookup "apps/v1" "StatefulSet" .Release.Namespace "")) }}yes{{ end }}
 {{- end }}
 
 {{/* Not empty if the values of the layout separate ask for clients without a password. */}}

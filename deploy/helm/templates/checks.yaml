@@ -1,10 +1,24 @@
 {{- /* Rejects values that contradict each other, or the release. */}}
 {{- $serves := include "quorate.serves" . }}
-{{- if not (has (default "separate" .Values.layout) (list "serve" "separate")) }}{{ fail "layout must be serve or separate" }}{{ end }}
+{{- if not (has (include "quorate.layout" .) (list "serve" "separate")) }}{{ fail "layout must be serve or separate" }}{{ end }}
 {{- if gt (len (default "" .Values.fullnameOverride)) 41 }}{{ fail "fullnameOverride must have at most 41 characters" }}{{ end }}
-{{- $other := printf "%s-%s" (include "quorate.name" .) (ternary "node" "worker" (empty $serves)) }}
-{{- if eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" (lookup "apps/v1" "StatefulSet" .Release.Namespace $other)) .Release.Name }}
-  {{- fail (printf "this would delete the StatefulSet %s and start an empty cluster: keep layout=%s, or install another release" $other (ternary "serve" "separate" (empty $serves))) }}
+{{- $name := include "quorate.name" . }}
+{{- $other := printf "%s-%s" $name (ternary "node" "worker" (empty $serves)) }}
+{{- $keep := ternary "set layout=serve" "set layout=separate (and protectedMode=false if it has no password)" (empty $serves) }}
+{{- if eq (dig "spec" "selector" "matchLabels" "app.kubernetes.io/name" "" (lookup "apps/v1" "StatefulSet" .Release.Namespace $other)) $name }}
+  {{- fail (printf "this would replace the StatefulSet %s by an empty cluster, so nothing was changed. To keep the data, %s. For another layout, install another release" $other $keep) }}
+{{- end }}
+{{- if and .Release.IsInstall (lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "data-%s-0" $other)) }}
+  {{- fail (printf "this would start an empty cluster beside the volume claims data-%s-* of a former release, so nothing was changed. To use their data, %s. Otherwise delete them, or choose another name" $other $keep) }}
+{{- end }}
+{{- if and $serves (not .Values.layout) }}
+  {{- $worker := .Values.worker }}
+  {{- if or .Values.tls.enabled .Values.redisProfile (include "quorate.isOpen" .) (ne (int $worker.replicas) 4) $worker.settings $worker.storageClass }}
+    {{- fail (printf "tls, auth, redisProfile, protectedMode and worker are values for separate controllers and workers, but the default layout is serve. For a release that has those, %s. Otherwise remove these values" $keep) }}
+  {{- end }}
+  {{- if and .Release.IsUpgrade (include "quorate.guessesLayout" .) }}
+    {{- fail "the chart cannot look up the release that it upgrades: set layout=separate if it has controllers and workers, and otherwise layout=serve" }}
+  {{- end }}
 {{- end }}
 {{- if $serves }}
   {{- if lt (int .Values.node.replicas) 3 }}{{ fail "node.replicas must be at least 3" }}{{ end }}
@@ -19,7 +33,7 @@
   {{- range list .Values.controller .Values.worker }}
     {{- $settings := default dict .settings }}
     {{- if not (or (hasKey $settings "PROTECTED_MODE") (hasKey $settings "REQUIRE_AUTH")) }}
-      {{- fail "these pods would have no password, so nothing was changed. For a new release, set layout=serve, which generates one. For layout=separate, set tls.enabled and auth.secret, with auth.security=required; an existing release also needs protectedMode=false until its pods are replaced. To serve anyone who can reach the pods without a password, set protectedMode=false instead" }}
+      {{- fail "these pods would have no password, so nothing was changed. For a new release, use layout=serve, which generates one. For layout=separate, set tls.enabled and auth.secret, with auth.security=required; an existing release also needs protectedMode=false until its pods are replaced. To serve anyone who can reach the pods without a password, set protectedMode=false instead" }}
     {{- end }}
   {{- end }}
 {{- end }}

@@ -2,13 +2,23 @@
 {{- $name := printf "%s-rollout" $release }}
 {{- $metadata := include "quorate.metadata" (dict "root" $ "name" $name) }}
 {{- $sets := list (include "quorate.controllerSet" .) (printf "%s-%s" $release (include "quorate.dataRole" .)) | uniq | join ", " }}
+{{- /*
+Rendered manifests must not silently replace a release of the layout separate. Such a release has a binding of $name to $name,
+and the role of a binding cannot be changed. So a guessed layout binds $name to another role, whose name the API server
+prints when it refuses that. Argo CD applies both first, and Flux tries everything first, so that they change nothing else.
+A known layout serve has another binding, and can therefore follow a guessed one.
+*/}}
+{{- $guesses := include "quorate.guessesLayout" . }}
+{{- $role := ternary $name (printf "%s-releases-with-workers-must-set-layout=separate" $release) (empty $guesses) }}
+{{- $binding := ternary $name (printf "%s-nodes" $name) (or (not (empty $guesses)) (empty (include "quorate.serves" .))) }}
+{{- $first := ternary dict (dict "argocd.argoproj.io/sync-wave" "-1") (empty $guesses) }}
 apiVersion: v1
 kind: ServiceAccount
 {{ $metadata }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
-{{ $metadata }}
+{{ include "quorate.metadata" (dict "root" $ "name" $role "annotations" $first) }}
 rules:
   - {apiGroups: [apps], resources: [statefulsets], verbs: [get], resourceNames: [{{ $sets }}]}
   - {apiGroups: [""], resources: [pods], verbs: [list]}
@@ -16,8 +26,8 @@ rules:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-{{ $metadata }}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $name }}}
+{{ include "quorate.metadata" (dict "root" $ "name" $binding "annotations" $first) }}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $role }}}
 subjects:
   - {kind: ServiceAccount, name: {{ $name }}}
 ---

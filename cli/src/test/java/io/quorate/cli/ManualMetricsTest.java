@@ -97,7 +97,7 @@ class ManualMetricsTest {
     void everyAlertHasItsAdvice() throws IOException {
         assertThat(Files.readString(Path.of("../docs/production.md")))
                 .contains(Pattern.compile("alert: (\\w+)")
-                        .matcher(Files.readString(Path.of("../deploy/prometheus/alerts.yml")))
+                        .matcher(Files.readString(Path.of("../deploy/helm/alerts.yml")))
                         .results()
                         .map(alert -> "| `" + alert.group(1) + "` |")
                         .toList());

@@ -62,11 +62,9 @@ class ImageIT {
     void theDefaultImageRunsAControllerAndAWorker() throws IOException {
         image = Image.assemble(stages, Optional.empty());
         JsonNode compose = composeServices("compose.yaml");
-        for (JsonNode file : List.of(compose, composeServices("compose.redis.yaml"))) {
-            assertThat(file.findValues("ports").stream().flatMap(JsonNode::valueStream))
-                    .isNotEmpty()
-                    .allMatch(port -> port.asString().startsWith("127.0.0.1:"));
-        }
+        assertThat(compose.findValues("ports").stream().flatMap(JsonNode::valueStream))
+                .isNotEmpty()
+                .allMatch(port -> port.asString().startsWith("127.0.0.1:"));
         Container controller = run(
                 "controller",
                 volume("controller"),
@@ -92,7 +90,7 @@ class ImageIT {
         Path first = volumeOfValkey();
         takeOver(first);
 
-        services = composeServices("compose.serve.yaml");
+        services = composeServices("compose.redis.yaml");
         node(
                 "node1",
                 first,

@@ -68,8 +68,12 @@ final class ControlPlane {
         return words;
     }
 
+    static List<String> kubectlCommand(String line) {
+        return List.of(("kubectl --kubeconfig=kubeconfig --cache-dir=cache " + line).split(" "));
+    }
+
     String kubectl(String line) throws IOException {
-        return programs.run(List.of(("kubectl --kubeconfig=kubeconfig --cache-dir=cache " + line).split(" ")));
+        return programs.run(kubectlCommand(line));
     }
 
     JsonNode get(String path) throws IOException {

@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 class HelmChartIT {
     private static final Path DEPLOY = Path.of("../deploy").toAbsolutePath().normalize();
     private static final String SECURE =
-            "--set redisProfile=true,worker.replicas=3,tls.enabled=true,auth.secret=admin,monitoring.secret=scraper,databases.0.size=200MiB,databases.0.policy=allkeys-lru";
+            "--set layout=separate,redisProfile=true,worker.replicas=3,tls.enabled=true,auth.secret=admin,monitoring.secret=scraper,databases.0.size=200MiB,databases.0.policy=allkeys-lru";
     private static final String BACKUP =
             " --set backup.target=s3://bucket/path,backup.s3.region=local,backup.s3.role_arn=role,backup.keySecret=key";
 
@@ -40,22 +40,11 @@ class HelmChartIT {
     }
 
     @Test
-    void theChartIsValidAndTheSourceOfThePlainManifests() throws IOException {
-        helm("lint --strict --set protectedMode=false");
+    void theChartIsValid() throws IOException {
+        helm("lint --strict");
         helm("lint --strict --set monitoring.enabled=true " + SECURE + BACKUP);
-        helm(
-                "lint --strict --set layout=serve,networkPolicy.enabled=true,monitoring.enabled=true,monitoring.secret=scraper"
-                        + BACKUP);
-        programs.run(List.of(DEPLOY + "/render", "."));
-        for (String file : List.of(
-                "kubernetes/quorate.yaml",
-                "kubernetes-no-password/quorate.yaml",
-                "kubernetes-secure/quorate.yaml",
-                "helm/alerts.yml")) {
-            assertThat(DEPLOY.resolve(file))
-                    .as("run deploy/render")
-                    .hasSameTextualContentAs(programs.directory.resolve(file));
-        }
+        helm("lint --strict --set networkPolicy.enabled=true,monitoring.enabled=true,monitoring.secret=scraper"
+                + BACKUP);
     }
 
     @Test
@@ -86,10 +75,10 @@ class HelmChartIT {
         }
         awaitRollout("All pods are ready and up to date.");
         assertThat(kubernetes.isReady("default", rollout)).isTrue();
-        thePlainManifestsReplaceThoseOfRelease040(kubernetes);
+        renderedManifestsReplaceThoseOfRelease040(kubernetes);
     }
 
-    private void thePlainManifestsReplaceThoseOfRelease040(ControlPlane kubernetes) throws IOException {
+    private void renderedManifestsReplaceThoseOfRelease040(ControlPlane kubernetes) throws IOException {
         kubernetes.kubectl("create namespace plain");
         for (String file : List.of("controllers.yaml", "workers.yaml")) {
             Files.writeString(
@@ -98,10 +87,9 @@ class HelmChartIT {
                             List.of("git", "-C", DEPLOY.toString(), "show", "fe987c3f:deploy/kubernetes/" + file)));
             kubernetes.kubectl("apply -n plain --validate=false -f " + file);
         }
-        Files.writeString(
-                programs.directory.resolve("plain.yaml"),
-                programs.run(List.of("kubectl", "kustomize", DEPLOY + "/kubernetes-no-password")));
-        assertThat(kubernetes.kubectl("apply -n plain --validate=false -f plain.yaml"))
+        String manifests =
+                new Helm(programs).render("quorate " + Helm.CHART + " --set layout=separate,protectedMode=false");
+        assertThat(kubernetes.kubectl("apply -n plain --validate=false -f " + manifests))
                 .contains("statefulset.apps/quorate-worker configured");
     }
 
@@ -170,7 +158,7 @@ class HelmChartIT {
         LocalPods pods = new LocalPods(
                 programs,
                 helm(
-                        "template quorate --set layout=serve,node.replicas=4,node.tlsSecret=clients,node.settings.PARTITIONS=8,databases.0.size=200MiB"));
+                        "template quorate --set node.replicas=4,node.tlsSecret=clients,node.settings.PARTITIONS=8,databases.0.size=200MiB"));
         programs.run(Programs.words("quorate cert authority ca"));
         programs.run(Programs.words("quorate cert worker quorate clients --authority ca --name quorate"));
         Map<String, Process> running = new HashMap<>();
@@ -251,8 +239,8 @@ class HelmChartIT {
     void theJobPassesValuesUnchangedAndGivesUp() throws IOException {
         String target = "s3://bucket/it's \"$HOME\" $(DOMAIN) $$ `id` \\ #1";
         Files.writeString(programs.directory.resolve("target"), target + "\n");
-        String manifests = helm(
-                "template no --set-file backup.target=target --set protectedMode=false,backup.s3.region=1,backup.keySecret=1");
+        String manifests =
+                helm("template no --set-file backup.target=target --set backup.s3.region=1,backup.keySecret=1");
         String commands = """
             sleep() { :; }
             quorate() { echo all healthy; printf '<%s>' "$@"; [ "$1" != backup ]; }

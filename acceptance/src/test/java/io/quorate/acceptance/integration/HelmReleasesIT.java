@@ -82,7 +82,8 @@ class HelmReleasesIT {
         String namespace = namespace("spread");
         String values =
                 " -n spread --set protectedMode=false,%s.tolerations[0].key=spread,%1$s.tolerations[0].operator=Exists";
-        helm.run("install a " + Helm.CHART + values.formatted("worker") + values.formatted("controller"));
+        helm.run("install a " + Helm.CHART + values.formatted("worker") + values.formatted("controller")
+                + ",layout=separate");
         helm.run("install b " + Helm.CHART + values.formatted("node") + ",layout=serve");
 
         for (Map.Entry<String, Integer> role :
@@ -128,7 +129,7 @@ class HelmReleasesIT {
     @Test
     void releasesOf050KeepTheirStatefulSets() throws IOException {
         String namespace = namespace("former");
-        Path former = helm.formerChart();
+        Path former = helm.formerChart(Helm.RELEASE_050);
         helm.run("install quorate " + former + " -n former");
         helm.run("install shop " + parent("former-parent", former) + " -n former");
         String sets = "/apis/apps/v1/namespaces/" + namespace + "/statefulsets";
@@ -137,25 +138,106 @@ class HelmReleasesIT {
                 .toList();
 
         String upgrade = "upgrade quorate " + Helm.CHART + " -n former --reuse-values";
-        assertThat(exitCode(programs.start("open", Map.of(), Helm.command(upgrade))))
-                .isOne();
-        assertThat(programs.printed("open")).contains("nothing was changed", "protectedMode=false");
+        assertThat(helm.refused(upgrade)).contains("nothing was changed", "protectedMode=false");
         helm.run(upgrade + " --set protectedMode=false");
-        helm.run("upgrade shop " + parent("next-parent", Helm.CHART) + " -n former --set quorate.protectedMode=false");
-        Process change = programs.start(
-                "change", Map.of(), Helm.command("upgrade quorate " + Helm.CHART + " -n former --set layout=serve"));
+        String parent = "upgrade shop " + parent("next-parent", Helm.CHART) + " -n former";
+        assertThat(helm.refused(parent)).contains("shop-worker", "set layout=separate");
+        helm.run(parent + " --set quorate.layout=separate,quorate.protectedMode=false");
 
-        assertThat(exitCode(change)).isOne();
-        assertThat(programs.printed("change")).contains("keep layout=separate");
         assertThat(kubernetes.list(sets))
                 .hasSize(4)
                 .map(set -> set.at("/metadata/uid"))
                 .isEqualTo(before);
     }
 
+    /** What a refused upgrade leaves as it is. Helm stores each revision in a secret. */
+    private String state(String namespace) throws IOException {
+        return kubernetes.kubectl("get statefulsets,deployments,services,secrets -n " + namespace
+                + " -o jsonpath={range.items[*]}{.metadata.uid}{.metadata.generation}{.spec.selector}{end}");
+    }
+
+    @Test
+    void aReleaseWithTheDefaultsOf060KeepsItsLayout() throws IOException {
+        String namespace = namespace("keep-separate");
+        helm.run("install quorate " + helm.formerChart(Helm.RELEASE_060) + " -n " + namespace);
+        String before = state(namespace);
+        String upgrade = "upgrade quorate " + Helm.CHART + " -n " + namespace;
+
+        for (String flags : List.of(
+                "",
+                " --reset-then-reuse-values",
+                " --set protectedMode=false",
+                " --set layout=serve",
+                " --reuse-values --set layout=serve")) {
+            assertThat(helm.refused(upgrade + flags)).contains("nothing was changed", "set layout=separate");
+        }
+
+        assertThat(state(namespace)).contains("worker").isEqualTo(before);
+        helm.run(upgrade + " --reuse-values --set protectedMode=false");
+        helm.run(upgrade + " --set layout=separate,protectedMode=false");
+        assertThat(names("/apis/apps/v1/namespaces/" + namespace + "/statefulsets"))
+                .containsExactly("quorate-controller", "quorate-worker");
+
+        pods(namespace, "worker", 4);
+        helm.run("uninstall quorate -n " + namespace);
+        assertThat(helm.refused("install quorate " + Helm.CHART + " -n " + namespace))
+                .contains("data-quorate-worker-", "set layout=separate");
+    }
+
+    @Test
+    void aReleaseOfNodesKeepsItsLayout() throws IOException {
+        String namespace = namespace("keep-serve");
+        helm.run("install quorate " + helm.formerChart(Helm.RELEASE_060) + " --set layout=serve -n " + namespace);
+        String before = state(namespace);
+        String upgrade = "upgrade quorate " + Helm.CHART + " -n " + namespace;
+
+        for (String flags : List.of("", " --reuse-values")) {
+            assertThat(helm.refused(upgrade + flags + " --set layout=separate,protectedMode=false"))
+                    .contains("nothing was changed", "set layout=serve");
+        }
+
+        assertThat(state(namespace)).contains("node").isEqualTo(before);
+        helm.run(upgrade + " --reuse-values");
+        helm.run(upgrade + " --reset-values");
+        assertThat(names("/apis/apps/v1/namespaces/" + namespace + "/statefulsets"))
+                .containsExactly("quorate-node");
+    }
+
+    @Test
+    void theRenderedDefaultsAreRefusedWhereThoseOf060Run() throws IOException {
+        String apply = "apply --validate=false -n " + namespace("rendered-separate") + " -f ";
+        kubernetes.kubectl(apply + helm.render("quorate " + helm.formerChart(Helm.RELEASE_060)));
+        String defaults = helm.render("quorate " + Helm.CHART);
+
+        for (String flags : List.of(" --dry-run=server --server-side --force-conflicts", " --prune --all")) {
+            assertThat(helm.refused(ControlPlane.kubectlCommand(apply + defaults + flags)))
+                    .contains("must-set-layout=separate");
+        }
+
+        assertThat(kubernetes.kubectl(
+                        apply + helm.render("quorate " + Helm.CHART + " --set layout=separate,protectedMode=false")))
+                .contains("statefulset.apps/quorate-worker configured", "service/quorate configured");
+    }
+
+    @Test
+    void renderedNodesCanNameTheirLayoutAtAnyTime() throws IOException {
+        String named = " --set layout=serve";
+        String fresh = "apply --validate=false -n " + namespace("rendered-default") + " -f ";
+        String former = "apply --validate=false -n " + namespace("rendered-serve") + " -f ";
+        kubernetes.kubectl(fresh + helm.render("quorate " + Helm.CHART));
+        kubernetes.kubectl(former + helm.render("quorate " + helm.formerChart(Helm.RELEASE_060) + named));
+
+        kubernetes.kubectl(fresh + helm.render("quorate " + Helm.CHART + " --set image=quorate:next"));
+
+        for (String apply : List.of(fresh, former)) {
+            assertThat(kubernetes.kubectl(apply + helm.render("quorate " + Helm.CHART + named)))
+                    .contains("statefulset.apps/quorate-node configured");
+        }
+    }
+
     @Test
     void theGeneratedSecretOutlivesUpgradesAndTheRelease() throws IOException {
-        String release = "quorate " + Helm.CHART + " --set layout=serve -n " + namespace("secret");
+        String release = "quorate " + Helm.CHART + " -n " + namespace("secret");
         String path = "/api/v1/namespaces/secret/secrets/quorate-auth";
         helm.run("install " + release);
         JsonNode first = kubernetes.get(path).path("data");

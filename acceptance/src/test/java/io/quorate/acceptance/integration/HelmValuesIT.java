@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -39,10 +38,38 @@ class HelmValuesIT {
     }
 
     @Test
+    void theDefaultIsThreeNodesWithAPassword() throws IOException {
+        List<JsonNode> resources = helm.template("quorate " + Helm.CHART);
+
+        assertThat(ofKind(resources, "StatefulSet")).singleElement().satisfies(set -> {
+            assertThat(set.at("/spec/replicas").asInt()).isEqualTo(3);
+            assertThat(set.at("/spec/template/spec/containers/0").toString())
+                    .contains("\"args\":[\"serve\"]", "PASSWORD_FILE")
+                    .doesNotContain("PROTECTED_MODE");
+        });
+        assertThat(ofKind(resources, "Secret")).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--is-upgrade",
+                "--set protectedMode=false",
+                "--set redisProfile=true",
+                "--set tls.enabled=true,auth.secret=a",
+                "--set worker.replicas=5"
+            })
+    void whatMayBeAReleaseWithWorkersMustNameItsLayout(String flags) throws IOException {
+        assertThat(helm.refused("template quorate " + Helm.CHART + " " + flags))
+                .contains("set layout=separate")
+                .doesNotContain("kind:");
+    }
+
+    @Test
     void theValuesOfRelease050KeepTheirNamesSelectorsAndClaims() throws IOException {
         String values =
-                " --no-hooks --set protectedMode=false,redisProfile=true,worker.replicas=5,worker.storageClass=fast,tls.enabled=true";
-        String former = helm.formerChart().toString();
+                " --no-hooks --set layout=separate,protectedMode=false,redisProfile=true,worker.replicas=5,worker.storageClass=fast,tls.enabled=true";
+        String former = helm.formerChart(Helm.RELEASE_050).toString();
         for (String release : List.of("quorate ", "a".repeat(41) + " ")) {
             assertThat(identities(helm.template(release + Helm.CHART + values)))
                     .hasSize(12)
@@ -51,13 +78,11 @@ class HelmValuesIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"layout=separate", "tls.enabled=true", "tls.enabled=true,auth.secret=a,auth.security="})
+    @ValueSource(strings = {"tls.enabled=false", "tls.enabled=true", "tls.enabled=true,auth.secret=a,auth.security="})
     void podsWithoutAPasswordMustBeAskedFor(String values) throws IOException {
-        String line = "template quorate " + Helm.CHART + " --set " + values;
+        String line = "template quorate " + Helm.CHART + " --set layout=separate," + values;
 
-        assertThat(programs.start("refused", Map.of(), Helm.command(line)).onExit())
-                .succeedsWithin(Programs.TIMEOUT);
-        assertThat(programs.printed("refused"))
+        assertThat(helm.refused(line))
                 .contains("layout=serve", "auth.secret", "protectedMode=false")
                 .doesNotContain("kind:");
         assertThat(helm.run(line + ",protectedMode=false")).contains("{name: PROTECTED_MODE, value: \"no\"}");

@@ -41,13 +41,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /**
- * Validates the manifests against the Kubernetes model, and tests their assumptions with network namespaces as pods.
+ * Validates the chart's manifests against the Kubernetes model, and tests their assumptions with network namespaces as pods.
  */
 @Tag("extended")
 class KubernetesIT {
     private static final List<String> PODS = IntStream.range(0, 9)
             .mapToObj(i -> i < 3 ? "quorate-controller-" + i : "quorate-worker-" + (i - 3))
             .toList();
+    private static final String SERVE = "layout=serve";
+    private static final String OPEN = "layout=separate,protectedMode=false";
+    private static final String SECURE = "layout=separate,tls.enabled=true,auth.secret=admin,auth.security="
+            + ",controller.settings.REQUIRE_AUTH=yes,worker.settings.REQUIRE_AUTH=yes";
     private static final String LOSES_ITS_DISK = "quorate-worker-2";
 
     private final Programs programs = new Programs();
@@ -61,54 +65,34 @@ class KubernetesIT {
         programs.close();
     }
 
-    private List<HasMetadata> manifests(String directory) throws IOException {
-        String yaml = programs.run(List.of(
-                "kubectl",
-                "kustomize",
-                Path.of("../deploy", directory).toRealPath().toString()));
-        return new KubernetesSerialization().unmarshal(yaml);
+    private List<HasMetadata> manifests(String values) throws IOException {
+        return new KubernetesSerialization()
+                .unmarshal(new Helm(programs).run("template quorate " + Helm.CHART + " --no-hooks --set " + values));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"kubernetes-no-password", "kubernetes-secure"})
-    void theManifestsHaveNoUnknownFields(String directory) throws IOException {
-        assertThat(manifests(directory))
-                .hasSize(12)
+    @ValueSource(strings = {SERVE, OPEN, SECURE})
+    void theManifestsHaveNoUnknownFields(String values) throws IOException {
+        assertThat(manifests(values))
+                .hasSize(values.equals(SERVE) ? 10 : 12)
                 .allSatisfy(each -> assertThat(each.toString())
                         .contains("additionalProperties={}")
                         .doesNotContainPattern("additionalProperties=\\{[^}]"));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"kubernetes-no-password", "kubernetes-secure"})
-    void theReadinessProbePacesARollingUpdate(String directory) throws IOException {
-        assertThat(manifests(directory).stream()
+    @ValueSource(strings = {SERVE, OPEN, SECURE})
+    void theReadinessProbePacesARollingUpdate(String values) throws IOException {
+        assertThat(manifests(values).stream()
                         .filter(StatefulSet.class::isInstance)
                         .map(each -> readiness((StatefulSet) each)))
-                .hasSize(2)
+                .hasSize(values.equals(SERVE) ? 1 : 2)
                 .allSatisfy(probe -> assertThat(probe.getInitialDelaySeconds()).isGreaterThanOrEqualTo(30))
                 .allMatch(probe -> probe.getHttpGet().getPath().matches("/rolloutz|/trafficz"));
     }
 
-    @Test
-    void theDefaultManifestsNeedAPassword() throws IOException {
-        programs.run(
-                List.of("cp", "-r", Path.of("../deploy/kubernetes").toRealPath().toString(), "manifests"));
-        List<String> kustomize = List.of("kubectl", "kustomize", "manifests");
-        for (String file : List.of("password", "secret")) {
-            Files.deleteIfExists(programs.directory.resolve("manifests/" + file));
-            assertThat(programs.start(file, Map.of(), kustomize).onExit().join().exitValue())
-                    .isOne();
-            Files.writeString(programs.directory.resolve("manifests/" + file), "x");
-        }
-
-        assertThat(programs.run(kustomize))
-                .contains("kind: Secret", "PASSWORD_FILE")
-                .doesNotContain("PROTECTED_MODE");
-    }
-
     private void loadSets() throws IOException {
-        manifests("kubernetes-no-password").stream()
+        manifests(OPEN).stream()
                 .filter(StatefulSet.class::isInstance)
                 .forEach(each -> sets.put(each.getMetadata().getName(), (StatefulSet) each));
     }

@@ -40,10 +40,10 @@ class PrometheusIT {
             List<String> targets = Stream.of("c1", "w1", "w2", "w3")
                     .map(id -> '"' + URI.create(cluster.address(id)).getAuthority() + '"')
                     .toList();
-            Files.copy(DEPLOY.resolve("prometheus/alerts.yml"), programs.directory.resolve("alerts.yml"));
             Files.writeString(
                     programs.directory.resolve("p.yml"),
                     Files.readString(DEPLOY.resolve("prometheus/prometheus.yml"))
+                            .replace("[../", "[" + DEPLOY + "/")
                             .replaceFirst("targets: .*", "targets: " + targets));
             programs.start(
                     "prometheus",
