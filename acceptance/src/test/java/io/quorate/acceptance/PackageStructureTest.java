@@ -51,7 +51,9 @@ class PackageStructureTest {
                     "simulation",
                     "history machine cluster check transaction queue limit copy client fault . recording lab"),
             Map.entry("cli.command", ". key transfer backup admin run access migrate"),
-            Map.entry("transfer.migrate", "translate ."),
+            Map.entry(
+                    "transfer",
+                    "admin redis key rdb cluster index format importer export mirror migrate.translate migrate load"),
             Map.entry("acceptance.torture", "machine cluster client fault ."));
 
     private static final Map<String, Set<String>> USES = uses();

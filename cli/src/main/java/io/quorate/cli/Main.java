@@ -9,7 +9,7 @@ import io.quorate.platform.failure.StartupException;
 import io.quorate.platform.tls.InvalidCertificateException;
 import io.quorate.platform.tls.SystemTrustStore;
 import io.quorate.storage.backup.BackupException;
-import io.quorate.transfer.collection.ElementSpool;
+import io.quorate.transfer.key.ElementSpool;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;

@@ -132,12 +132,12 @@ class ImportResumeTest {
     void anExportIsNotResumedFromAnotherCluster() {
         worker.server.createContext("/kv", exchange -> {
             if (exchange.getRequestURI().getQuery().contains("snapshot")) {
-                StoringWorker.reject(exchange, 400, "bad-request", "Invalid cursor.");
-            } else if (exchange.getRequestURI().getQuery().contains("cursor")) {
+                StoringWorker.respond(exchange, 200, "{'items':[],'cursor':'id.'}");
+            } else if (exchange.getRequestURI().getQuery().contains("cursor=id.c1")) {
                 StoringWorker.reject(exchange, 403, "forbidden", "No.");
             } else {
                 StoringWorker.respond(
-                        exchange, 200, "{'items':[{'key':'a','value':'1','revision':'7-41'}],'cursor':'c1'}");
+                        exchange, 200, "{'items':[{'key':'a','value':'1','revision':'7-41'}],'cursor':'id.c1'}");
             }
         });
         String[] export = {"export", root.resolve("out").toString(), "--resume", "--controller", worker.address()};

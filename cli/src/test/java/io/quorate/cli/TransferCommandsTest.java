@@ -45,7 +45,11 @@ class TransferCommandsTest {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         address = "http://127.0.0.1:" + server.getAddress().getPort();
         server.createContext("/map", exchange -> StoringWorker.respond(exchange, 200, StoringWorker.map("c", address)));
-        server.createContext("/kv", exchange -> response(exchange, status, page));
+        server.createContext("/kv", exchange -> {
+            boolean isSnapshot =
+                    status == 200 && exchange.getRequestURI().getQuery().endsWith("cursor=snapshot");
+            response(exchange, status, isSnapshot ? "{\"items\":[],\"cursor\":\"id.\"}" : page);
+        });
         server.createContext(
                 "/ui/api/keys", exchange -> response(exchange, 200, "{\"keys\":[\"a\\nb\",{\"keyBase64\":\"/w==\"}]}"));
         server.createContext(
@@ -104,7 +108,7 @@ class TransferCommandsTest {
         assertThat(requests)
                 .containsExactly(
                         "GET /kv?prefix=a%2Fb&limit=4000&values=true&cursor=snapshot ",
-                        "GET /kv?prefix=a%2Fb&limit=4000&values=true ");
+                        "GET /kv?prefix=a%2Fb&limit=4000&values=true&cursor=id%2E ");
         assertThat(printed.toString().strip()).isEqualTo("1 keys written to " + file);
 
         printed.getBuffer().setLength(0);

@@ -62,7 +62,7 @@ final class AdminBootstrap {
             }
             securityFiles.markAuthenticationRequired();
             return List.of();
-        } catch (RequestFailedException | CommandFailedException | IOException notYet) {
+        } catch (CommandFailedException | IOException notYet) {
             return List.of("authentication is not required yet (" + notYet.getMessage() + ")");
         }
     }

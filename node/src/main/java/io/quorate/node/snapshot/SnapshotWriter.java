@@ -8,15 +8,16 @@ import io.quorate.platform.failure.FileFailure;
 import io.quorate.redis.rdb.RdbFormat;
 import io.quorate.resp.execution.SnapshotLink;
 import io.quorate.transfer.admin.RequestFailedException;
-import io.quorate.transfer.collection.ClusterReads;
+import io.quorate.transfer.cluster.Cluster.RedisPort;
+import io.quorate.transfer.cluster.ClusterReads;
 import io.quorate.transfer.export.Exporter;
 import io.quorate.transfer.export.RdbTarget;
-import io.quorate.transfer.source.DatabaseMapping;
+import io.quorate.transfer.key.DatabaseMapping;
+import io.quorate.transfer.key.Warnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,9 +33,6 @@ final class SnapshotWriter {
     /** Leaders move many times after a node has joined, and a job does not try again. */
     private static final int MAX_EXPORTS = 8;
 
-    /** The warnings that are logged only once. */
-    private static final int MAX_NOTES = 100;
-
     /** What the node's worker knows of its cluster. */
     record Cluster(ClusterMap map, int redisDatabase) {
         long nodes() {
@@ -47,7 +45,9 @@ final class SnapshotWriter {
 
     final Path temporary;
     private final SnapshotLink link;
-    private final Set<String> logged = new HashSet<>();
+
+    /** Logs each remark once, not for each snapshot. */
+    private final Warnings log = new Warnings(text -> LOG.info("About the snapshot: {}", text));
 
     SnapshotWriter(SnapshotLink link, Path file) {
         this.link = link;
@@ -85,7 +85,7 @@ final class SnapshotWriter {
                     new NodeReads(loop(), cluster.map().partitioning(), limits, temporary.resolveSibling(""));
             DatabaseMapping mapping =
                     DatabaseMapping.of(Optional.empty(), false).in(cluster.redisDatabase(), true);
-            try (RdbTarget target = new RdbTarget(temporary, format, mapping, reads, this::note)) {
+            try (RdbTarget target = new RdbTarget(temporary, format, mapping, reads, new Warnings(log::warn))) {
                 if (isFunctionsOnly) {
                     target.open("", false);
                     target.finish();
@@ -96,28 +96,22 @@ final class SnapshotWriter {
             limits.checkCancellation();
             Files.setPosixFilePermissions(temporary, usual);
             return cluster;
-        } catch (RequestFailedException | CommandFailedException failure) {
+        } catch (CommandFailedException failure) {
             throw new IOException(failure.getMessage(), failure);
         }
     }
 
     private void export(ClusterReads reads, RdbTarget target, LongConsumer progress)
-            throws RequestFailedException, IOException, CommandFailedException {
+            throws IOException, CommandFailedException {
         for (int exports = 1; ; exports++) {
             try {
-                new Exporter(reads, "", target, progress, this::note).run("", false);
+                new Exporter(reads, RedisPort.NONE, "", target, progress, new Warnings(log::warn)).run("", false);
                 return;
             } catch (RequestFailedException failure) {
                 if (exports == MAX_EXPORTS || !failure.is(Problem.POSITION_GONE)) {
                     throw failure;
                 }
             }
-        }
-    }
-
-    private void note(String text) {
-        if (logged.size() < MAX_NOTES && logged.add(text)) {
-            LOG.info("About the snapshot: {}", text);
         }
     }
 

@@ -1,7 +1,7 @@
 package io.quorate.platform.failure;
 
 /** A command failed. The message is one line that states what happened and what to do. */
-public final class CommandFailedException extends Exception {
+public class CommandFailedException extends Exception {
     private final int exitCode;
 
     public CommandFailedException(int exitCode, String message) {

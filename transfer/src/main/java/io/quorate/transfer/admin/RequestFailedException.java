@@ -3,6 +3,7 @@ package io.quorate.transfer.admin;
 import io.quorate.api.Problem;
 import io.quorate.client.Refusal;
 import io.quorate.client.protocol.ProblemBody;
+import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.platform.text.Sentence;
 import java.util.LinkedHashMap;
@@ -10,7 +11,7 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
 /** A request that failed, with its problem type, its outcome (applied, not applied or unknown) and the exit code. */
-public final class RequestFailedException extends Exception {
+public final class RequestFailedException extends CommandFailedException {
     public static final String PASSWORD_HINT = " For the password of a node, use -a or PASSWORD.";
 
     private static final String NOT_APPLIED = "not_applied";
@@ -18,15 +19,13 @@ public final class RequestFailedException extends Exception {
     private static final String APPLIED = "applied";
     private static final String TYPE_PREFIX = "urn:quorate:problem:";
 
-    private final int exitCode;
     private final String type;
     private final String outcome;
     private final boolean retryable;
 
     private RequestFailedException(int exitCode, String type, String outcome, boolean retryable, String message) {
-        super(message);
+        super(exitCode, message);
         this.retryable = retryable;
-        this.exitCode = exitCode;
         this.type = type;
         this.outcome = outcome;
     }
@@ -129,10 +128,6 @@ public final class RequestFailedException extends Exception {
         return type.equals(problem.type());
     }
 
-    public int exitCode() {
-        return exitCode;
-    }
-
     /** Whether the request may have been applied. */
     public boolean isUnknown() {
         return outcome.equals(UNKNOWN);
@@ -146,7 +141,7 @@ public final class RequestFailedException extends Exception {
     /** Returns a copy with a sentence of advice appended. */
     public RequestFailedException withAdvice(String sentence) {
         return new RequestFailedException(
-                exitCode, type, outcome, retryable, Sentence.terminated(message()) + " " + sentence);
+                exitCode(), type, outcome, retryable, Sentence.terminated(message()) + " " + sentence);
     }
 
     private String message() {

@@ -1,19 +1,17 @@
 package io.quorate.transfer.export;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.CollectionSummary;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Limits;
-import io.quorate.api.Value;
 import io.quorate.core.redis.ReservedKeys;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.files.Directories;
 import io.quorate.platform.files.DurableFiles;
-import io.quorate.redis.transfer.StringElements;
+import io.quorate.platform.text.Printable;
 import io.quorate.storage.store.json.RecordDirectory;
-import io.quorate.transfer.collection.ElementSpool;
-import io.quorate.transfer.collection.WholeKey;
-import io.quorate.transfer.importer.ProgressFile;
+import io.quorate.transfer.format.ProgressFile;
+import io.quorate.transfer.key.Item;
+import io.quorate.transfer.key.WholeKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,10 +23,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Exports to a new or empty directory, with one JSON file per key. */
+/** Exports to a new or empty directory, with one JSON file per key. If a collection has to be left out, it takes the other keys, but is not finished. */
 public final class DirectoryTarget extends PartialExport {
+    private static final int MAX_NAMED_KEYS = 5;
+
     /** At most one page of keys. */
     private final List<KeyedRecord> unwritten = new ArrayList<>();
+
+    private final List<String> omittedKeys = new ArrayList<>();
+    private long omitted;
 
     public DirectoryTarget(Path destination) throws IOException, CommandFailedException {
         super(destination, "", false);
@@ -44,6 +47,8 @@ public final class DirectoryTarget extends PartialExport {
         ExportProgress start = start(prefix, resume);
         Path part = Directories.ensurePrivate(part());
         unwritten.clear();
+        omittedKeys.clear();
+        omitted = 0;
         Set<String> kept = start.cursor().isEmpty() ? Set.of() : firstNames(start.keys());
         for (Path file : DurableFiles.list(part)) {
             if (!kept.contains(String.valueOf(file.getFileName()))) {
@@ -74,20 +79,42 @@ public final class DirectoryTarget extends PartialExport {
     }
 
     @Override
-    public boolean holds(CollectionSummary collection) {
-        return collection.isChunked() && collection.length() <= Limits.MAX_LARGE_VALUE_BYTES;
+    public boolean accepts(WholeKey listed) {
+        boolean fits = WholeKey.chunkedLength(listed.record())
+                .map(length -> length <= Limits.MAX_LARGE_VALUE_BYTES)
+                .orElse(!WholeKey.isSummary(listed.record()));
+        if (!fits && ++omitted <= MAX_NAMED_KEYS) {
+            omittedKeys.add(Printable.of(listed.key().toString()));
+        }
+        return fits;
     }
 
     @Override
-    public void write(WholeKey whole) throws IOException {
-        Value value = whole.elements()
-                .map(ElementSpool::iterator)
-                .map(chunks -> StringElements.join(chunks.next(), chunks))
-                .orElse(whole.record().value());
-        unwritten.add(new KeyedRecord(whole.key(), whole.record().withValue(value)));
-        if (whole.elements().isPresent()) {
-            sync();
+    public void write(Item item) throws IOException {
+        try (WholeKey whole = item.stored()) {
+            unwritten.add(new KeyedRecord(whole.key(), whole.joined()));
+            if (whole.elements().isPresent()) {
+                sync();
+            }
         }
+    }
+
+    /** A resumed export must try the omitted collections again. */
+    @Override
+    public void saveProgress(ExportProgress progress) throws IOException {
+        if (omitted == 0) {
+            super.saveProgress(progress);
+        }
+    }
+
+    @Override
+    public void finish() throws IOException, CommandFailedException {
+        if (omitted > 0) {
+            throw CommandFailedException.usage("The export is incomplete: it lacks " + omitted + " of the collections ("
+                    + String.join(", ", omittedKeys) + (omitted > omittedKeys.size() ? ", …" : "")
+                    + "), because a directory holds only strings of up to 64 MiB. Export to a file.");
+        }
+        super.finish();
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.quorate.transfer.export;
 
 import io.quorate.platform.failure.CommandFailedException;
-import io.quorate.transfer.collection.WholeKey;
-import io.quorate.transfer.importer.RecordLine;
+import io.quorate.transfer.format.RecordLine;
+import io.quorate.transfer.key.Item;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -25,8 +25,8 @@ public final class JsonLinesTarget extends PartialExport {
     }
 
     @Override
-    public void write(WholeKey whole) throws IOException {
-        RecordLine.write(whole, out);
+    public void write(Item item) throws IOException {
+        RecordLine.write(item, out);
     }
 
     @Override

@@ -1,11 +1,11 @@
 package io.quorate.transfer.export;
 
-import static io.quorate.transfer.importer.ProgressFile.require;
+import static io.quorate.transfer.format.ProgressFile.require;
 
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.files.Directories;
 import io.quorate.platform.files.DurableFiles;
-import io.quorate.transfer.importer.ProgressFile;
+import io.quorate.transfer.format.ProgressFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -96,7 +96,7 @@ abstract class PartialExport implements ExportTarget {
     }
 
     @Override
-    public void finish() throws IOException {
+    public void finish() throws IOException, CommandFailedException {
         DurableFiles.move(part(), destination);
         Directories.sync(destination.resolveSibling(""));
         Files.deleteIfExists(progress().path());

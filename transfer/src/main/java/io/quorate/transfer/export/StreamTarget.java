@@ -1,8 +1,8 @@
 package io.quorate.transfer.export;
 
 import io.quorate.platform.failure.CommandFailedException;
-import io.quorate.transfer.collection.WholeKey;
-import io.quorate.transfer.importer.RecordLine;
+import io.quorate.transfer.format.RecordLine;
+import io.quorate.transfer.key.Item;
 import java.io.IOException;
 import java.io.OutputStream;
 
@@ -17,8 +17,8 @@ public record StreamTarget(OutputStream out) implements ExportTarget {
     }
 
     @Override
-    public void write(WholeKey whole) throws IOException {
-        RecordLine.write(whole, out);
+    public void write(Item item) throws IOException {
+        RecordLine.write(item, out);
     }
 
     @Override

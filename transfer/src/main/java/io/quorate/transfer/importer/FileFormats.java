@@ -1,29 +1,34 @@
 package io.quorate.transfer.importer;
 
 import io.quorate.platform.text.TextDecoding;
+import io.quorate.transfer.admin.AdminClient;
 import io.quorate.transfer.admin.RequestFailedException;
+import io.quorate.transfer.format.TextFormats;
+import io.quorate.transfer.key.DatabaseMapping;
+import io.quorate.transfer.key.KeySource;
+import io.quorate.transfer.key.Warnings;
 import io.quorate.transfer.rdb.AppendOnlyFiles;
+import io.quorate.transfer.rdb.AppendOnlyFiles.LaterWrites;
 import io.quorate.transfer.rdb.RdbReader;
-import io.quorate.transfer.source.CsvLayout;
-import io.quorate.transfer.source.TextOptions;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Detects the format of an import file from its first bytes. */
-final class FileFormats {
+/**
+ * Detects the format of an import file from its first bytes.
+ *
+ * @param databases called only for an RDB file, because it may ask the cluster
+ * @param requiresRdb whether any other format is an error
+ * @param laterWrites applies if an RDB file belongs to an append-only file
+ */
+public record FileFormats(
+        TextFormats text, AdminClient.Call<DatabaseMapping> databases, boolean requiresRdb, LaterWrites laterWrites) {
     private static final int HEAD_BYTES = 16_384;
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
-
-    /** An array, an object that does not end on its line, or lines that end with a bare carriage return. */
-    private static final Pattern OTHER_DOCUMENTS = Pattern.compile("\\s*(\\[|\\{[ \\t]*[\\r\\n]|\\{.*\\r\\{)");
 
     /** The magic bytes of unsupported formats, with advice for each. */
     private static final Map<String, String> UNSUPPORTED = Map.of(
@@ -33,10 +38,19 @@ final class FileFormats {
             "(#TS:\\d+\\r\\n)*\\*\\d+\\r\\n\\$\\d+\\r\\n", AppendOnlyFiles.ONLY_COMMANDS,
             "\\xFF\\xFE\\x00\\x00|\\x00\\x00\\xFE\\xFF", "it is UTF-32; save it as UTF-8");
 
-    private FileFormats() {}
+    KeySource open(Path file, Warnings warnings) throws IOException, RequestFailedException {
+        AppendOnlyFiles.Snapshot base = AppendOnlyFiles.resolve(file, laterWrites);
+        InputStream in = Files.newInputStream(base.file());
+        try {
+            return open(in, base.file().toString(), base.laterWrites(), warnings);
+        } catch (IOException | RequestFailedException unreadable) {
+            in.close();
+            throw unreadable;
+        }
+    }
 
-    /** Opens a source for the stream, which may be compressed with gzip. The name is its path, or empty. */
-    static RecordSource open(InputStream in, String name, TextOptions text, RdbOptions rdb)
+    /** Opens a stream, which may be compressed with gzip. The name is its path, or empty. */
+    KeySource open(InputStream in, String name, LaterWrites known, Warnings warnings)
             throws IOException, RequestFailedException {
         BufferedInputStream all = new BufferedInputStream(TextDecoding.decompressed(in));
         all.mark(HEAD_BYTES);
@@ -48,36 +62,19 @@ final class FileFormats {
                 throw new IOException(each.getValue());
             }
         }
-        if (RdbReader.SIGNATURE.matcher(bytes).lookingAt()) {
-            // The only checksum is at the end, and no damaged value should be written before it is reached.
-            if (Files.isRegularFile(Path.of(name))) {
-                try (InputStream whole = Files.newInputStream(Path.of(name))) {
-                    RdbReader.verify(TextDecoding.decompressed(whole), rdb.laterWrites());
-                }
+        if (!RdbReader.SIGNATURE.matcher(bytes).lookingAt()) {
+            if (requiresRdb) {
+                throw new IOException("it is not an RDB file, which --db requires");
             }
-            var file = new RedisSource.File(
-                    all,
-                    new RdbReader(all, rdb.laterWrites()),
-                    AppendOnlyFiles.staleness(Path.of(name)).stream().toList());
-            return new RedisSource(file, rdb.databases().run(), rdb.pipeline());
+            return text.open(all, first, name, warnings);
         }
-        if (rdb.isRequired()) {
-            throw new IOException("it is not an RDB file, which --db requires");
+        // The only checksum is at the end, and no damaged value should be written before it is reached.
+        if (Files.isRegularFile(Path.of(name))) {
+            try (InputStream whole = Files.newInputStream(Path.of(name))) {
+                RdbReader.verify(TextDecoding.decompressed(whole), known);
+            }
         }
-        Charset encoding = TextDecoding.encoding(first);
-        String marked = new String(first, encoding);
-        String head = marked.replaceFirst("^" + BYTE_ORDER_MARK, "");
-        if (EtcdOrConsulSource.SIGNATURE.matcher(head).lookingAt()) {
-            return new EtcdOrConsulSource(TextDecoding.reader(all));
-        }
-        Optional<CsvLayout> table = CsvLayout.of(head, CsvSource::isKeyColumn, name.matches("(?i).*\\.[ct]sv(\\.gz)?"));
-        if (table.isPresent()) {
-            all.skipNBytes(head.equals(marked) ? 0 : BYTE_ORDER_MARK.getBytes(encoding).length);
-            return new CsvSource(all, encoding, table.get(), text);
-        }
-        return encoding.equals(StandardCharsets.UTF_8)
-                        && !OTHER_DOCUMENTS.matcher(head).lookingAt()
-                ? new LineSource(all, text.ignores())
-                : new DocumentSource(TextDecoding.reader(all), text.ignores());
+        AppendOnlyFiles.staleness(Path.of(name)).ifPresent(warnings::lose);
+        return new MappedSource(new RdbReader(all, known), databases.run(), warnings);
     }
 }

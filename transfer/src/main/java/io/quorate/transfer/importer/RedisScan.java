@@ -11,30 +11,29 @@ import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.redis.search.IndexCatalog;
-import io.quorate.transfer.collection.WholeKey;
 import io.quorate.transfer.index.ServerIndexes;
 import io.quorate.transfer.index.StoredIndexes;
-import io.quorate.transfer.rdb.RdbRecord;
+import io.quorate.transfer.key.DatabaseMapping;
+import io.quorate.transfer.key.Item;
+import io.quorate.transfer.key.KeySource;
+import io.quorate.transfer.key.KeyTarget;
+import io.quorate.transfer.key.RedisCollections;
+import io.quorate.transfer.key.Warnings;
+import io.quorate.transfer.key.WholeKey;
 import io.quorate.transfer.redis.RedisSockets;
 import io.quorate.transfer.redis.Resp;
 import io.quorate.transfer.redis.RespClient;
 import io.quorate.transfer.redis.ServerKind;
 import io.quorate.transfer.redis.UnavailableException;
-import io.quorate.transfer.source.DatabaseMapping;
-import io.quorate.transfer.source.RedisCollections;
 import java.io.IOException;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** Reads the keys of a running Redis or Valkey server, without modifying it. Not thread-safe. */
-final class RedisScan implements RedisSource.Records {
+final class RedisScan implements KeySource {
     private static final String ONE_SHARD =
             "Warning: this is one node of a Redis Cluster, and only its own keys were read. Import from each primary.";
 
@@ -45,22 +44,12 @@ final class RedisScan implements RedisSource.Records {
 
     private final RedisCollections collections;
     private final DatabaseMapping mapping;
-    private final List<String> warnings = new ArrayList<>();
+    private final Warnings warnings;
     private final SortedSet<Integer> unread;
-    private final Deque<Bytes> page = new ArrayDeque<>();
-
-    /** Whether the indexes of the selected database are still to be read. */
-    private boolean hasIndexes;
-
-    private boolean isIncomplete;
-
-    /** Empty after the last page of a database. */
-    private String cursor = "";
-
     private int selected;
-    private long fetchedMillis;
 
-    RedisScan(RedisSockets server, boolean asJson, DatabaseMapping mapping) throws IOException {
+    RedisScan(RedisSockets server, boolean asJson, DatabaseMapping mapping, Warnings warnings) throws IOException {
+        this.warnings = warnings;
         this.mapping = mapping;
         this.unread = new TreeSet<>(mapping.targets().keySet());
         try {
@@ -80,10 +69,10 @@ final class RedisScan implements RedisSource.Records {
             List<String> hello =
                     list(redis.attempt("HELLO", 2)).stream().map(Resp::text).toList();
             if (hello.contains("cluster")) {
-                warnings.add(ONE_SHARD);
+                warnings.warn(ONE_SHARD);
             } else if (!findDatabases() || hello.isEmpty()) {
                 String shard = hello.isEmpty() ? "this is one shard of a Redis Cluster, or " : "";
-                warnings.add("Warning: the server denied INFO, so it is unknown whether " + shard
+                warnings.warn("Warning: the server denied INFO, so it is unknown whether " + shard
                         + "other databases have keys.");
             }
             return;
@@ -94,16 +83,14 @@ final class RedisScan implements RedisSource.Records {
             unread.addAll(ServerIndexes.databases(redis));
         }
         if ("down".equals(info.get("master_link_status"))) {
-            isIncomplete = true;
-            warnings.add("Warning: this replica is not connected to its primary, so its keys may be out of date.");
+            warnings.lose("Warning: this replica is not connected to its primary, so its keys may be out of date.");
         }
         if (!info.getOrDefault("number_of_libraries", "0").equals("0")) {
-            isIncomplete = true;
-            warnings.add(
+            warnings.lose(
                     "Warning: the server has function libraries, which are not imported. Import its RDB file instead.");
         }
         if ("1".equals(info.get("cluster_enabled"))) {
-            warnings.add(ONE_SHARD);
+            warnings.warn(ONE_SHARD);
         }
     }
 
@@ -129,70 +116,78 @@ final class RedisScan implements RedisSource.Records {
     }
 
     @Override
-    public Optional<RdbRecord> next() throws IOException {
-        Optional<RdbRecord> next = Optional.empty();
-        try {
-            while (next.isEmpty() && !(page.isEmpty() && cursor.isEmpty() && unread.isEmpty())) {
-                if (hasIndexes) {
-                    next = Optional.of(indexes());
-                } else if (!page.isEmpty()) {
-                    next = read(page.remove());
-                } else if (cursor.isEmpty()) {
-                    next = select(unread.removeFirst());
-                } else {
-                    fetchPage();
+    public void copyTo(KeyTarget target) throws IOException {
+        try (redis;
+                values) {
+            for (int database : unread) {
+                boolean isRead = mapping.target(database).isPresent();
+                if (isRead && !select(database, target)) {
+                    continue;
+                }
+                // The name of a marker is empty in its database.
+                target.write(new Item.Key(database, WholeKey.of(Bytes.EMPTY, Databases.MARKER, Record.NEVER)));
+                if (isRead) {
+                    copyIndexes(target);
+                    copyKeys(target);
                 }
             }
-            return next;
         } catch (CommandFailedException | UnavailableException e) {
             throw withAdvice(e);
+        } finally {
+            collections.warnings().forEach(warnings::lose);
         }
     }
 
-    private Optional<RdbRecord> select(int database) throws IOException, CommandFailedException {
-        if (mapping.target(database).isPresent() && database != selected) {
-            if (redis.attempt("SELECT", database) instanceof Reply.ErrorReply(String denied)) {
-                if (!mapping.includesOthers()) {
-                    return Optional.of(
-                            new RdbRecord.Unsupported(database, Bytes.EMPTY, "the server rejected SELECT: " + denied));
-                }
-                isIncomplete = true;
-                warnings.add("Warning: database " + database + " was not imported, because the server denied SELECT.");
-                return Optional.empty();
-            }
+    /** Returns false after reporting a denial. */
+    private boolean select(int database, KeyTarget target) throws IOException, CommandFailedException {
+        if (database == selected) {
+            return true;
+        }
+        if (!(redis.attempt("SELECT", database) instanceof Reply.ErrorReply(String denied))) {
             values.call("SELECT", database);
             selected = database;
+        } else if (mapping.includesOthers()) {
+            warnings.lose("Warning: database " + database + " was not imported, because the server denied SELECT.");
+        } else {
+            target.write(Item.unsupported(database, Bytes.EMPTY, "the server rejected SELECT: " + denied));
         }
-        cursor = mapping.target(database).isPresent() ? "0" : "";
-        hasIndexes = !cursor.isEmpty() && ServerIndexes.canExist(redis, database);
-        return Optional.of(new RdbRecord.Selected(database));
+        return database == selected;
     }
 
-    private RdbRecord indexes() throws IOException, CommandFailedException {
-        hasIndexes = false;
-        List<String> losses = new ArrayList<>();
-        IndexCatalog catalog = ServerIndexes.read(redis, losses::add);
+    private void copyIndexes(KeyTarget target) throws IOException, CommandFailedException {
+        if (!ServerIndexes.canExist(redis, selected)) {
+            return;
+        }
+        IndexCatalog catalog = ServerIndexes.read(redis, warnings::lose);
         if (!catalog.definitions().isEmpty() && !ServerIndexes.isQuorate(redis)) {
-            losses.add(
+            warnings.lose(
                     "Warning: FT.INFO does not show aliases, synonyms, PHONETIC, TEMPORARY or EF_RUNTIME, so the search indexes "
                             + StoredIndexes.names(catalog)
                             + " are copied without any. An RDB file or a migration has the complete definitions.");
         }
-        return new RdbRecord.Indexes(selected, catalog, losses);
+        target.write(new Item.Indexes(selected, catalog, List.of()));
     }
 
-    private void fetchPage() throws IOException, CommandFailedException {
-        List<Reply> found = list(redis.call("SCAN", cursor, "COUNT", RespClient.PIPELINE_KEYS));
-        cursor = text(found.getFirst()).replaceFirst("^0$", "");
-        fetchedMillis = System.currentTimeMillis();
-        for (Object key : list(found.getLast())) {
-            page.add(bytes(key));
-            values.send("PTTL", key);
-            values.send("GET", key);
-        }
+    private void copyKeys(KeyTarget target) throws IOException, CommandFailedException {
+        String cursor = "0";
+        do {
+            List<Reply> found = list(redis.call("SCAN", cursor, "COUNT", RespClient.PIPELINE_KEYS));
+            cursor = text(found.getFirst());
+            long fetchedMillis = System.currentTimeMillis();
+            for (Reply key : list(found.getLast())) {
+                values.send("PTTL", key);
+                values.send("GET", key);
+            }
+            for (Reply key : list(found.getLast())) {
+                Optional<Item> item = read(bytes(key), fetchedMillis);
+                if (item.isPresent()) {
+                    target.write(item.get());
+                }
+            }
+        } while (!cursor.equals("0"));
     }
 
-    private Optional<RdbRecord> read(Bytes key) throws IOException, CommandFailedException {
+    private Optional<Item> read(Bytes key, long fetchedMillis) throws IOException, CommandFailedException {
         long ttlMillis = Resp.number(values.reply());
         // If this clock is ahead of the server's, the latest expiry time of Redis would overflow.
         long expiresMillis = ttlMillis == RedisCollections.NO_TTL
@@ -203,7 +198,7 @@ final class RedisScan implements RedisSource.Records {
             return collections.read(selected, WholeKey.of(key, Bytes.EMPTY, expiresMillis));
         }
         return values.checked(value) instanceof Reply.Bulk(Bytes string)
-                ? Optional.of(new RdbRecord.Key(selected, WholeKey.of(key, string, expiresMillis)))
+                ? Optional.of(new Item.Key(selected, WholeKey.of(key, string, expiresMillis)))
                 : Optional.empty();
     }
 
@@ -216,21 +211,5 @@ final class RedisScan implements RedisSource.Records {
             reason = "the server is a Redis Cluster replica, or its slots are migrating; import from each primary";
         }
         return new IOException(reason, failure);
-    }
-
-    @Override
-    public boolean isIncomplete() {
-        return isIncomplete || collections.warnings().findAny().isPresent();
-    }
-
-    @Override
-    public List<String> warnings() {
-        return Stream.concat(warnings.stream(), collections.warnings()).toList();
-    }
-
-    @Override
-    public void close() {
-        redis.close();
-        values.close();
     }
 }

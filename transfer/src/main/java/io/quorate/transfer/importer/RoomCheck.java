@@ -4,8 +4,8 @@ import io.quorate.api.Bytes;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.redis.Databases;
 import io.quorate.platform.threads.Pause;
-import io.quorate.transfer.collection.EvictingDatabase;
-import io.quorate.transfer.collection.WholeKey;
+import io.quorate.transfer.cluster.Cluster.EvictingDatabase;
+import io.quorate.transfer.key.WholeKey;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -34,19 +34,29 @@ final class RoomCheck {
     private final Map<Integer, Long> addedBytes = new TreeMap<>();
 
     private @Nullable Map<Integer, EvictingDatabase> databases;
+    private boolean isExceeded;
 
     RoomCheck(Supplier<Map<Integer, EvictingDatabase>> cluster, Predicate<Bytes> exists) {
         this.cluster = cluster;
         this.exists = exists;
     }
 
-    /** Takes the keys of a batch before they are written; returns false if they must not be. */
+    /** Takes the keys of a batch before they are written; returns false if they must not be. After that, it only measures. */
     boolean admits(List<WholeKey> keys) {
+        isExceeded = !fits(keys);
+        return !isExceeded;
+    }
+
+    boolean isExceeded() {
+        return isExceeded;
+    }
+
+    private boolean fits(List<WholeKey> keys) {
         Map<Integer, List<WholeKey>> limited = limited(keys);
         boolean hasWritten = !addedBytes.isEmpty();
         limited.forEach((database, batch) -> addedBytes.merge(database, bytes(batch), Long::sum));
-        if (overfull().isEmpty()) {
-            return true;
+        if (isExceeded || overfull().isEmpty()) {
+            return !isExceeded;
         }
         // The estimate has also counted the keys that were replaced.
         if (hasWritten) {
@@ -63,15 +73,10 @@ final class RoomCheck {
         return overfull().isEmpty();
     }
 
-    /** Takes keys that follow a batch which was not admitted. */
-    void add(List<WholeKey> keys) {
-        limited(keys).forEach((database, batch) -> addedBytes.merge(database, bytes(batch), Long::sum));
-    }
-
     /** Names the size that a database needs for all keys so far. */
     String refusal() {
         EvictingDatabase database = overfull().orElseThrow();
-        return ("a size limit: database %1$d would evict keys, because it needs %2$d MiB and has a limit of %3$,d bytes. Nothing"
+        return ("database %1$d would evict keys, because it needs %2$d MiB and has a limit of %3$,d bytes. Nothing"
                         + " was evicted. Raise the limit with 'quorate database limit %1$d %2$dMiB', or add --accept-loss")
                 .formatted(
                         database.number(),

@@ -1,4 +1,4 @@
-/** Resumable import, and the JSON lines and progress files that it shares with export. */
+/** Writes any source to a cluster, in batches and resumably. */
 @NullMarked
 package io.quorate.transfer.importer;
 

@@ -13,7 +13,7 @@ import io.quorate.platform.text.Printable;
 import io.quorate.platform.text.Sentence;
 import io.quorate.redis.search.IndexCatalog;
 import io.quorate.redis.search.IndexDefinition;
-import io.quorate.transfer.rdb.PayloadPipeline;
+import io.quorate.transfer.key.Warnings;
 import io.quorate.transfer.redis.RespClient;
 import io.quorate.transfer.redis.UnavailableException;
 import java.io.IOException;
@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -41,16 +40,13 @@ public final class IndexCopier {
     private static final Map<String, String> HARMLESS = Map.of(
             "FT.ALTER", "Duplicate field", "FT.DROPINDEX", "Unknown Index name", "FT.ALIASDEL", "Alias does not exist");
 
-    private final Consumer<String> notes;
+    private final Warnings warnings;
 
     /** What {@link #follow} has last copied, by database. */
     private final Map<Integer, IndexCatalog> followed = new HashMap<>();
 
-    private boolean hasWarned;
-    private boolean hasFailed;
-
-    public IndexCopier(Consumer<String> notes) {
-        this.notes = notes;
+    public IndexCopier(Warnings warnings) {
+        this.warnings = warnings;
     }
 
     /** Returns the command of a client for one that a replication stream or an append-only file has; empty if it is not about indexes. */
@@ -75,44 +71,6 @@ public final class IndexCopier {
         } catch (CommandException refused) {
             return Optional.of(text(refused.getMessage()));
         }
-    }
-
-    /**
-     * Adds the indexes of an import or a restore to a cluster, and returns whether none had to be named in a warning.
-     *
-     * @param catalogs by stored database
-     * @param cluster empty for a dry run
-     */
-    public boolean add(
-            Map<Integer, IndexCatalog> catalogs,
-            Optional<PayloadPipeline.Connector> cluster,
-            boolean areKeysRenamed,
-            boolean replaces) {
-        catalogs.forEach((database, catalog) -> {
-            String subject = "Warning: the search indexes " + StoredIndexes.names(catalog);
-            if (areKeysRenamed) {
-                warn(subject + " are not copied, because --prefix-with renames their keys.");
-            } else if (cluster.isEmpty()) {
-                catalog.definitions()
-                        .values()
-                        .forEach(create -> obstacle(create).ifPresent(reason -> refused(create, reason)));
-            } else {
-                try (RespClient worker = cluster.get().connect()) {
-                    worker.select(database);
-                    apply(worker, catalog.commands(), replaces);
-                } catch (IOException | CommandFailedException unusable) {
-                    hasFailed = true;
-                    warn(subject + " may not be copied, because no worker's Redis port can be used: "
-                            + Sentence.terminated(text(unusable.getMessage())));
-                }
-            }
-        });
-        return !hasWarned;
-    }
-
-    /** Whether something is missing for another reason than an option of the caller. */
-    public boolean hasFailed() {
-        return hasFailed;
     }
 
     /** Whether the next {@link #follow} has anything to do. */
@@ -176,10 +134,10 @@ public final class IndexCopier {
         } else if (present == null) {
             run(server, create);
         } else if (!isEquivalent(create, present) && !replaces) {
-            warn(warning(create, "the target has another index of this name"));
+            warnings.warn(warning(create, "the target has another index of this name"));
         } else if (!isEquivalent(create, present) && run(server, arguments("FT.DROPINDEX", create.at(1)))) {
-            notes.accept(Printable.of("Replacing the search index '" + Errors.abbreviate(create.at(1))
-                    + "', which has another definition in the target."));
+            warnings.note("Replacing the search index '" + Errors.abbreviate(create.at(1))
+                    + "', which has another definition in the target.");
             run(server, create);
         }
     }
@@ -212,8 +170,7 @@ public final class IndexCopier {
     public void refused(Arguments command, String error) {
         String harmless = HARMLESS.get(command.keyword(0));
         if (harmless == null || !error.contains(harmless)) {
-            hasFailed = true;
-            warn(warning(command, error));
+            warnings.lose(warning(command, error));
         }
     }
 
@@ -225,10 +182,5 @@ public final class IndexCopier {
         };
         return Printable.of("Warning: " + subject + " '" + Errors.abbreviate(command.at(1)) + "' is not copied: "
                 + Sentence.terminated(error.replaceFirst("^ERR ", "").replaceFirst("(?s), with args beginning.*", "")));
-    }
-
-    private void warn(String warning) {
-        hasWarned = true;
-        notes.accept(Printable.of(warning));
     }
 }

@@ -16,23 +16,22 @@ import io.quorate.platform.text.Sentence;
 import io.quorate.redis.search.IndexCatalog;
 import io.quorate.redis.search.IndexDefinition;
 import io.quorate.transfer.admin.RequestFailedException;
-import io.quorate.transfer.collection.ClusterReads;
-import io.quorate.transfer.collection.WholeKey;
-import io.quorate.transfer.rdb.PayloadPipeline;
+import io.quorate.transfer.cluster.Cluster;
+import io.quorate.transfer.cluster.ClusterReads;
+import io.quorate.transfer.key.Item;
+import io.quorate.transfer.key.WholeKey;
 import io.quorate.transfer.redis.RespClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
-/** Reads the indexes of a cluster or a backup from the keys that hold them. The results are by stored database. */
+/** Reads the indexes of a cluster or a backup from the keys that hold them.  */
 public final class StoredIndexes {
     private StoredIndexes() {}
 
@@ -41,8 +40,8 @@ public final class StoredIndexes {
      *
      * @param port lists them for a user who may read only a part of a database, and so not their key
      */
-    public static SortedMap<Integer, IndexCatalog> read(
-            ClusterReads reads, Optional<PayloadPipeline.Connector> port, Bytes prefix, Consumer<String> warnings)
+    public static List<Item.Indexes> read(
+            ClusterReads reads, Cluster.RedisPort port, Bytes prefix, Consumer<String> warnings)
             throws RequestFailedException {
         List<Bytes> keys = IntStream.range(1, Databases.COUNT)
                 .filter(database -> overlap(Databases.prefix(database), prefix))
@@ -61,10 +60,9 @@ public final class StoredIndexes {
                 throw failure;
             }
             int database = Databases.of(keys.getFirst());
-            try (RespClient worker =
-                    port.orElseThrow(() -> new IOException("none is used here")).connect()) {
+            try (RespClient worker = port.connect()) {
                 worker.select(database);
-                WholeKey listed = toKey(database, ServerIndexes.read(worker, warnings));
+                WholeKey listed = new Item.Indexes(database, ServerIndexes.read(worker, warnings), List.of()).stored();
                 found.add(new KeyedRecord(listed.key(), listed.record()));
             } catch (IOException | CommandFailedException unusable) {
                 warnings.accept(
@@ -77,24 +75,19 @@ public final class StoredIndexes {
     }
 
     /** Decodes such keys, and keeps the indexes that can have keys with the prefix. */
-    public static SortedMap<Integer, IndexCatalog> of(
-            List<KeyedRecord> records, Bytes prefix, Consumer<String> warnings) {
-        SortedMap<Integer, IndexCatalog> catalogs = new TreeMap<>();
+    public static List<Item.Indexes> of(List<KeyedRecord> records, Bytes prefix, Consumer<String> warnings) {
+        List<Item.Indexes> found = new ArrayList<>();
         for (KeyedRecord each : records) {
-            int database = Databases.of(each.key());
-            IndexCatalog catalog = IndexCatalog.decode(each.record().value()).orElse(null);
-            if (catalog == null) {
-                warnings.accept(Printable.of("Warning: the search indexes in " + each.key()
-                        + " are left out, because it is damaged or belongs to a newer release."));
-                continue;
-            }
-            catalog.definitions().values().removeIf(create -> !covers(database, create, prefix));
+            Item.Indexes indexes = Item.Indexes.of(each.key(), each.record().value());
+            indexes.warnings().forEach(warnings);
+            IndexCatalog catalog = indexes.catalog();
+            catalog.definitions().values().removeIf(create -> !covers(indexes.database(), create, prefix));
             catalog.aliases().values().retainAll(catalog.definitions().keySet());
             if (!catalog.definitions().isEmpty()) {
-                catalogs.put(database, catalog);
+                found.add(indexes);
             }
         }
-        return catalogs;
+        return found;
     }
 
     private static boolean covers(int database, Arguments create, Bytes prefix) {
@@ -109,18 +102,6 @@ public final class StoredIndexes {
 
     private static boolean overlap(Bytes one, Bytes other) {
         return one.startsWith(other) || other.startsWith(one);
-    }
-
-    /** Returns the key that stands for the indexes of a database in an export or import. */
-    public static WholeKey toKey(int database, IndexCatalog catalog) {
-        return WholeKey.of(Databases.stored(database, ReservedKeys.INDEXES), Bytes.EMPTY, Record.NEVER)
-                .with(catalog.encode());
-    }
-
-    /** Whether {@link #toKey} has made this key. */
-    public static boolean isCatalog(WholeKey whole) {
-        return whole.record().value().contentType().equals(IndexCatalog.CONTENT_TYPE)
-                && Databases.clientKey(Databases.of(whole.key()), whole.key()).equals(ReservedKeys.INDEXES);
     }
 
     /** Lists the names of indexes for a message. */

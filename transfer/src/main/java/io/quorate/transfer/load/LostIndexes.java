@@ -3,6 +3,7 @@ package io.quorate.transfer.load;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Errors;
 import io.quorate.transfer.index.IndexCopier;
+import io.quorate.transfer.key.Warnings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,7 +52,7 @@ final class LostIndexes {
             }
             if (!command.keyword(0).startsWith("FT.ALIAS")
                     || losses.stream().noneMatch(loss -> concerns(loss, database, command, command.count() - 1))) {
-                new IndexCopier(warning -> add(database, warning)).refused(command, error);
+                new IndexCopier(new Warnings(warning -> add(database, warning))).refused(command, error);
             }
         }
     }

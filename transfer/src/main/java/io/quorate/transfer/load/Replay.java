@@ -11,13 +11,13 @@ import io.quorate.redis.json.Dialect;
 import io.quorate.redis.json.JsonCommands;
 import io.quorate.redis.rdb.RdbException;
 import io.quorate.redis.search.IndexCatalog;
-import io.quorate.transfer.collection.WholeKey;
 import io.quorate.transfer.index.IndexCopier;
+import io.quorate.transfer.key.Item;
+import io.quorate.transfer.key.WholeKey;
 import io.quorate.transfer.migrate.translate.CommandEffect;
 import io.quorate.transfer.migrate.translate.DatabaseKey;
 import io.quorate.transfer.rdb.AppendOnlyFiles.LaterWrites;
 import io.quorate.transfer.rdb.RdbReader;
-import io.quorate.transfer.rdb.RdbRecord;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -116,21 +116,24 @@ final class Replay {
     private void loadSnapshot() throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             RdbReader reader = new RdbReader(in, LaterWrites.IGNORED, spoolDirectory);
-            for (Optional<RdbRecord> next = reader.next(); next.isPresent(); next = reader.next()) {
+            for (Optional<Item> next = reader.next(); next.isPresent(); next = reader.next()) {
                 switch (next.get()) {
-                    case RdbRecord.Selected _ -> {}
-                    case RdbRecord.Library(Bytes source) -> pipeline.add(0, arguments("FUNCTION", "LOAD", source));
-                    case RdbRecord.Indexes(int database, IndexCatalog catalog, List<String> warnings) -> {
+                    case Item.Libraries(List<Bytes> sources) -> {
+                        for (Bytes source : sources) {
+                            pipeline.add(0, arguments("FUNCTION", "LOAD", source));
+                        }
+                    }
+                    case Item.Indexes(int database, IndexCatalog catalog, List<String> warnings) -> {
                         int target = loadedAs(database);
                         warnings.forEach(warning -> lost.add(target, warning));
                         for (Arguments command : catalog.commands()) {
                             lost.define(target, command);
                         }
                     }
-                    case RdbRecord.Unsupported(int database, Bytes key, String reason) ->
+                    case Item.Rejected(int database, Bytes key, String reason, Item.Cause _) ->
                         throw KeyLoader.unsupported(
                                 file, new DatabaseKey(database, key) + " of database " + database, reason);
-                    case RdbRecord.Key(int database, WholeKey whole) -> {
+                    case Item.Key(int database, WholeKey whole) -> {
                         loader.load(loadedAs(database), whole);
                         keys++;
                     }

@@ -2,7 +2,7 @@ package io.quorate.transfer.migrate;
 
 import io.quorate.api.Bytes;
 import io.quorate.platform.failure.CommandFailedException;
-import io.quorate.transfer.dump.KeyDump;
+import io.quorate.transfer.key.KeyDump;
 import io.quorate.transfer.redis.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;

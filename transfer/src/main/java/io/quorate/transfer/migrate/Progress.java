@@ -1,7 +1,7 @@
 package io.quorate.transfer.migrate;
 
 import io.quorate.platform.failure.CommandFailedException;
-import io.quorate.transfer.dump.KeyDump;
+import io.quorate.transfer.key.KeyDump;
 import io.quorate.transfer.migrate.translate.DatabaseKey;
 import io.quorate.transfer.redis.Servers;
 import java.util.HashSet;

@@ -12,11 +12,12 @@ import io.quorate.core.wire.CopyCommandsV1;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.threads.Pause;
 import io.quorate.redis.search.IndexCatalog;
-import io.quorate.transfer.collection.CollectionSchedule;
-import io.quorate.transfer.dump.KeyDump;
 import io.quorate.transfer.index.IndexCopier;
 import io.quorate.transfer.index.ServerIndexes;
 import io.quorate.transfer.index.StoredIndexes;
+import io.quorate.transfer.key.CollectionSchedule;
+import io.quorate.transfer.key.KeyDump;
+import io.quorate.transfer.key.Warnings;
 import io.quorate.transfer.migrate.translate.DatabaseKey;
 import io.quorate.transfer.migrate.translate.KeyHistory;
 import io.quorate.transfer.redis.RespClient;
@@ -79,7 +80,7 @@ final class ReverseCopier {
         this.history = history;
         this.overwrites = overwrites;
         this.progress = progress;
-        indexes = new IndexCopier(progress.notes);
+        indexes = new IndexCopier(new Warnings(progress.notes));
         worker = route.quorate().connect();
         redis = new Primaries(route);
         writer = new ReverseWriter(route, worker, redis, history, overwrites);
@@ -222,7 +223,7 @@ final class ReverseCopier {
                         "Copying all keys again, because Redis has restarted, failed over, flushed or reset its statistics.");
             }
             uncopied.addAll(route.databases().values());
-            indexes = new IndexCopier(progress.notes);
+            indexes = new IndexCopier(new Warnings(progress.notes));
             checkpoint = "";
             state.put(state.current("positions"), "");
             state.put("losses", losses.signs());

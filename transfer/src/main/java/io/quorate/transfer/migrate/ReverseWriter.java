@@ -6,7 +6,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.redis.Databases;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.redis.rdb.RdbException;
-import io.quorate.transfer.dump.KeyDump;
+import io.quorate.transfer.key.KeyDump;
 import io.quorate.transfer.migrate.translate.CommandTranslator;
 import io.quorate.transfer.migrate.translate.DatabaseKey;
 import io.quorate.transfer.migrate.translate.KeyHistory;

@@ -11,9 +11,10 @@ import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.threads.Pause;
 import io.quorate.redis.rdb.RdbException;
 import io.quorate.redis.search.IndexCatalog;
-import io.quorate.transfer.collection.WholeKey;
-import io.quorate.transfer.dump.KeyDump;
 import io.quorate.transfer.index.IndexCopier;
+import io.quorate.transfer.key.Item;
+import io.quorate.transfer.key.KeyDump;
+import io.quorate.transfer.key.WholeKey;
 import io.quorate.transfer.migrate.TargetWriter.Stale;
 import io.quorate.transfer.migrate.translate.CommandTranslator;
 import io.quorate.transfer.migrate.translate.DatabaseKey;
@@ -21,7 +22,6 @@ import io.quorate.transfer.migrate.translate.KeyCopy;
 import io.quorate.transfer.migrate.translate.Operation;
 import io.quorate.transfer.migrate.translate.ResyncException;
 import io.quorate.transfer.rdb.RdbReader;
-import io.quorate.transfer.rdb.RdbRecord;
 import io.quorate.transfer.redis.RespClient;
 import io.quorate.transfer.redis.RespReader;
 import io.quorate.transfer.redis.UnavailableException;
@@ -97,7 +97,7 @@ final class ShardApplier implements AutoCloseable {
             try (InputStream in = Files.newInputStream(link.snapshot())) {
                 RdbReader snapshot = new RdbReader(in);
                 AtomicLong position = new AtomicLong(FIRST_POSITION);
-                for (Optional<RdbRecord> next = snapshot.next(); next.isPresent(); next = snapshot.next()) {
+                for (Optional<Item> next = snapshot.next(); next.isPresent(); next = snapshot.next()) {
                     replication.check();
                     load(
                             next.get(),
@@ -112,23 +112,22 @@ final class ShardApplier implements AutoCloseable {
         Files.deleteIfExists(link.snapshot());
     }
 
-    private void load(RdbRecord record, RespClient.Sink<Operation> sink) throws IOException, CommandFailedException {
+    private void load(Item record, RespClient.Sink<Operation> sink) throws IOException, CommandFailedException {
         switch (record) {
-            case RdbRecord.Selected _ -> {}
-            case RdbRecord.Library _ -> state.put("functions", "changed");
-            case RdbRecord.Indexes(int database, IndexCatalog catalog, List<String> warnings) -> {
+            case Item.Libraries _ -> state.put("functions", "changed");
+            case Item.Indexes(int database, IndexCatalog catalog, List<String> warnings) -> {
                 if (define(database, catalog.commands())) {
                     for (String warning : warnings) {
                         progress.lost(warning);
                     }
                 }
             }
-            case RdbRecord.Unsupported(int database, Bytes key, String reason) -> {
+            case Item.Rejected(int database, Bytes key, String reason, Item.Cause _) -> {
                 if (route.storedOf(database).isPresent()) {
                     throw CommandTranslator.cannotApply("the key " + new DatabaseKey(database, key), reason);
                 }
             }
-            case RdbRecord.Key(int database, WholeKey whole) -> {
+            case Item.Key(int database, WholeKey whole) -> {
                 try (whole) {
                     Optional<Integer> stored = route.storedOf(database);
                     if (stored.isPresent()) {

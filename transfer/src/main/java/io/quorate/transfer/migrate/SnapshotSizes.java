@@ -2,9 +2,9 @@ package io.quorate.transfer.migrate;
 
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.platform.failure.CommandFailedException;
-import io.quorate.transfer.collection.WholeKey;
+import io.quorate.transfer.key.Item;
+import io.quorate.transfer.key.WholeKey;
 import io.quorate.transfer.rdb.RdbReader;
-import io.quorate.transfer.rdb.RdbRecord;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -46,8 +46,8 @@ final class SnapshotSizes {
     private static void measure(Path snapshot, Map<Integer, Long> sizes) throws IOException {
         try (InputStream in = Files.newInputStream(snapshot)) {
             RdbReader reader = new RdbReader(in);
-            for (Optional<RdbRecord> next = reader.next(); next.isPresent(); next = reader.next()) {
-                if (next.get() instanceof RdbRecord.Key(int database, WholeKey whole)) {
+            for (Optional<Item> next = reader.next(); next.isPresent(); next = reader.next()) {
+                if (next.get() instanceof Item.Key(int database, WholeKey whole)) {
                     try (whole) {
                         sizes.merge(database, whole.compactBytes(), Long::sum);
                     }

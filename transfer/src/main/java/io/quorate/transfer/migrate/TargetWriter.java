@@ -16,6 +16,7 @@ import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.files.Resources;
 import io.quorate.platform.text.Printable;
 import io.quorate.transfer.index.IndexCopier;
+import io.quorate.transfer.key.Warnings;
 import io.quorate.transfer.migrate.translate.CommandTranslator;
 import io.quorate.transfer.migrate.translate.DatabaseKey;
 import io.quorate.transfer.migrate.translate.KeyHistory;
@@ -251,7 +252,7 @@ final class TargetWriter {
                 .forEach(create -> history.add(Fact.INDEX, new DatabaseKey(database, create.at(1))));
         flush();
         client.select(database);
-        new IndexCopier(notes).apply(client, commands, true);
+        new IndexCopier(new Warnings(notes)).apply(client, commands, true);
     }
 
     /** Fails if a database has been flushed or taken over, which an idle writer would not notice. */

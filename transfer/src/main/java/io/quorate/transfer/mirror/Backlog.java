@@ -1,7 +1,7 @@
 package io.quorate.transfer.mirror;
 
 import io.quorate.api.Bytes;
-import io.quorate.transfer.collection.CollectionSchedule;
+import io.quorate.transfer.key.CollectionSchedule;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;

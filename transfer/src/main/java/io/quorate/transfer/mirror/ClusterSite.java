@@ -1,11 +1,6 @@
 package io.quorate.transfer.mirror;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.CollectionSummary;
-import io.quorate.api.Command;
-import io.quorate.api.Condition;
-import io.quorate.api.Element;
-import io.quorate.api.Lifetime;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
@@ -13,14 +8,13 @@ import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
 import io.quorate.client.BulkResult;
 import io.quorate.client.QuorateClient;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.redis.StagingKeys;
-import io.quorate.transfer.admin.AdminClient;
 import io.quorate.transfer.admin.RequestFailedException;
-import io.quorate.transfer.collection.ClusterCalls;
-import io.quorate.transfer.collection.EvictingDatabase;
-import io.quorate.transfer.collection.WholeKey;
+import io.quorate.transfer.cluster.Cluster;
+import io.quorate.transfer.cluster.Cluster.EvictingDatabase;
+import io.quorate.transfer.cluster.ClusterKeys;
+import io.quorate.transfer.key.WholeKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,21 +27,25 @@ import tools.jackson.databind.JsonNode;
  *
  * @param id the cluster's UUID when the mirror started
  */
-public record ClusterSite(String id, AdminClient controllers, QuorateClient client) implements Site {
-    /** Fetches the cluster's ID, and verifies that its feature level supports mirroring. */
-    public static ClusterSite of(AdminClient controllers, QuorateClient client) throws RequestFailedException {
-        return new ClusterSite(health(controllers).path("cluster").asString(""), controllers, client);
+public record ClusterSite(String id, Cluster cluster) implements Site {
+    /** Fetches the cluster's ID. */
+    public static ClusterSite of(Cluster cluster) throws RequestFailedException {
+        return new ClusterSite(health(cluster).path("cluster").asString(""), cluster);
+    }
+
+    QuorateClient client() {
+        return cluster.keys().client();
     }
 
     /** Requires the active controller, because a standby may not have applied a salvage yet. */
-    private static JsonNode health(AdminClient controllers) throws RequestFailedException {
-        JsonNode health = controllers.json("/health");
+    private static JsonNode health(Cluster cluster) throws RequestFailedException {
+        JsonNode health = cluster.controllers().json("/health");
         if (!health.path("active").asBoolean(false)
-                || health.path("clusterLevel").asInt(0) < FeatureLevel.V0_2) {
+                || health.path("clusterLevel").asInt(0) == 0) {
             throw RequestFailedException.notApplied(
                     Problem.NOT_READY,
                     "The cluster of " + health.path("address").asString("a controller")
-                            + " is still starting, or has nodes that are unreachable or run an older release. Run"
+                            + " is still starting, or has nodes that are unreachable . Run"
                             + " 'quorate status' to list them.");
         }
         return health;
@@ -55,13 +53,13 @@ public record ClusterSite(String id, AdminClient controllers, QuorateClient clie
 
     @Override
     public long aheadMillis() throws RequestFailedException {
-        JsonNode clock = health(controllers).path("wallMillis");
+        JsonNode clock = health(cluster).path("wallMillis");
         return clock.isNumber() ? clock.asLong() - System.currentTimeMillis() : 0;
     }
 
     @Override
     public List<String> rollbacks() throws RequestFailedException {
-        JsonNode health = health(controllers);
+        JsonNode health = health(cluster);
         if (!health.path("cluster").asString("").equals(id)) {
             throw Reconciler.stopped("A different cluster has replaced cluster " + id);
         }
@@ -71,7 +69,7 @@ public record ClusterSite(String id, AdminClient controllers, QuorateClient clie
     /** A reserved key or an unfinished upload counts as absent. */
     @Override
     public List<Optional<Record>> read(List<Bytes> keys) throws RequestFailedException {
-        List<Optional<Record>> records = ClusterCalls.read(client, keys);
+        List<Optional<Record>> records = cluster.keys().read(keys);
         return IntStream.range(0, keys.size())
                 .mapToObj(index -> records.get(index)
                         .filter(record -> isListed(keys.get(index), record))
@@ -80,9 +78,7 @@ public record ClusterSite(String id, AdminClient controllers, QuorateClient clie
     }
 
     private static boolean isListed(Bytes key, Record record) {
-        return !ReservedKeys.matches(key)
-                && !(StagingKeys.matches(key)
-                        && CollectionSummary.of(record.value()).isPresent());
+        return !ReservedKeys.matches(key) && !(StagingKeys.matches(key) && WholeKey.isSummary(record));
     }
 
     /** A copy of a JSON value that is not UTF-8 is stored as raw bytes, and the two must compare equal. */
@@ -98,51 +94,34 @@ public record ClusterSite(String id, AdminClient controllers, QuorateClient clie
     @Override
     public List<Optional<Revision>> write(List<Copy> copies) throws RequestFailedException {
         List<Optional<Revision>> revisions = new ArrayList<>();
-        for (BulkResult result :
-                client.bulkWrite(copies.stream().map(ClusterSite::command).toList())) {
-            boolean deletion = copies.get(revisions.size()).version().isEmpty();
-            revisions.add(revisionOf(result).map(revision -> deletion ? Revision.NONE : revision));
+        for (BulkResult result : cluster.keys().write(copies)) {
+            revisions.add(revisionOf(copies.get(revisions.size()), result));
         }
         return revisions;
     }
 
     @Override
     public Map<Integer, EvictingDatabase> evicting() {
-        return EvictingDatabase.fetch(controllers);
+        return cluster.evicting();
     }
 
     @Override
     public Optional<WholeKey> readCollection(Bytes key) throws RequestFailedException {
-        return ClusterCalls.collection(client, key, Optional.empty());
+        return cluster.keys().collection(key, Optional.empty());
     }
 
-    @Override
-    public Optional<Revision> writeCollection(Copy copy, Iterable<Element> elements) throws RequestFailedException {
-        Command.Put put = (Command.Put) command(copy);
-        Optional<Revision> written =
-                revisionOf(client.putCollection(put.key(), elements, put.condition(), put.lifetime()));
-        // A large document is validated by a long request, whose response lacks the revision.
-        return written.equals(Optional.of(Revision.NONE))
-                ? read(List.of(put.key())).getFirst().map(Record::revision)
-                : written;
-    }
-
-    private static Optional<Revision> revisionOf(BulkResult result) throws RequestFailedException {
+    private Optional<Revision> revisionOf(Copy copy, BulkResult result) throws RequestFailedException {
         // Reported as a conflict, the mirror's own write could later be mistaken for a client's.
         if (result instanceof BulkResult.ConditionFailed(boolean inDoubt) && inDoubt) {
             throw RequestFailedException.unknownOutcome("The response to a write was lost.");
         }
-        return ClusterCalls.revision(result);
-    }
-
-    private static Command command(Copy copy) {
-        Condition unchanged = ClusterCalls.unchanged(copy.expected());
+        Optional<Revision> written = ClusterKeys.revision(result);
         if (copy.version().isEmpty()) {
-            return new Command.Delete(copy.key(), unchanged);
+            return written.map(_ -> Revision.NONE);
         }
-        Record record = copy.version().get();
-        Lifetime expiry =
-                record.expiresMillis() == Record.NEVER ? Lifetime.FOREVER : new Lifetime.Until(record.expiresMillis());
-        return new Command.Put(copy.key(), record.value(), unchanged, expiry);
+        // A large document is validated by a long request, whose response lacks the revision.
+        return copy.elements().isPresent() && written.equals(Optional.of(Revision.NONE))
+                ? read(List.of(copy.key())).getFirst().map(Record::revision)
+                : written;
     }
 }

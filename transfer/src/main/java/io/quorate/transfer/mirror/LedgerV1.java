@@ -35,7 +35,7 @@ import org.rocksdb.WriteBatch;
  * the term and index of the revision as varints and a list of 64-bit digests, followed by a 64-bit expiry time if the
  * key has a TTL.
  */
-public final class LedgerV1 implements AutoCloseable {
+final class LedgerV1 implements AutoCloseable {
     /** Explains the effect of starting with a new ledger. */
     static final String NEW_LEDGER_ADVICE =
             "With a new --state directory, the mirror deletes no existing keys: with --both-ways it copies such"
@@ -65,7 +65,7 @@ public final class LedgerV1 implements AutoCloseable {
      *     keys
      * @param toRollbacks the same for the target
      */
-    public static LedgerV1 open(Path directory, String identity, List<String> fromRollbacks, List<String> toRollbacks)
+    static LedgerV1 open(Path directory, String identity, List<String> fromRollbacks, List<String> toRollbacks)
             throws CommandFailedException {
         try {
             RocksLibrary.load();

@@ -11,16 +11,17 @@ import io.quorate.client.WatchEndedException;
 import io.quorate.client.WatchEvent;
 import io.quorate.client.WatchOptions;
 import io.quorate.core.redis.Databases;
+import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.text.Printable;
 import io.quorate.platform.threads.Pause;
 import io.quorate.transfer.admin.RequestFailedException;
-import io.quorate.transfer.collection.DatabaseMarkers;
+import io.quorate.transfer.cluster.DatabaseMarkers;
+import io.quorate.transfer.key.Warnings;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Gatherers;
@@ -36,12 +37,15 @@ public final class Mirror {
     private static final int ROUND_KEYS = CONCURRENT_BATCHES * WriteRequest.MAX_COMMANDS;
     private static final int CONCURRENT_COLLECTIONS = 8;
     private static final long PAUSE_MILLIS = 1_000;
+    private static final long DEFINITIONS_MILLIS = 2_000;
 
     private final ClusterSite from;
     private final ClusterSite to;
     private final Bytes prefix;
     private final LedgerV1 ledger;
     private final Reconciler reconciler;
+    private final Warnings warnings;
+    private final MirroredDefinitions definitions;
     private final Backlog backlog = new Backlog(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     private final CompletableFuture<RequestFailedException> stopped = new CompletableFuture<>();
 
@@ -56,16 +60,22 @@ public final class Mirror {
      */
     public record Status(long lagMillis, long copied, String trouble, List<Integer> evicting) {}
 
-    /** @param notes receives warnings, from any thread */
+    /**
+     * @param state the directory of the ledger
+     * @param notes receives warnings, from any thread
+     */
     public Mirror(
-            ClusterSite from, ClusterSite to, Bytes prefix, boolean bothWays, LedgerV1 ledger, Consumer<String> notes) {
+            ClusterSite from, ClusterSite to, String keyPrefix, boolean bothWays, Path state, Consumer<String> notes)
+            throws CommandFailedException {
         this.from = from;
         this.to = to;
-        this.prefix = prefix;
-        this.ledger = ledger;
+        prefix = Bytes.utf8(keyPrefix);
+        ledger = LedgerV1.open(state, from.id() + " " + to.id() + " " + keyPrefix, from.rollbacks(), to.rollbacks());
+        warnings = new Warnings(notes);
+        definitions = new MirroredDefinitions(from.cluster(), to.cluster(), prefix, bothWays, warnings);
         DatabaseMarkers atFrom = new DatabaseMarkers(from.client(), false);
         DatabaseMarkers atTo = new DatabaseMarkers(to.client(), false);
-        Set<String> printed = ConcurrentHashMap.newKeySet();
+
         // Keys are replicated in any order, and the marker of their database may be outside the prefix.
         this.reconciler = new Reconciler(from, to, ledger, bothWays, System::currentTimeMillis, (target, keys) -> {
             for (int database : keys.stream()
@@ -74,9 +84,8 @@ public final class Mirror {
                     .distinct()
                     .toList()) {
                 target.pick(atFrom, atTo)
-                        .copy(target.pick(to, from).client(), database, prefix)
-                        .filter(printed::add)
-                        .ifPresent(notes);
+                        .copy(target.pick(to, from).cluster().keys(), database, prefix)
+                        .ifPresent(warnings::warn);
             }
         });
     }
@@ -91,7 +100,22 @@ public final class Mirror {
                 List.copyOf(reconciler.incomplete));
     }
 
-    /** Starts the threads. The future completes with the cause if the mirror stops. */
+    /** Copies the search indexes and libraries of functions once, and returns whether none is missing. */
+    public boolean copyDefinitions() {
+        definitions.update();
+        return !warnings.hasLoss();
+    }
+
+    /** Starts a thread that keeps copying them. */
+    public void followDefinitions() {
+        Thread.startVirtualThread(() -> {
+            do {
+                definitions.update();
+            } while (Pause.millis(DEFINITIONS_MILLIS));
+        });
+    }
+
+    /** Starts the threads that copy keys. The future completes with the cause if the mirror stops. */
     public CompletableFuture<RequestFailedException> start() {
         Thread.Builder builder = Thread.ofPlatform()
                 .daemon()

@@ -1,14 +1,13 @@
 package io.quorate.transfer.mirror;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.CollectionSummary;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.core.redis.Databases;
 import io.quorate.transfer.admin.RequestFailedException;
-import io.quorate.transfer.collection.EvictingDatabase;
-import io.quorate.transfer.collection.WholeKey;
+import io.quorate.transfer.cluster.Cluster.EvictingDatabase;
+import io.quorate.transfer.key.WholeKey;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -119,7 +118,7 @@ final class Reconciler {
                 updates.put(key, before.sending(target, version, replaced));
                 steps.add(new Step(
                         target,
-                        new Site.Copy(key, version, CommonAncestor.revisionOf(replaced)),
+                        new Site.Copy(key, version, CommonAncestor.revisionOf(replaced), Optional.empty()),
                         before,
                         expiry(version, aheadMillis)));
             }
@@ -158,7 +157,7 @@ final class Reconciler {
     }
 
     private static boolean isCollection(Optional<Record> record) {
-        return record.map(Record::value).flatMap(CollectionSummary::of).isPresent();
+        return record.filter(WholeKey::isSummary).isPresent();
     }
 
     /** Equal summaries say nothing about the elements, so only the revisions are compared. */
@@ -192,9 +191,7 @@ final class Reconciler {
             requireNoRollback(Side.FROM);
             preparation.beforeWriting(Side.TO, List.of(key));
             ledger.save(Map.of(key, before.sending(Side.TO, version, replaced)));
-            Optional<Revision> written = to.writeCollection(
-                    new Site.Copy(key, version, CommonAncestor.revisionOf(replaced)),
-                    whole.elements().orElseThrow());
+            Optional<Revision> written = to.write(whole, CommonAncestor.revisionOf(replaced));
             if (written.isPresent()) {
                 ledger.save(Map.of(key, CommonAncestor.of(whole.record().revision(), written.get())));
                 copied.incrementAndGet();

@@ -1,7 +1,7 @@
 package io.quorate.transfer.mirror;
 
 /** The source or the target cluster. */
-public enum Side {
+enum Side {
     FROM,
     TO;
 

@@ -1,12 +1,15 @@
 package io.quorate.transfer.mirror;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Element;
+import io.quorate.api.Command;
+import io.quorate.api.Condition;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.transfer.admin.RequestFailedException;
-import io.quorate.transfer.collection.EvictingDatabase;
-import io.quorate.transfer.collection.WholeKey;
+import io.quorate.transfer.cluster.Cluster.EvictingDatabase;
+import io.quorate.transfer.cluster.ClusterKeys;
+import io.quorate.transfer.key.ElementSpool;
+import io.quorate.transfer.key.WholeKey;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,10 +17,20 @@ import java.util.Optional;
 /** The mirror's view of one cluster. Calls block, and accept up to one batch of keys. Thread-safe. */
 interface Site {
     /**
-     * A conditional write of {@code version}, or a deletion if it is empty, that requires the {@code expected}
-     * revision.
+     * A conditional write of {@code version}, or a deletion if it is empty, that requires the {@code expected} revision.
+     *
+     * @param elements those of a version that is a summary
      */
-    record Copy(Bytes key, Optional<Record> version, Revision expected) {}
+    record Copy(Bytes key, Optional<Record> version, Revision expected, Optional<ElementSpool> elements)
+            implements ClusterKeys.Write {
+        @Override
+        public Command command() {
+            Condition unchanged = ClusterKeys.unchanged(expected);
+            return version.<Command>map(record ->
+                            new Command.Put(key, record.value(), unchanged, ClusterKeys.until(record.expiresMillis())))
+                    .orElseGet(() -> new Command.Delete(key, unchanged));
+        }
+    }
 
     /** Returns how far the cluster's clock is ahead of the local clock; negative if it is behind. */
     long aheadMillis() throws RequestFailedException;
@@ -30,16 +43,17 @@ interface Site {
      */
     List<Optional<Revision>> write(List<Copy> copies) throws RequestFailedException;
 
+    /** Writes one key with its elements. */
+    default Optional<Revision> write(WholeKey whole, Revision expected) throws RequestFailedException {
+        return write(List.of(new Copy(whole.key(), Optional.of(whole.record()), expected, whole.elements())))
+                .getFirst();
+    }
+
     /** Returns the databases that evict, by their stored numbers. */
     Map<Integer, EvictingDatabase> evicting();
 
-    /** See {@code ClusterCalls.collection}. */
+    /** See {@code ClusterReads.collection}. */
     Optional<WholeKey> readCollection(Bytes key) throws RequestFailedException;
-
-    /**
-     * Like {@link #write}, for one collection. The revision is {@link Revision#NONE} if the cluster did not report it.
-     */
-    Optional<Revision> writeCollection(Copy copy, Iterable<Element> elements) throws RequestFailedException;
 
     /**
      * Returns the salvages and restores that may have lost writes, as reported by the active controller. Throws if

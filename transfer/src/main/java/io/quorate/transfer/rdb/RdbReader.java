@@ -7,6 +7,7 @@ import io.quorate.api.Element;
 import io.quorate.api.Limits;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
+import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.redis.json.Dialect;
 import io.quorate.redis.json.Meter;
 import io.quorate.redis.rdb.Crc64;
@@ -15,8 +16,11 @@ import io.quorate.redis.rdb.RdbFormat;
 import io.quorate.redis.rdb.RdbInput;
 import io.quorate.redis.rdb.ValueReader;
 import io.quorate.redis.search.IndexCatalog;
-import io.quorate.transfer.collection.ElementSpool;
-import io.quorate.transfer.collection.WholeKey;
+import io.quorate.transfer.key.ElementSpool;
+import io.quorate.transfer.key.Item;
+import io.quorate.transfer.key.KeySource;
+import io.quorate.transfer.key.KeyTarget;
+import io.quorate.transfer.key.WholeKey;
 import io.quorate.transfer.rdb.AppendOnlyFiles.LaterWrites;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,8 +34,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** Reads an RDB file from a stream, which it does not close. A large collection goes to a temporary file. Not thread-safe. */
-public final class RdbReader {
+/** Reads an RDB file from a stream. A large collection goes to a temporary file. Not thread-safe. */
+public final class RdbReader implements KeySource {
     public static final Pattern SIGNATURE = Pattern.compile("REDIS\\d{4}|VALKEY\\d{3}");
     static final int SIGNATURE_BYTES = 9;
 
@@ -52,13 +56,14 @@ public final class RdbReader {
     /** The limit on one element, or on the pending entries of one consumer group. They are copied a few times. */
     private static final long MAX_PENDING_BYTES = Runtime.getRuntime().maxMemory() / 6;
 
+    private final InputStream stream;
     private final RdbInput in;
     private final int version;
     private final LaterWrites laterWrites;
     private final Path spoolDirectory;
 
     /** The records of a module's auxiliary data that have not been returned. */
-    private final Deque<RdbRecord> auxiliary = new ArrayDeque<>();
+    private final Deque<Item> auxiliary = new ArrayDeque<>();
 
     private Dialect jsonDialect = Dialect.UNKNOWN;
     private boolean keepsElements = true;
@@ -85,12 +90,13 @@ public final class RdbReader {
 
     /** @param spoolDirectory has the temporary files */
     public RdbReader(InputStream stream, LaterWrites laterWrites, Path spoolDirectory) throws IOException {
+        this.stream = stream;
         this.laterWrites = laterWrites;
         this.spoolDirectory = spoolDirectory;
         Bytes signature = Bytes.wrap(stream.readNBytes(SIGNATURE_BYTES));
         version = version(signature);
         checksum = Crc64.update(0, signature);
-        in = new RdbInput(() -> chunk(stream), Long.MAX_VALUE, this::admit);
+        in = new RdbInput(this::chunk, Long.MAX_VALUE, this::admit);
     }
 
     static int version(Bytes signature) throws IOException {
@@ -123,10 +129,19 @@ public final class RdbReader {
         return SIGNATURE_BYTES + in.position();
     }
 
-    /** Returns the next record. The result is empty only if the checksum was right, and no further data followed it. */
-    public Optional<RdbRecord> next() throws IOException {
+    @Override
+    public void copyTo(KeyTarget target) throws IOException, CommandFailedException {
+        try (stream) {
+            for (Optional<Item> next = next(); next.isPresent(); next = next()) {
+                target.write(next.get());
+            }
+        }
+    }
+
+    /** Returns the next item. The result is empty only if the checksum was right, and no further data followed it. */
+    public Optional<Item> next() throws IOException {
         try {
-            Optional<RdbRecord> next = Optional.ofNullable(auxiliary.poll());
+            Optional<Item> next = Optional.ofNullable(auxiliary.poll());
             while (next.isEmpty() && !hasEnded) {
                 pendingBytes = 0;
                 isOversized = false;
@@ -144,7 +159,7 @@ public final class RdbReader {
         }
     }
 
-    private Optional<RdbRecord> read(int opcode) throws IOException {
+    private Optional<Item> read(int opcode) throws IOException {
         switch (opcode) {
             case Opcode.EOF -> end();
             case Opcode.SELECT_DB -> {
@@ -178,10 +193,10 @@ public final class RdbReader {
                 return name.equals(RdbWriter.INDEXES) ? Optional.of(indexes(value)) : Optional.empty();
             }
             case Opcode.FUNCTION -> {
-                return Optional.of(new RdbRecord.Library(in.string()));
+                return Optional.of(new Item.Libraries(List.of(in.string())));
             }
             default -> {
-                Optional<RdbRecord> key = key(opcode, in.string());
+                Optional<Item> key = key(opcode, in.string());
                 expiresMillis = Record.NEVER;
                 return key;
             }
@@ -206,7 +221,7 @@ public final class RdbReader {
     }
 
     /** A module that has nothing to save writes at most some counts. */
-    private List<RdbRecord> ofModule(long id) {
+    private List<Item> ofModule(long id) {
         String name = ValueReader.moduleType(id);
         if (SearchModule.hasId(id)) {
             return SearchModule.read(id, in).stream().toList();
@@ -216,14 +231,14 @@ public final class RdbReader {
             return List.of();
         }
         String data = name.equals(DICTIONARIES) ? "the spelling dictionaries" : "the settings and data";
-        return List.of(new RdbRecord.Indexes(
+        return List.of(new Item.Indexes(
                 0, IndexCatalog.empty(), List.of("Warning: " + data + " of the module " + name + " are not copied.")));
     }
 
-    private RdbRecord indexes(Bytes encoded) {
+    private Item indexes(Bytes encoded) {
         IndexCatalog catalog = IndexCatalog.decode(Value.raw(encoded, IndexCatalog.CONTENT_TYPE))
                 .orElseThrow(() -> RdbException.corrupt("the definitions of search indexes are invalid"));
-        return new RdbRecord.Indexes(database, catalog, List.of());
+        return new Item.Indexes(database, catalog, List.of());
     }
 
     private void skipNumbers(int count) {
@@ -232,15 +247,15 @@ public final class RdbReader {
         }
     }
 
-    private Optional<RdbRecord> key(int type, Bytes key) {
+    private Optional<Item> key(int type, Bytes key) {
         try {
             return WholeKey.decode(key, expiresMillis, new ElementSpool(spoolDirectory), sink -> value(type, sink))
-                    .map(whole -> new RdbRecord.Key(database, whole));
+                    .map(whole -> new Item.Key(database, whole));
         } catch (RdbException rejected) {
             if (!rejected.isUnsupported()) {
                 throw rejected;
             }
-            return Optional.of(new RdbRecord.Unsupported(database, key, String.valueOf(rejected.getMessage())));
+            return Optional.of(Item.unsupported(database, key, String.valueOf(rejected.getMessage())));
         }
     }
 
@@ -284,7 +299,7 @@ public final class RdbReader {
         hasEnded = true;
     }
 
-    private Bytes chunk(InputStream stream) {
+    private Bytes chunk() {
         try {
             byte[] buffer = new byte[CHUNK_BYTES];
             checksum = Crc64.update(checksum, chunk);

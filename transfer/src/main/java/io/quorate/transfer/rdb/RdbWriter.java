@@ -6,7 +6,9 @@ import io.quorate.redis.rdb.Crc64;
 import io.quorate.redis.rdb.RdbFormat;
 import io.quorate.redis.rdb.RdbOutput;
 import io.quorate.redis.rdb.ValueWriter;
-import io.quorate.redis.search.IndexCatalog;
+import io.quorate.transfer.key.Item;
+import io.quorate.transfer.key.KeyTarget;
+import io.quorate.transfer.key.WholeKey;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -14,6 +16,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 
@@ -21,20 +24,25 @@ import java.util.Objects;
  * Writes an RDB file, or continues one that ends after a record. The signature is raised in place when a value needs a later
  * version, so the checksum is computed at the end. Not thread-safe.
  */
-public final class RdbWriter {
+public final class RdbWriter implements KeyTarget {
     /** The auxiliary field with the search indexes of the selected database. Redis and Valkey ignore a field that they do not know. */
     static final String INDEXES = "quorate-indexes";
 
     private static final int BUFFER_BYTES = 1 << 16;
 
     private final FileChannel file;
+    private final RdbFormat reader;
     private final OutputStream buffered;
     private final RdbOutput out = new RdbOutput(this::append);
     private int version;
     private int selected = -1;
 
-    /** @param file open for reading and writing */
-    public RdbWriter(FileChannel file) throws IOException {
+    /**
+     * @param file open for reading and writing
+     * @param reader see {@link WholeKey#encode}
+     */
+    public RdbWriter(FileChannel file, RdbFormat reader) throws IOException {
+        this.reader = reader;
         this.file = file;
         this.buffered = new BufferedOutputStream(Channels.newOutputStream(file), BUFFER_BYTES);
         if (file.size() == 0) {
@@ -50,12 +58,31 @@ public final class RdbWriter {
         return version;
     }
 
-    public void writeLibrary(Bytes source) throws IOException {
-        raiseTo(RdbFormat.REDIS_7_0);
-        write(() -> out.unsignedByte(Opcode.FUNCTION).string(source));
+    @Override
+    public void write(Item item) throws IOException {
+        switch (item) {
+            case Item.Key(int database, WholeKey whole) -> {
+                try (whole) {
+                    write(database, whole.key(), whole.record().expiresMillis(), whole.encode(reader));
+                }
+            }
+            case Item.Indexes indexes ->
+                write(() -> {
+                    select(indexes.database());
+                    out.unsignedByte(Opcode.AUX)
+                            .string(Bytes.utf8(INDEXES))
+                            .string(indexes.catalog().encode().bytes());
+                });
+            case Item.Libraries(List<Bytes> sources) -> {
+                raiseTo(RdbFormat.REDIS_7_0);
+                write(() -> sources.forEach(
+                        source -> out.unsignedByte(Opcode.FUNCTION).string(source)));
+            }
+            case Item.Rejected rejected -> throw new IOException(rejected.reason());
+        }
     }
 
-    public void writeKey(int database, Bytes key, long expiresMillis, ValueWriter value) throws IOException {
+    private void write(int database, Bytes key, long expiresMillis, ValueWriter value) throws IOException {
         raiseTo(value.format());
         write(() -> {
             select(database);
@@ -63,15 +90,6 @@ public final class RdbWriter {
                 out.unsignedByte(Opcode.EXPIRE_MILLIS).littleEndian(expiresMillis, Long.BYTES);
             }
             value.content().accept(out.unsignedByte(value.type()).string(key));
-        });
-    }
-
-    public void writeIndexes(int database, IndexCatalog catalog) throws IOException {
-        write(() -> {
-            select(database);
-            out.unsignedByte(Opcode.AUX)
-                    .string(Bytes.utf8(INDEXES))
-                    .string(catalog.encode().bytes());
         });
     }
 

@@ -11,6 +11,7 @@ import io.quorate.redis.rdb.RdbException;
 import io.quorate.redis.rdb.RdbInput;
 import io.quorate.redis.rdb.ValueReader;
 import io.quorate.redis.search.IndexCatalog;
+import io.quorate.transfer.key.Item;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -83,7 +84,7 @@ public final class SearchModule {
     }
 
     /** Reads the auxiliary data that follows the module's ID. Returns empty if it has no indexes. */
-    static Optional<RdbRecord> read(long id, RdbInput in) {
+    static Optional<Item> read(long id, RdbInput in) {
         SearchModule module = new SearchModule((int) (id & VERSION_BITS));
         for (int tag = in.unsignedByte(); tag != 0; tag = in.unsignedByte()) {
             module.items.add(
@@ -102,7 +103,7 @@ public final class SearchModule {
         return module.items.isEmpty() ? Optional.empty() : module.indexes();
     }
 
-    private Optional<RdbRecord> indexes() {
+    private Optional<Item> indexes() {
         // The first item says whether the data precedes the keys.
         items.remove();
         long left = items.peek() instanceof Long ? number() : 0;
@@ -122,7 +123,7 @@ public final class SearchModule {
         }
         return catalog.definitions().isEmpty() && warnings.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new RdbRecord.Indexes(0, catalog, warnings));
+                : Optional.of(new Item.Indexes(0, catalog, warnings));
     }
 
     private void index(Bytes name) {

@@ -10,6 +10,7 @@ import io.quorate.redis.rdb.RdbException;
 import io.quorate.redis.rdb.RdbInput;
 import io.quorate.redis.rdb.ValueReader;
 import io.quorate.redis.search.IndexCatalog;
+import io.quorate.transfer.key.Item;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -97,7 +98,7 @@ final class ValkeySearch {
     private ValkeySearch() {}
 
     /** Reads the auxiliary data that follows the module's ID, and returns the indexes of each database. */
-    static List<RdbRecord> read(RdbInput in) {
+    static List<Item> read(RdbInput in) {
         Map<Integer, IndexCatalog> catalogs = new TreeMap<>();
         // Whether the data precedes the keys, and the release that is needed.
         number(in);
@@ -117,7 +118,7 @@ final class ValkeySearch {
         }
         ValueReader.skipModuleData(in);
         return catalogs.entrySet().stream()
-                .<RdbRecord>map(each -> new RdbRecord.Indexes(each.getKey(), each.getValue(), List.of()))
+                .<Item>map(each -> new Item.Indexes(each.getKey(), each.getValue(), List.of()))
                 .toList();
     }
 

@@ -1,6 +1,5 @@
 package io.quorate.transfer.importer;
 
-import static io.quorate.transfer.importer.FakeCluster.NOW_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,18 +8,20 @@ import io.quorate.api.CollectionSummary;
 import io.quorate.api.Partitioning;
 import io.quorate.core.redis.StagingKeys;
 import io.quorate.platform.failure.ExitCode;
-import io.quorate.transfer.collection.ClusterReads;
+import io.quorate.transfer.cluster.Cluster;
 import io.quorate.transfer.export.DirectoryTarget;
 import io.quorate.transfer.export.ExportTarget;
 import io.quorate.transfer.export.Exporter;
 import io.quorate.transfer.export.JsonLinesTarget;
-import io.quorate.transfer.source.TextOptions;
+import io.quorate.transfer.key.Warnings;
+import io.quorate.transfer.key.WholeKey;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -40,6 +41,7 @@ class CollectionTransferTest {
     private final FakeCluster cluster = new FakeCluster();
 
     private final List<String> notes = new ArrayList<>();
+    private final List<String> cursors = new ArrayList<>();
 
     /** The number and size of each part that the cluster has received; the last of an upload ends in a period. */
     private final List<String> parts = new ArrayList<>();
@@ -57,8 +59,8 @@ class CollectionTransferTest {
         cluster.put(Bytes.utf8("q"), summary);
         cluster.put(StagingKeys.of(Bytes.utf8("q"), 1, 1, new Partitioning(1)), summary);
         cluster.put(Bytes.utf8("z"), "{\"value\":\"v\"}");
-        cluster.hasSnapshots = false;
         cluster.collections = (target, _) -> {
+            cursors.add(target.replaceAll(".*cursor=([^&]*).*|.*", "$1"));
             String revision = "1-" + revisions.next();
             return Map.entry(
                     200,
@@ -69,13 +71,27 @@ class CollectionTransferTest {
 
     private void export(ExportTarget target, boolean resume) throws Exception {
         try (target) {
-            new Exporter(ClusterReads.of(cluster.client), "", target, _ -> {}, _ -> {}).run("", resume);
+            new Exporter(cluster.keys, Cluster.RedisPort.NONE, "", target, _ -> {}, new Warnings(_ -> {}))
+                    .run("", resume);
         }
     }
 
     @Test
-    void aCollectionThatChangesBetweenItsPagesIsReadAgain() throws Exception {
+    void aCollectionThatChangesBetweenItsPagesIsReadAgainFromASnapshot() throws Exception {
         serve(List.of(1, 2, 3, 3).iterator());
+
+        try (WholeKey whole =
+                cluster.keys.collection(Bytes.utf8("q"), Optional.empty()).orElseThrow()) {
+            assertThat(whole.elements().orElseThrow())
+                    .hasSize(600)
+                    .allMatch(each -> each.part("value").equals(Bytes.utf8("1-3")));
+        }
+        assertThat(cursors).containsExactly("", "300", "snapshot", "300");
+    }
+
+    @Test
+    void aLargeCollectionTakesSeveralLines() throws Exception {
+        serve(List.of(3, 3).iterator());
         export(new JsonLinesTarget(root.resolve("out")), false);
 
         String head = "{\"key\":\"q\",\"type\":\"list\",\"revision\":\"1-3\",\"part\":";
@@ -93,9 +109,10 @@ class CollectionTransferTest {
 
         assertThatThrownBy(() -> export(new DirectoryTarget(root.resolve("folder")), false))
                 .hasMessageContainingAll("(q)", "only strings");
-        assertThatThrownBy(() -> export(new JsonLinesTarget(file), false)).hasMessageContainingAll("(q)", "changing");
+        assertThatThrownBy(() -> export(new JsonLinesTarget(file), false)).hasMessageContaining("malformed");
         assertThat(file).doesNotExist();
-        assertThat(root.resolve("out.part")).content().contains("\"z\"").doesNotContain("\"q\"");
+        assertThat(root.resolve("folder")).doesNotExist();
+        assertThat(root.resolve("folder.part").toFile().list()).containsExactly("z");
 
         serve(List.of(5, 5).iterator());
         export(new JsonLinesTarget(file), true);
@@ -120,9 +137,8 @@ class CollectionTransferTest {
                     FakeCluster.problem(problem, problem.equals("deadline") ? "unknown" : "not_applied"));
         };
         Path file = Files.write(root.resolve("in"), lines);
-        var options = new ImportOptions("", false, false, false, true);
-        return new Importer(options, cluster.client, ClusterInfo.UNKNOWN, () -> NOW_MILLIS, notes::add, _ -> {})
-                .run(new ImportInput.File(file, TextOptions.DEFAULT, RdbOptions.DEFAULT));
+        var options = new ImportOptions("", false, false, false, true, false);
+        return cluster.load(ImportInput.file(file, FakeCluster.FORMATS), options, notes);
     }
 
     @ParameterizedTest

@@ -7,12 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import io.quorate.api.Bytes;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.transfer.admin.RequestFailedException;
-import io.quorate.transfer.collection.ClusterReads;
+import io.quorate.transfer.cluster.Cluster;
 import io.quorate.transfer.export.DirectoryTarget;
 import io.quorate.transfer.export.ExportTarget;
 import io.quorate.transfer.export.Exporter;
 import io.quorate.transfer.export.JsonLinesTarget;
 import io.quorate.transfer.export.StreamTarget;
+import io.quorate.transfer.key.Warnings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -64,11 +65,11 @@ class ExporterTest {
         cluster.put(Bytes.wrap(new byte[] {-1, 0}), "{\"value\":\"v\"}");
     }
 
-    private long export(ExportTarget target, String prefix, boolean resume)
-            throws RequestFailedException, IOException, CommandFailedException {
+    private long export(ExportTarget target, String prefix, boolean resume) throws IOException, CommandFailedException {
         AtomicLong keys = new AtomicLong();
         try (target) {
-            new Exporter(ClusterReads.of(cluster.client), prefix, target, keys::set, notes::add).run("", resume);
+            new Exporter(cluster.keys, Cluster.RedisPort.NONE, prefix, target, keys::set, new Warnings(notes::add))
+                    .run("", resume);
             return keys.get();
         }
     }

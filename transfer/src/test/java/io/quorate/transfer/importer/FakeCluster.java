@@ -4,7 +4,17 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.Bytes;
 import io.quorate.client.QuorateClient;
+import io.quorate.client.http.ConnectionSecurity;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.transfer.admin.AdminClient;
 import io.quorate.transfer.admin.StoringWorker;
+import io.quorate.transfer.cluster.Cluster;
+import io.quorate.transfer.cluster.ClusterKeys;
+import io.quorate.transfer.format.RecordLine;
+import io.quorate.transfer.format.TextFormats;
+import io.quorate.transfer.key.DatabaseMapping;
+import io.quorate.transfer.key.Warnings;
+import io.quorate.transfer.rdb.AppendOnlyFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -31,6 +41,16 @@ import tools.jackson.databind.node.ObjectNode;
 final class FakeCluster implements AutoCloseable {
     private static final int ATTEMPTS = 3;
     static final long NOW_MILLIS = 1_700_000_000_000L;
+    static final FileFormats FORMATS = new FileFormats(
+            new TextFormats(TextFormats.Quotes.AUTO, _ -> false),
+            () -> DatabaseMapping.of(Optional.empty(), false),
+            false,
+            AppendOnlyFiles.LaterWrites.UNKNOWN);
+
+    /** It has no address, so the cluster's identity is unknown. */
+    private static final AdminClient CONTROLLERS =
+            new AdminClient(List.of(), Duration.ofMinutes(1), ConnectionSecurity.DEFAULT);
+
     private static final JsonMapper MAPPER = new JsonMapper();
 
     /** The members of each listed item, other than its key and revision. */
@@ -39,7 +59,6 @@ final class FakeCluster implements AutoCloseable {
     /** The size of each batch received. */
     final List<Integer> batches = new ArrayList<>();
 
-    boolean hasSnapshots = true;
     int pageKeys = 2;
     int pages;
     /** The index of the first request that fails; negative for none. */
@@ -57,7 +76,7 @@ final class FakeCluster implements AutoCloseable {
     /** Returns the status and body of the response to a request for a collection, given its target and body. */
     BiFunction<String, String, Map.Entry<Integer, String>> collections = (_, _) -> Map.entry(404, "");
 
-    final QuorateClient client;
+    final ClusterKeys keys;
     private final HttpServer server;
 
     FakeCluster() {
@@ -68,13 +87,21 @@ final class FakeCluster implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         server.start();
-        client = QuorateClient.builder()
+        keys = new ClusterKeys(QuorateClient.builder()
                 .address("http://127.0.0.1:" + server.getAddress().getPort())
                 .onlyTheseWorkers()
                 .deadline(Duration.ofMinutes(1))
                 .attemptTimeout(Duration.ofMinutes(1))
                 .retryPolicy((failed, _) -> Optional.of(Duration.ZERO).filter(_ -> failed < ATTEMPTS))
-                .build();
+                .build());
+    }
+
+    Importer.Result load(ImportInput input, ImportOptions options, List<String> notes)
+            throws IOException, CommandFailedException {
+        Cluster cluster = new Cluster(keys, CONTROLLERS, _ -> {
+            throw new CommandFailedException("There is no Redis port.");
+        });
+        return new Importer(input, options, cluster, () -> NOW_MILLIS, new Warnings(notes::add), _ -> {}).run();
     }
 
     private synchronized void handle(HttpExchange exchange) throws IOException {
@@ -85,10 +112,7 @@ final class FakeCluster implements AutoCloseable {
             return;
         }
         if (exchange.getRequestURI().toString().contains("cursor=snapshot")) {
-            respond(
-                    exchange,
-                    hasSnapshots ? 200 : 400,
-                    hasSnapshots ? "{\"items\":[],\"cursor\":\"id.\"}" : problem("bad-request", "not_applied"));
+            respond(exchange, 200, "{\"items\":[],\"cursor\":\"id.\"}");
             return;
         }
         Optional<String> reads = StoringWorker.notFound(body);
@@ -121,7 +145,7 @@ final class FakeCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        client.close();
+        keys.client().close();
         server.stop(0);
     }
 

@@ -2,9 +2,12 @@ package io.quorate.transfer.importer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.transfer.collection.WholeKey;
-import io.quorate.transfer.source.TextOptions;
+import io.quorate.transfer.key.Item;
+import io.quorate.transfer.key.KeyTarget;
+import io.quorate.transfer.key.Warnings;
+import io.quorate.transfer.key.WholeKey;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,25 +19,28 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ForeignFormatsTest {
     private static List<String> read(String text) throws Exception {
         List<String> found = new ArrayList<>();
-        var input = ImportInput.of(
+        var input = ImportInput.stream(
                 new ByteArrayInputStream(text.replace('\'', '"').getBytes(StandardCharsets.UTF_8)),
-                TextOptions.DEFAULT,
-                RdbOptions.DEFAULT);
-        try (RecordSource source = input.open()) {
-            for (var next = source.next(); next.isPresent(); next = source.next()) {
-                switch (next.get().result()) {
-                    case ParseResult.Parsed(WholeKey each) ->
-                        found.add(each.key().asUtf8().orElseThrow() + "="
-                                + each.record().value().bytes().asUtf8().orElseThrow());
-                    case ParseResult.Blank _ -> {}
-                    default -> {
-                        return List.of(next.get().location() + ": " + next.get().result());
-                    }
+                FakeCluster.FORMATS);
+        List<String> errors = new ArrayList<>();
+        input.opener().open(new Warnings(found::add)).copyTo(new KeyTarget() {
+            @Override
+            public void write(Item item) throws IOException {
+                WholeKey each = item.stored();
+                found.add(each.key().asUtf8().orElseThrow() + "="
+                        + each.record().value().bytes().asUtf8().orElseThrow());
+            }
+
+            @Override
+            public void write(String location, Item item) throws IOException {
+                if (item instanceof Item.Rejected) {
+                    errors.add(location + ": " + item);
+                } else {
+                    write(item);
                 }
             }
-            found.addAll(source.warnings());
-        }
-        return List.copyOf(found);
+        });
+        return errors.isEmpty() ? found : errors;
     }
 
     @ParameterizedTest

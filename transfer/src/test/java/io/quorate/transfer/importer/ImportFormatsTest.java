@@ -6,7 +6,6 @@ import io.quorate.api.Bytes;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.transfer.importer.Importer.Result;
-import io.quorate.transfer.source.TextOptions;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -31,9 +30,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @SuppressWarnings("NullAway.Init")
 class ImportFormatsTest {
     private static final int RECORDS = 300;
-    private static final ImportOptions PLAN = new ImportOptions("", false, false, false, false);
-    private static final ImportOptions RESUME = new ImportOptions("", false, false, true, false);
-    private static final ImportOptions SKIP = new ImportOptions("", false, false, false, true);
+    private static final ImportOptions PLAN = new ImportOptions("", false, false, false, false, false);
+    private static final ImportOptions RESUME = new ImportOptions("", false, false, true, false, false);
+    private static final ImportOptions SKIP = new ImportOptions("", false, false, false, true, false);
 
     @TempDir
     Path root;
@@ -44,16 +43,11 @@ class ImportFormatsTest {
     private final List<String> notes = new ArrayList<>();
 
     private Result read(ImportOptions plan, ImportInput input) throws IOException, CommandFailedException {
-        return new Importer(
-                        plan, cluster.client, ClusterInfo.UNKNOWN, () -> FakeCluster.NOW_MILLIS, notes::add, keys -> {})
-                .run(input);
+        return cluster.load(input, plan, notes);
     }
 
     private static ImportInput text(String text) {
-        return ImportInput.of(
-                new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
-                TextOptions.DEFAULT,
-                RdbOptions.DEFAULT);
+        return ImportInput.stream(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), FakeCluster.FORMATS);
     }
 
     private static String records(String between) {
@@ -94,10 +88,9 @@ class ImportFormatsTest {
         cluster.failureStatus = 507;
         cluster.failure = FakeCluster.problem("disk-full", "not_applied");
 
-        assertThat(read(PLAN, new ImportInput.File(file, TextOptions.DEFAULT, RdbOptions.DEFAULT))
-                        .exitCode())
+        assertThat(read(PLAN, ImportInput.file(file, FakeCluster.FORMATS)).exitCode())
                 .isNotZero();
-        assertThat(read(RESUME, new ImportInput.File(file, TextOptions.DEFAULT, RdbOptions.DEFAULT))
+        assertThat(read(RESUME, ImportInput.file(file, FakeCluster.FORMATS))
                         .counts()
                         .written())
                 .isEqualTo(RECORDS);
@@ -117,13 +110,13 @@ class ImportFormatsTest {
 
     @Test
     void anOversizedLineIsRejectedAndTheOthersAreWritten() throws Exception {
-        String large = "{\"key\":\"large\",\"value\":\"" + "v".repeat(RecordLine.MAX_BYTES) + "\"}\n";
+        String large = "{\"key\":\"large\",\"value\":\"" + "v".repeat(6_400_000) + "\"}\n";
         Result ending = read(PLAN, text(large + "{\"key\":\"a\",\"value\":\"1\"}"));
 
         assertThat(ending.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(ending.counts().refused()).isEqualTo(1);
         assertThat(ending.counts().written()).isEqualTo(1);
-        assertThat(notes).singleElement().asString().startsWith("line 1: the line has 63");
+        assertThat(notes).singleElement().asString().startsWith("line 1: the line has 64");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.quorate.transfer.importer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.transfer.format.ProgressFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -20,8 +21,9 @@ class ImportProgressTest {
                 "counts":{"written":5,"expired":0,"existing":1,"malformed":0,"refused":0,"unknown":0}}
                 """);
 
-        assertThat(new ProgressFile<>(file, ImportProgress.class)
-                        .load(ImportProgress.start("", ""))
+        assertThat(new ProgressFile<>(file, ImportJournal.Progress.class)
+                        .load(new ImportJournal.Progress(
+                                2, "", "", new ImportJournal.Position(0, "0"), ImportCounts.NONE))
                         .counts())
                 .isEqualTo(new ImportCounts(5, 0, 1, 0, 0, 0, 0));
     }

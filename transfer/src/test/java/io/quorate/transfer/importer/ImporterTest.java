@@ -9,13 +9,13 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.quorate.api.Bytes;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
-import io.quorate.transfer.collection.ClusterReads;
+import io.quorate.transfer.cluster.Cluster;
 import io.quorate.transfer.export.DirectoryTarget;
 import io.quorate.transfer.export.ExportTarget;
 import io.quorate.transfer.export.Exporter;
 import io.quorate.transfer.export.JsonLinesTarget;
 import io.quorate.transfer.importer.Importer.Result;
-import io.quorate.transfer.source.TextOptions;
+import io.quorate.transfer.key.Warnings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -37,9 +37,9 @@ import tools.jackson.databind.node.ObjectNode;
 /** The writes, counts and exit codes of an import, and resuming it after an interruption at any point. */
 @SuppressWarnings("NullAway.Init")
 class ImporterTest {
-    private static final ImportOptions PLAN = new ImportOptions("", false, false, false, false);
-    private static final ImportOptions RESUME = new ImportOptions("", false, false, true, false);
-    private static final ImportOptions ABSENT = new ImportOptions("", true, false, false, false);
+    private static final ImportOptions PLAN = new ImportOptions("", false, false, false, false, false);
+    private static final ImportOptions RESUME = new ImportOptions("", false, false, true, false, false);
+    private static final ImportOptions ABSENT = new ImportOptions("", true, false, false, false, false);
 
     @TempDir
     Path root;
@@ -58,12 +58,11 @@ class ImporterTest {
     }
 
     private Result read(ImportOptions plan, ImportInput input) throws IOException, CommandFailedException {
-        return new Importer(plan, cluster.client, ClusterInfo.UNKNOWN, () -> NOW_MILLIS, notes::add, keys -> {})
-                .run(input);
+        return cluster.load(input, plan, notes);
     }
 
     private Result read(ImportOptions plan) throws IOException, CommandFailedException {
-        return read(plan, new ImportInput.File(file, TextOptions.DEFAULT, RdbOptions.DEFAULT));
+        return read(plan, ImportInput.file(file, FakeCluster.FORMATS));
     }
 
     private Result read(ImportOptions plan, String... lines) throws IOException, CommandFailedException {
@@ -98,13 +97,14 @@ class ImporterTest {
         Map<Bytes, ObjectNode> before = new TreeMap<>(cluster.records);
         Path directory = root.resolve("folder");
         for (ExportTarget target : List.of(new JsonLinesTarget(file), new DirectoryTarget(directory))) {
-            new Exporter(ClusterReads.of(cluster.client), "", target, _ -> {}, _ -> {}).run("", false);
+            new Exporter(cluster.keys, Cluster.RedisPort.NONE, "", target, _ -> {}, new Warnings(_ -> {}))
+                    .run("", false);
             target.close();
         }
 
         for (ImportInput input : List.of(
-                new ImportInput.File(file, TextOptions.DEFAULT, RdbOptions.DEFAULT),
-                new ImportInput.Directory(directory, TextOptions.DEFAULT))) {
+                ImportInput.file(file, FakeCluster.FORMATS),
+                ImportInput.directory(directory, FakeCluster.FORMATS.text()))) {
             cluster.records.clear();
             ended(
                     read(PLAN, input),
@@ -161,7 +161,7 @@ class ImporterTest {
 
     @Test
     void thePrefixIsPrependedToEveryKey() throws Exception {
-        ImportOptions plan = new ImportOptions("old:", false, false, false, true);
+        ImportOptions plan = new ImportOptions("old:", false, false, false, true, false);
         ended(
                 read(plan, line("a"), "{\"keyBase64\":\"/w==\",\"value\":1}", line("k".repeat(4_093))),
                 ExitCode.OK,
@@ -201,7 +201,7 @@ class ImporterTest {
         java.util.Arrays.fill(lines, "{}");
         lines[29] = line("a");
         ended(
-                read(new ImportOptions("", false, false, false, true), lines),
+                read(new ImportOptions("", false, false, false, true, false), lines),
                 ExitCode.OK,
                 "1 written, 29 skipped (0 expired, 0 existing, 29 malformed), 0 rejected, 0 unknown");
         assertThat(notes).hasSize(21).last().isEqualTo("Further errors are not shown.");
@@ -211,7 +211,7 @@ class ImporterTest {
     @Test
     void aDryRunReadsEverythingAndWritesNothing() throws Exception {
         ended(
-                read(new ImportOptions("", false, true, false, false), line("a"), "{}", line("b"), "x"),
+                read(new ImportOptions("", false, true, false, false, false), line("a"), "{}", line("b"), "x"),
                 ExitCode.USAGE,
                 "2 written, 2 skipped (0 expired, 0 existing, 2 malformed), 0 rejected, 0 unknown");
         assertThat(notes).hasSize(2);
@@ -249,7 +249,7 @@ class ImporterTest {
         lines[200] = "x";
         read(PLAN, lines);
 
-        refused(new ImportOptions("p", false, false, true, false), "with --prefix-with ''");
+        refused(new ImportOptions("p", false, false, true, false, false), "with --prefix-with ''");
         Files.writeString(file, String.join("\n", lines(300)).replace("k0127", "other"));
         refused(RESUME, "records differ");
         Files.writeString(file, line("a"));
@@ -268,10 +268,8 @@ class ImporterTest {
 
     @Test
     void standardInputCannotBeResumed() throws Exception {
-        ImportInput flow = ImportInput.of(
-                new ByteArrayInputStream(line("a").getBytes(StandardCharsets.UTF_8)),
-                TextOptions.DEFAULT,
-                RdbOptions.DEFAULT);
+        ImportInput flow = ImportInput.stream(
+                new ByteArrayInputStream(line("a").getBytes(StandardCharsets.UTF_8)), FakeCluster.FORMATS);
         assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> read(RESUME, flow));
         assertThat(read(PLAN, flow).counts().written()).isEqualTo(1);
     }
@@ -346,9 +344,7 @@ class ImporterTest {
         String[] lines = lines(100);
         cluster.tooLarge = body -> body.contains("k0071") || body.contains("k0072");
         Files.writeString(file, String.join("\n", lines));
-        Result ending = new Importer(
-                        PLAN, cluster.client, ClusterInfo.UNKNOWN, () -> NOW_MILLIS, notes::add, keys -> {})
-                .run(new ImportInput.File(file, TextOptions.DEFAULT, RdbOptions.DEFAULT));
+        Result ending = cluster.load(ImportInput.file(file, FakeCluster.FORMATS), PLAN, notes);
         ended(
                 ending,
                 ExitCode.USAGE,
@@ -371,8 +367,8 @@ class ImporterTest {
         Files.createDirectory(directory.resolve(".quorate"));
 
         Result ending = read(
-                new ImportOptions("", false, false, false, skips),
-                new ImportInput.Directory(Path.of(directory + "/"), TextOptions.DEFAULT));
+                new ImportOptions("", false, false, false, skips, false),
+                ImportInput.directory(Path.of(directory + "/"), FakeCluster.FORMATS.text()));
         assertThat(ending.exitCode()).isEqualTo(exitCode);
         assertThat(ending.counts().written()).isEqualTo(written);
         assertThat(cluster.records).hasSize(written);
@@ -391,14 +387,14 @@ class ImporterTest {
             Files.writeString(directory.resolve("k%03d".formatted(i)), "{\"value\": \"v\"}");
         }
         Files.writeString(directory.resolve("k200"), "");
-        assertThat(read(PLAN, new ImportInput.Directory(directory, TextOptions.DEFAULT))
+        assertThat(read(PLAN, ImportInput.directory(directory, FakeCluster.FORMATS.text()))
                         .stopped()
                         .orElseThrow())
                 .startsWith("file k200: ");
         Files.writeString(directory.resolve("k200"), "{\"value\": \"fixed\"}");
 
         ended(
-                read(RESUME, new ImportInput.Directory(directory, TextOptions.DEFAULT)),
+                read(RESUME, ImportInput.directory(directory, FakeCluster.FORMATS.text())),
                 ExitCode.OK,
                 "300 written, 0 skipped (0 expired, 0 existing, 0 malformed), 0 rejected, 0 unknown");
         assertThat(cluster.batches).containsExactly(128, 128, 44);

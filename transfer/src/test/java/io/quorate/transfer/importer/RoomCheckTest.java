@@ -6,8 +6,8 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.redis.Databases;
-import io.quorate.transfer.collection.EvictingDatabase;
-import io.quorate.transfer.collection.WholeKey;
+import io.quorate.transfer.cluster.Cluster.EvictingDatabase;
+import io.quorate.transfer.key.WholeKey;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -38,7 +38,7 @@ class RoomCheckTest {
     void aRefusalNamesTheSizeOfTheWholeInput() {
         RoomCheck check = check(1_000_000, false);
         assertThat(check.admits(keys(1))).isFalse();
-        check.add(keys(1));
+        assertThat(check.admits(keys(1))).isFalse();
         assertThat(check.refusal()).contains("'quorate database limit 1 5MiB'");
     }
 }

@@ -3,7 +3,7 @@ package io.quorate.transfer.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
-import io.quorate.transfer.collection.CollectionSchedule;
+import io.quorate.transfer.key.CollectionSchedule;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;

@@ -15,9 +15,9 @@ import io.quorate.core.redis.Databases;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.redis.transfer.StringElements;
 import io.quorate.transfer.admin.RequestFailedException;
-import io.quorate.transfer.collection.ElementSpool;
-import io.quorate.transfer.collection.EvictingDatabase;
-import io.quorate.transfer.collection.WholeKey;
+import io.quorate.transfer.cluster.Cluster.EvictingDatabase;
+import io.quorate.transfer.key.ElementSpool;
+import io.quorate.transfer.key.WholeKey;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -117,11 +117,6 @@ class ReconcilerTest {
             ElementSpool spool = new ElementSpool();
             elements.forEach(spool::add);
             return at(key).map(record -> new WholeKey(key, record, Optional.of(spool)));
-        }
-
-        @Override
-        public Optional<Revision> writeCollection(Copy copy, Iterable<Element> elements) throws RequestFailedException {
-            return write(List.of(copy)).getFirst();
         }
 
         @Override

@@ -7,6 +7,7 @@ import io.quorate.core.collection.BytePacker;
 import io.quorate.redis.json.Dialect;
 import io.quorate.redis.rdb.RdbOutput;
 import io.quorate.transfer.index.IndexCopier;
+import io.quorate.transfer.key.Item;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -54,8 +55,8 @@ class ModuleDataTest {
         out.unsignedByte(Opcode.EOF).littleEndian(0, Long.BYTES);
         RdbReader reader = new RdbReader(new ByteArrayInputStream(file.toByteArray()));
         List<String> lines = new ArrayList<>();
-        RdbRecord next = reader.next().orElseThrow();
-        for (; next instanceof RdbRecord.Indexes indexes; next = reader.next().orElseThrow()) {
+        Item next = reader.next().orElseThrow();
+        for (; next instanceof Item.Indexes indexes; next = reader.next().orElseThrow()) {
             for (var create : indexes.catalog().commands()) {
                 lines.add(indexes.database() + ": "
                         + create.argv().stream().map(Bytes::toString).collect(Collectors.joining(" ")));
@@ -63,7 +64,7 @@ class ModuleDataTest {
             }
             lines.addAll(indexes.warnings());
         }
-        assertThat(next).isInstanceOf(RdbRecord.Key.class);
+        assertThat(next).isInstanceOf(Item.Key.class);
         return lines;
     }
 

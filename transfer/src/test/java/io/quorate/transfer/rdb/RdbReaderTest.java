@@ -7,8 +7,9 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.redis.Databases;
 import io.quorate.redis.rdb.RdbFormat;
-import io.quorate.transfer.collection.ElementSpool;
-import io.quorate.transfer.collection.WholeKey;
+import io.quorate.transfer.key.ElementSpool;
+import io.quorate.transfer.key.Item;
+import io.quorate.transfer.key.WholeKey;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -48,12 +49,12 @@ class RdbReaderTest {
     private static Map<String, String> read(byte[] file) throws IOException {
         Map<String, String> keys = new TreeMap<>();
         RdbReader reader = new RdbReader(new ByteArrayInputStream(file));
-        for (Optional<RdbRecord> next = reader.next(); next.isPresent(); next = reader.next()) {
+        for (Optional<Item> next = reader.next(); next.isPresent(); next = reader.next()) {
             switch (next.get()) {
-                case RdbRecord.Selected _, RdbRecord.Indexes _ -> {}
-                case RdbRecord.Library(Bytes source) -> keys.put("library", text(source));
-                case RdbRecord.Unsupported(int _, Bytes key, String reason) -> keys.put(text(key), reason);
-                case RdbRecord.Key(int database, WholeKey key) -> {
+                case Item.Indexes _ -> {}
+                case Item.Libraries(List<Bytes> sources) -> keys.put("library", text(sources.getFirst()));
+                case Item.Rejected(int _, Bytes key, String reason, Item.Cause _) -> keys.put(text(key), reason);
+                case Item.Key(int database, WholeKey key) -> {
                     try (key) {
                         keys.put(
                                 text(Databases.stored(database, key.key())),
@@ -210,13 +211,11 @@ class RdbReaderTest {
         RdbReader reader = new RdbReader(new ByteArrayInputStream(file("redis-7.4")));
         for (boolean more = true; more; ) {
             try (FileChannel file = FileChannel.open(copy, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-                RdbWriter writer = new RdbWriter(file);
-                RdbRecord next = reader.next().orElse(null);
-                if (next instanceof RdbRecord.Key(int database, WholeKey key)) {
-                    writer.writeKey(database, key.key(), key.record().expiresMillis(), key.encode(newest));
-                } else if (next instanceof RdbRecord.Library(Bytes source)) {
-                    writer.writeLibrary(source);
-                } else if (next == null) {
+                RdbWriter writer = new RdbWriter(file, newest);
+                Item next = reader.next().orElse(null);
+                if (next != null) {
+                    writer.write(next);
+                } else {
                     writer.finish();
                     more = false;
                 }

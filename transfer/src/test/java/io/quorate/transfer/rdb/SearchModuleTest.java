@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.redis.rdb.RdbOutput;
 import io.quorate.transfer.index.IndexCopier;
+import io.quorate.transfer.key.Item;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -38,8 +39,8 @@ class SearchModuleTest {
         out.unsignedByte(Opcode.EOF).littleEndian(0, Long.BYTES);
         RdbReader reader = new RdbReader(new ByteArrayInputStream(file.toByteArray()));
         List<String> lines = new ArrayList<>();
-        RdbRecord next = reader.next().orElseThrow();
-        if (next instanceof RdbRecord.Indexes indexes) {
+        Item next = reader.next().orElseThrow();
+        if (next instanceof Item.Indexes indexes) {
             indexes.catalog()
                     .commands()
                     .forEach(command -> lines.add(
@@ -51,7 +52,7 @@ class SearchModuleTest {
             lines.addAll(indexes.warnings());
             next = reader.next().orElseThrow();
         }
-        assertThat(next).isInstanceOf(RdbRecord.Key.class);
+        assertThat(next).isInstanceOf(Item.Key.class);
         return lines;
     }
 

@@ -16,6 +16,7 @@ import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.transfer.admin.AdminClient;
 import io.quorate.transfer.admin.RequestFailedException;
+import io.quorate.transfer.cluster.Cluster;
 import io.quorate.transfer.migrate.WriteBlock;
 import io.quorate.transfer.redis.RespClient;
 import java.io.IOException;
@@ -136,7 +137,8 @@ public final class DatabaseCommands extends CommandGroup {
             List<Integer> chosen = databases.isEmpty()
                     ? IntStream.range(0, Databases.COUNT).boxed().toList()
                     : databases;
-            try (RespClient worker = BulkClient.redis(cluster)) {
+            try (Cluster target = BulkClient.cluster(cluster, out::note);
+                    RespClient worker = target.redis()) {
                 WriteBlock.allowWrites(
                         worker, chosen.stream().map(worker::swapped).toList());
             } catch (IOException e) {

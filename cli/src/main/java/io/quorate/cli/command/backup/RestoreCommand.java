@@ -1,7 +1,6 @@
 package io.quorate.cli.command.backup;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.KeyedRecord;
 import io.quorate.api.Problem;
 import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
@@ -11,7 +10,6 @@ import io.quorate.cli.command.key.BulkClient;
 import io.quorate.client.ListOptions;
 import io.quorate.client.PageResult;
 import io.quorate.client.QuorateClient;
-import io.quorate.core.redis.CommandException;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.platform.text.Sentence;
@@ -20,22 +18,19 @@ import io.quorate.storage.backup.Replay;
 import io.quorate.storage.backup.RestorePoints;
 import io.quorate.transfer.admin.AdminClient;
 import io.quorate.transfer.admin.RequestFailedException;
-import io.quorate.transfer.collection.DatabaseMarkers;
-import io.quorate.transfer.importer.ClusterInfo;
+import io.quorate.transfer.cluster.Cluster;
+import io.quorate.transfer.cluster.DatabaseMarkers;
 import io.quorate.transfer.importer.ImportCounts;
 import io.quorate.transfer.importer.ImportInput;
 import io.quorate.transfer.importer.ImportOptions;
 import io.quorate.transfer.importer.Importer;
-import io.quorate.transfer.index.IndexCopier;
-import io.quorate.transfer.index.StoredIndexes;
-import io.quorate.transfer.rdb.StoredLibraries;
+import io.quorate.transfer.key.Warnings;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -161,61 +156,27 @@ public final class RestoreCommand extends RemoteCommand {
             Catalog catalog, RestorePoints.Restorable point, Bytes keys, ControllerOption cluster, Output out)
             throws RequestFailedException, CommandFailedException {
         ProgressMeter meter = new ProgressMeter(out, " It is safe to run the restore again.");
-        ImportOptions options = new ImportOptions(keyPrefix, !overwrite, false, false, false);
-        IndexCopier indexes = new IndexCopier(out::note);
-        ClusterInfo info = BulkClient.clusterInfo(cluster);
-        Importer run;
+        ImportOptions options = new ImportOptions(keyPrefix, !overwrite, false, false, false, acceptsLoss);
+        Warnings warnings = new Warnings(out::note);
         Importer.Result result;
-        AtomicReference<Optional<KeyedRecord>> libraries = new AtomicReference<>(Optional.empty());
-        boolean hasLibraries;
-        try (QuorateClient client = BulkClient.open(cluster, out::note)) {
-            run = new Importer(
-                    options,
-                    client,
-                    acceptsLoss ? info.withoutLimits() : info,
-                    System::currentTimeMillis,
-                    out::note,
-                    meter);
+        try (Cluster destination = BulkClient.cluster(cluster, out::note)) {
             result = catalog.retryingWithoutLostFiles(() -> {
                 try (Replay replay = Replay.ofAll(catalog, point.point(), keys)) {
-                    Importer.Result written = run.run(() -> new ImportInput.Backup(replay, replay.records()));
-                    if (written.stopped().isEmpty()) {
-                        indexes.add(
-                                StoredIndexes.of(replay.indexes(), keys, out::note),
-                                Optional.of(() -> BulkClient.redis(cluster)),
-                                !keyPrefix.isEmpty(),
-                                overwrite);
-                        libraries.set(replay.libraries().filter(_ -> keyPrefix.isEmpty()));
-                    }
-                    return written;
+                    ImportInput input = ImportInput.backup(replay, keys);
+                    return new Importer(input, options, destination, System::currentTimeMillis, warnings, meter).run();
                 } catch (IOException | CommandFailedException e) {
                     throw new IllegalStateException("importing records does not access files", e);
                 }
             });
-            hasLibraries = libraries.get().isEmpty()
-                    || restoreLibraries(libraries.get().get(), client, out);
         } finally {
             meter.finish();
         }
         report(result, point, out);
-        return !acceptsLoss && (indexes.hasFailed() || run.isIncomplete() || !hasLibraries)
+        return !acceptsLoss && warnings.hasLoss()
                 ? Optional.of(
                         CommandFailedException.usage(
                                 "The restore is incomplete; the warnings above name what is missing. To do without it, add --accept-loss."))
                 : ifNothingWritten(result.counts(), point);
-    }
-
-    /** Returns false after a warning. */
-    private boolean restoreLibraries(KeyedRecord stored, QuorateClient client, Output out)
-            throws RequestFailedException {
-        Optional<String> warning;
-        try {
-            warning = new StoredLibraries(client).add(StoredLibraries.sources(Optional.of(stored.record())), overwrite);
-        } catch (CommandException damaged) {
-            warning = Optional.of(StoredLibraries.warning(damaged));
-        }
-        warning.ifPresent(out::note);
-        return warning.isEmpty();
     }
 
     private static void report(Importer.Result result, RestorePoints.Restorable point, Output out)

@@ -7,6 +7,7 @@ import io.quorate.core.redis.Databases;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.transfer.admin.AdminClient;
 import io.quorate.transfer.admin.RequestFailedException;
+import io.quorate.transfer.cluster.Cluster;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -26,7 +27,7 @@ final class DatabaseOption {
             throw CommandFailedException.usage("--db must be from 0 to 255, not " + number + ".");
         }
         try (AdminClient controllers = cluster.client()) {
-            stored = RedisConfig.swapped(number, BulkClient.redisDatabase(controllers, ""));
+            stored = RedisConfig.swapped(number, Cluster.redisDatabase(controllers, ""));
         }
     }
 

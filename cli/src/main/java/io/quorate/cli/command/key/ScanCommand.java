@@ -17,7 +17,7 @@ import io.quorate.core.redis.Databases;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.threads.Pause;
 import io.quorate.transfer.admin.RequestFailedException;
-import io.quorate.transfer.collection.DatabaseMarkers;
+import io.quorate.transfer.cluster.DatabaseMarkers;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

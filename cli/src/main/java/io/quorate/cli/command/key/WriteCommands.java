@@ -11,7 +11,7 @@ import io.quorate.client.WriteResult.Applied;
 import io.quorate.client.WriteResult.Copies;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.transfer.admin.RequestFailedException;
-import io.quorate.transfer.collection.DatabaseMarkers;
+import io.quorate.transfer.cluster.DatabaseMarkers;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

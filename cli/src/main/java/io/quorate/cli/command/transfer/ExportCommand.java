@@ -5,21 +5,21 @@ import io.quorate.cli.command.Output;
 import io.quorate.cli.command.ProgressMeter;
 import io.quorate.cli.command.RemoteCommand;
 import io.quorate.cli.command.key.BulkClient;
-import io.quorate.client.QuorateClient;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.platform.failure.FileFailure;
 import io.quorate.platform.text.Sentence;
 import io.quorate.redis.rdb.RdbFormat;
 import io.quorate.transfer.admin.RequestFailedException;
-import io.quorate.transfer.collection.ClusterReads;
+import io.quorate.transfer.cluster.Cluster;
 import io.quorate.transfer.export.DirectoryTarget;
 import io.quorate.transfer.export.ExportTarget;
 import io.quorate.transfer.export.Exporter;
 import io.quorate.transfer.export.JsonLinesTarget;
 import io.quorate.transfer.export.RdbTarget;
 import io.quorate.transfer.export.StreamTarget;
-import io.quorate.transfer.source.DatabaseMapping;
+import io.quorate.transfer.key.DatabaseMapping;
+import io.quorate.transfer.key.Warnings;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -87,12 +87,11 @@ public final class ExportCommand extends RemoteCommand {
         String resumeHint = location.isStandardStream() ? "" : " Continue with --resume.";
         ProgressMeter meter = new ProgressMeter(out, resumeHint);
         AtomicLong keys = new AtomicLong();
-        Exporter exporter;
-        try (QuorateClient client = BulkClient.open(cluster, out::note);
-                ExportTarget target = target(rdb, client, cluster, out)) {
-            exporter = new Exporter(ClusterReads.of(client), prefix, target, meter.andThen(keys::set), out::note);
-            exporter.with(() -> BulkClient.redis(cluster))
-                    .run(BulkClient.clusterInfo(cluster).id(), resume);
+        Warnings warnings = new Warnings(out::note);
+        try (Cluster source = BulkClient.cluster(cluster, out::note);
+                ExportTarget target = target(rdb, source, warnings)) {
+            new Exporter(source.keys(), source::redis, prefix, target, meter.andThen(keys::set), warnings)
+                    .run(source.identity().id(), resume);
         } catch (RequestFailedException | IOException e) {
             String reason = e instanceof IOException unwritable
                     ? location.displayName() + " cannot be written: " + FileFailure.reason(unwritable)
@@ -111,7 +110,7 @@ public final class ExportCommand extends RemoteCommand {
             json.put("keys", keys.get());
             out.print(keys.get() + " keys written to " + location.displayName(), json);
         }
-        if (exporter.isIncomplete() && !acceptsLoss) {
+        if (warnings.hasLoss() && !acceptsLoss) {
             throw CommandFailedException.usage(
                     "The export has all keys, but lacks what the warnings above name. Export as a"
                             + " user who may read it, or add --accept-loss.");
@@ -138,12 +137,11 @@ public final class ExportCommand extends RemoteCommand {
         return rdb;
     }
 
-    private ExportTarget target(Optional<RdbFormat> rdb, QuorateClient client, ControllerOption cluster, Output out)
-            throws IOException, CommandFailedException, RequestFailedException {
+    private ExportTarget target(Optional<RdbFormat> rdb, Cluster source, Warnings warnings)
+            throws IOException, CommandFailedException {
         if (rdb.isPresent()) {
-            DatabaseMapping mapping =
-                    BulkClient.resolve(DatabaseMapping.parse(Optional.empty(), databases), true, cluster, out);
-            return new RdbTarget(location.path(), rdb.get(), mapping, ClusterReads.of(client), out::note);
+            DatabaseMapping mapping = source.resolve(DatabaseMapping.parse(Optional.empty(), databases), true);
+            return new RdbTarget(location.path(), rdb.get(), mapping, source.keys(), warnings);
         } else if (location.isStandardStream()) {
             return new StreamTarget(new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)));
         }

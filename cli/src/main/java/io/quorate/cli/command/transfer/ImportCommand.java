@@ -1,6 +1,5 @@
 package io.quorate.cli.command.transfer;
 
-import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.KeyText;
@@ -9,30 +8,23 @@ import io.quorate.cli.command.ProgressMeter;
 import io.quorate.cli.command.RedisTlsOptions;
 import io.quorate.cli.command.RemoteCommand;
 import io.quorate.cli.command.key.BulkClient;
-import io.quorate.client.QuorateClient;
-import io.quorate.core.cluster.FeatureLevel;
-import io.quorate.core.redis.CommandException;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.platform.failure.FileFailure;
 import io.quorate.platform.text.Sentence;
 import io.quorate.transfer.admin.AdminClient;
-import io.quorate.transfer.admin.RequestFailedException;
-import io.quorate.transfer.importer.ClusterInfo;
+import io.quorate.transfer.cluster.Cluster;
+import io.quorate.transfer.format.TextFormats;
+import io.quorate.transfer.importer.FileFormats;
 import io.quorate.transfer.importer.ImportCounts;
 import io.quorate.transfer.importer.ImportInput;
 import io.quorate.transfer.importer.ImportOptions;
 import io.quorate.transfer.importer.Importer;
-import io.quorate.transfer.importer.RdbOptions;
-import io.quorate.transfer.index.IndexCopier;
+import io.quorate.transfer.key.DatabaseMapping;
+import io.quorate.transfer.key.Warnings;
 import io.quorate.transfer.rdb.AppendOnlyFiles;
 import io.quorate.transfer.rdb.AppendOnlyFiles.LaterWrites;
-import io.quorate.transfer.rdb.PayloadPipeline;
-import io.quorate.transfer.rdb.StoredLibraries;
 import io.quorate.transfer.redis.RedisAddress;
-import io.quorate.transfer.source.DatabaseMapping;
-import io.quorate.transfer.source.Quotes;
-import io.quorate.transfer.source.TextOptions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -128,48 +120,34 @@ public final class ImportCommand extends RemoteCommand {
             description = "What a quote at the start of a CSV cell means. csv: it opens a quoted cell. none: it is an"
                     + " ordinary character. Default: auto, which is csv but stops at a cell that seems to contain"
                     + " rows.")
-    private Quotes quotes = Quotes.AUTO;
+    private TextFormats.Quotes quotes = TextFormats.Quotes.AUTO;
 
     @Mixin
     private RedisTlsOptions tls = new RedisTlsOptions();
 
     @Override
-    protected void execute(ControllerOption cluster, Output out) throws RequestFailedException, CommandFailedException {
+    protected void execute(ControllerOption cluster, Output out) throws CommandFailedException {
         validate();
-        ImportOptions options = new ImportOptions(keyPrefix, onlyAbsent, dryRun, resume, skipMalformed);
-        ImportInput input = input(cluster, out);
+        try (Cluster target = BulkClient.cluster(cluster, out::note)) {
+            run(input(target), target, out);
+        }
+    }
+
+    private void run(ImportInput input, Cluster target, Output out) throws CommandFailedException {
+        ImportOptions options = new ImportOptions(keyPrefix, onlyAbsent, dryRun, resume, skipMalformed, acceptsLoss);
         String resumeHint = input.path().isEmpty() || dryRun ? "" : " Continue with --resume.";
         ProgressMeter meter = new ProgressMeter(out, resumeHint);
-        ClusterInfo target = dryRun ? ClusterInfo.UNKNOWN : BulkClient.clusterInfo(cluster);
-        Importer run;
+        Warnings warnings = new Warnings(out::note);
         Importer.Result result;
-        boolean hasLostLibraries;
-        try (QuorateClient client = BulkClient.open(cluster, out::note)) {
-            run = new Importer(
-                    options,
-                    client,
-                    acceptsLoss ? target.withoutLimits() : target,
-                    System::currentTimeMillis,
-                    out::note,
-                    meter);
-            result = run.run(input);
-            hasLostLibraries = result.stopped().isEmpty()
-                    && !run.libraries().isEmpty()
-                    && !importLibraries(run.libraries(), cluster, client, out);
+        try {
+            result = new Importer(input, options, target, System::currentTimeMillis, warnings, meter).run();
         } catch (IOException e) {
             String shown = location.redis().map(RedisAddress::toString).orElseGet(location::displayName);
             throw CommandFailedException.usage(shown + " cannot be read: " + FileFailure.reason(e) + ".");
         } finally {
             meter.finish();
         }
-        IndexCopier indexes = new IndexCopier(out::note);
-        boolean hasLostIndexes = result.stopped().isEmpty()
-                && !indexes.add(
-                        run.indexes(),
-                        dryRun ? Optional.empty() : Optional.of(() -> BulkClient.redis(cluster)),
-                        !keyPrefix.isEmpty(),
-                        !onlyAbsent);
-        printNotes(run, out);
+        printNotes(result, out);
         Map<String, Object> json = result.counts().json();
         result.stopped().ifPresent(why -> json.put("stopped", why));
         out.print((dryRun ? "Dry run, nothing was written: " : "") + result.counts(), json);
@@ -183,14 +161,15 @@ public final class ImportCommand extends RemoteCommand {
         if (!dryRun && location.redis().isEmpty()) {
             result.counts().revisionNote().ifPresent(out::note);
         }
-        checkComplete(run.isIncomplete() || hasLostLibraries || indexes.hasFailed(), run.hasWarned() || hasLostIndexes);
-        checkFound(result.counts(), run);
+        checkComplete(warnings.hasLoss(), warnings.hasWarned());
+        checkFound(result);
     }
 
-    private void checkFound(ImportCounts counts, Importer run) throws CommandFailedException {
+    private void checkFound(Importer.Result result) throws CommandFailedException {
+        ImportCounts counts = result.counts();
         if (counts.total() == counts.expired()
-                && run.indexes().isEmpty()
-                && (run.libraries().isEmpty() || !databases.isEmpty())) {
+                && !result.hasIndexes()
+                && (result.libraries() == 0 || !databases.isEmpty())) {
             throw new CommandFailedException(
                     Problem.KEY_NOT_FOUND.exitCode(),
                     "Nothing is imported, because the input has no "
@@ -212,7 +191,7 @@ public final class ImportCommand extends RemoteCommand {
     }
 
     private void checkComplete(boolean isIncomplete, boolean hasWarned) throws CommandFailedException {
-        if ((isIncomplete && !acceptsLoss) || (strict && (hasWarned || isIncomplete))) {
+        if ((isIncomplete && !acceptsLoss) || (strict && hasWarned)) {
             throw CommandFailedException.usage((isIncomplete && !acceptsLoss
                             ? "The import is incomplete; the warnings above name what is missing or changed. Correct the source, or add --accept-loss."
                             : "--strict does not allow the warnings above.")
@@ -220,13 +199,16 @@ public final class ImportCommand extends RemoteCommand {
         }
     }
 
-    private void printNotes(Importer run, Output out) {
+    private void printNotes(Importer.Result result, Output out) {
+        if (result.libraries() > 0) {
+            out.note("Function libraries: " + result.libraries() + ".");
+        }
         if (!ignored.isEmpty()) {
             out.note("Ignored: '" + String.join("', '", ignored)
                     + (ignored.size() < MAX_IGNORED ? "'." : "', and possibly more."));
         }
         if (dryRun && !out.isJson()) {
-            run.sample()
+            result.sample()
                     .forEach(each -> out.note(KeyText.printable(each.key(), KeyText.MAX_VALUE_CHARS) + " = "
                             + KeyText.printable(each.record().value().bytes(), KeyText.MAX_VALUE_CHARS)));
         }
@@ -239,26 +221,7 @@ public final class ImportCommand extends RemoteCommand {
         return ignoresExtra;
     }
 
-    /** Returns false after a warning. */
-    private boolean importLibraries(List<Bytes> sources, ControllerOption cluster, QuorateClient client, Output out)
-            throws RequestFailedException, CommandFailedException {
-        Optional<String> warning = Optional.empty();
-        try (AdminClient controllers = cluster.client()) {
-            if (dryRun) {
-                StoredLibraries.compile(sources);
-            } else if (controllers.health().clusterLevel().orElse(0) < FeatureLevel.V0_4) {
-                throw new CommandException("they require release 0.4.0 on every node");
-            } else {
-                warning = new StoredLibraries(client).add(sources, !onlyAbsent);
-            }
-        } catch (CommandException | RequestFailedException rejected) {
-            warning = Optional.of(StoredLibraries.warning(rejected));
-        }
-        out.note(warning.orElse("Function libraries: " + sources.size() + "."));
-        return warning.isEmpty();
-    }
-
-    private ImportInput input(ControllerOption cluster, Output out) throws CommandFailedException {
+    private ImportInput input(Cluster target) throws CommandFailedException {
         Optional<RedisAddress> redis = location.redis();
         if (tls.needsTls() && redis.filter(RedisAddress::tls).isEmpty()) {
             throw CommandFailedException.usage("--redis-ca and --redis-cert require a rediss:// address.");
@@ -273,22 +236,16 @@ public final class ImportCommand extends RemoteCommand {
         boolean isConverted = databases.isEmpty() && (asJson || !keyPrefix.isEmpty());
         DatabaseMapping given =
                 isConverted ? DatabaseMapping.of(selected, true) : DatabaseMapping.parse(selected, databases);
-        AdminClient.Call<DatabaseMapping> mapping =
-                () -> dryRun || isConverted ? given : BulkClient.resolve(given, false, cluster, out);
+        AdminClient.Call<DatabaseMapping> mapping = () -> dryRun || isConverted ? given : target.resolve(given, false);
         if (redis.isPresent()) {
-            return ImportInput.of(tls.sockets(redis.get()), asJson, mapping);
+            return ImportInput.server(tls.sockets(redis.get()), asJson, mapping);
         }
-        RdbOptions rdb = new RdbOptions(
-                mapping,
-                !databases.isEmpty(),
-                baseOnly ? LaterWrites.IGNORED : LaterWrites.UNKNOWN,
-                Optional.of(new PayloadPipeline(() -> BulkClient.redis(cluster), out::note)));
-        TextOptions text = new TextOptions(quotes, this::ignores);
+        TextFormats text = new TextFormats(quotes, this::ignores);
+        FileFormats formats = new FileFormats(
+                text, mapping, !databases.isEmpty(), baseOnly ? LaterWrites.IGNORED : LaterWrites.UNKNOWN);
         if (location.isStandardStream()) {
-            return ImportInput.of(System.in, text, rdb);
+            return ImportInput.stream(System.in, formats);
         }
-        return hasKeyFiles
-                ? new ImportInput.Directory(location.path(), text)
-                : new ImportInput.File(location.path(), text, rdb);
+        return hasKeyFiles ? ImportInput.directory(location.path(), text) : ImportInput.file(location.path(), formats);
     }
 }

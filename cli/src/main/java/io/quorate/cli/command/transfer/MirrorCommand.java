@@ -1,6 +1,5 @@
 package io.quorate.cli.command.transfer;
 
-import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.Bytes;
 import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
@@ -13,15 +12,10 @@ import io.quorate.platform.failure.ExitCode;
 import io.quorate.platform.net.HostPort;
 import io.quorate.platform.threads.Pause;
 import io.quorate.transfer.admin.RequestFailedException;
-import io.quorate.transfer.collection.ClusterCalls;
-import io.quorate.transfer.collection.DatabaseMarkers;
+import io.quorate.transfer.cluster.DatabaseMarkers;
 import io.quorate.transfer.mirror.ClusterSite;
-import io.quorate.transfer.mirror.LedgerV1;
 import io.quorate.transfer.mirror.Mirror;
-import io.quorate.transfer.mirror.MirroredDefinitions;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
+import io.quorate.transfer.mirror.MirrorMetrics;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -43,18 +37,8 @@ import picocli.CommandLine.Option;
 public final class MirrorCommand extends RemoteCommand {
 
     private static final long POLL_MILLIS = 200;
-    private static final long INDEX_POLL_MILLIS = 2_000;
-    private static final int POLLS_PER_LINE = 25;
 
-    @SuppressWarnings("InlineFormatString")
-    private static final String METRICS = """
-        # HELP quorate_mirror_lag_seconds How long the oldest change that may be missing has waited.
-        # TYPE quorate_mirror_lag_seconds gauge
-        quorate_mirror_lag_seconds %s
-        # HELP quorate_mirror_copied_total Writes and deletions that were copied.
-        # TYPE quorate_mirror_copied_total counter
-        quorate_mirror_copied_total %s
-        """;
+    private static final int POLLS_PER_LINE = 25;
 
     @Option(
             names = "--to",
@@ -98,36 +82,23 @@ public final class MirrorCommand extends RemoteCommand {
     private @Nullable String metrics;
 
     @Override
-    protected void execute(ControllerOption cluster, Output out) throws RequestFailedException, CommandFailedException {
+    protected void execute(ControllerOption cluster, Output out) throws CommandFailedException {
         DatabaseMarkers.requireNamedDatabases(prefix);
         ClusterSite source = site(cluster);
         ClusterSite target = targetSite();
         if (source.id().equals(target.id())) {
             throw CommandFailedException.usage("--to refers to the source cluster. Specify a different cluster.");
         }
-        Mirror mirror = new Mirror(
-                source,
-                target,
-                Bytes.utf8(prefix),
-                bothWays,
-                LedgerV1.open(
-                        state, source.id() + " " + target.id() + " " + prefix, source.rollbacks(), target.rollbacks()),
-                out::note);
+        Mirror mirror = new Mirror(source, target, prefix, bothWays, state, out::note);
         if (metrics != null) {
-            serve(metrics, mirror);
+            MirrorMetrics.serve(
+                    HostPort.parse(metrics)
+                            .orElseThrow(() ->
+                                    CommandFailedException.usage("--metrics must be HOST:PORT, such as 0.0.0.0:8090.")),
+                    mirror);
         }
-        MirroredDefinitions definitions = new MirroredDefinitions(
-                source.client(),
-                target.client(),
-                () -> BulkClient.redis(ControllerOption.of(to, toCa, toCredentials)),
-                Bytes.utf8(prefix),
-                out::note);
         if (!once) {
-            Thread.startVirtualThread(() -> {
-                do {
-                    definitions.update(bothWays);
-                } while (Pause.millis(INDEX_POLL_MILLIS));
-            });
+            mirror.followDefinitions();
         }
         // A signal is the normal end of a continuous mirror, but leaves the copy of --once incomplete.
         ShutdownHook signal = once
@@ -136,7 +107,7 @@ public final class MirrorCommand extends RemoteCommand {
                 : ShutdownHook.graceful(() -> {});
         try {
             reportProgress(mirror, out);
-            if (once && !definitions.update(bothWays)) {
+            if (once && !mirror.copyDefinitions()) {
                 throw CommandFailedException.usage(
                         "The keys are copied, but not the search indexes or function libraries that the warnings above name."
                                 + " Remove the cause, and run the command again.");
@@ -150,9 +121,9 @@ public final class MirrorCommand extends RemoteCommand {
     private ClusterSite targetSite() throws CommandFailedException {
         try {
             ClusterSite site = site(ControllerOption.of(to, toCa, toCredentials));
-            ClusterCalls.list(site.client(), ListOptions.of(Bytes.utf8(prefix)).pageSize(1));
+            site.cluster().keys().list(ListOptions.of(Bytes.utf8(prefix)).pageSize(1));
             return site;
-        } catch (RequestFailedException | CommandFailedException failure) {
+        } catch (CommandFailedException failure) {
             throw new CommandFailedException(
                     failure instanceof RequestFailedException request ? request.exitCode() : ExitCode.USAGE,
                     String.valueOf(failure.getMessage())
@@ -163,8 +134,8 @@ public final class MirrorCommand extends RemoteCommand {
         }
     }
 
-    private static ClusterSite site(ControllerOption cluster) throws RequestFailedException, CommandFailedException {
-        return ClusterSite.of(cluster.client(), BulkClient.open(cluster, _ -> {}));
+    private static ClusterSite site(ControllerOption cluster) throws CommandFailedException {
+        return ClusterSite.of(BulkClient.cluster(cluster, _ -> {}));
     }
 
     private void reportProgress(Mirror mirror, Output out) throws RequestFailedException {
@@ -187,26 +158,6 @@ public final class MirrorCommand extends RemoteCommand {
                 out.print(line, now);
                 shown = line;
             }
-        }
-    }
-
-    private static void serve(String address, Mirror mirror) throws CommandFailedException {
-        HostPort at = HostPort.parse(address)
-                .orElseThrow(() -> CommandFailedException.usage("--metrics must be HOST:PORT, such as 0.0.0.0:8090."));
-        try {
-            HttpServer.create(new InetSocketAddress(at.host(), at.port()), 0, "/metrics", exchange -> {
-                        try (exchange) {
-                            Mirror.Status now = mirror.status();
-                            byte[] text = METRICS.formatted(now.lagMillis() / 1e3, now.copied())
-                                    .getBytes(StandardCharsets.UTF_8);
-                            exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4");
-                            exchange.sendResponseHeaders(200, text.length);
-                            exchange.getResponseBody().write(text);
-                        }
-                    })
-                    .start();
-        } catch (IOException e) {
-            throw new CommandFailedException("Metrics cannot be served at " + address + ": " + e.getMessage() + ".");
         }
     }
 }

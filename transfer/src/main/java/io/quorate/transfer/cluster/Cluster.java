@@ -1,0 +1,166 @@
+package io.quorate.transfer.cluster;
+
+import io.quorate.core.cluster.RedisConfig;
+import io.quorate.core.cluster.SizeLimit;
+import io.quorate.http.controller.AdminApi;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.net.HostPort;
+import io.quorate.transfer.admin.AdminClient;
+import io.quorate.transfer.admin.RequestFailedException;
+import io.quorate.transfer.key.DatabaseMapping;
+import io.quorate.transfer.redis.RedisSockets;
+import io.quorate.transfer.redis.RespClient;
+import io.quorate.transfer.redis.ServerKind;
+import io.quorate.transfer.redis.UnavailableException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** The three ways to a running cluster: its keys over HTTP, its controllers, and the Redis port of a worker. Thread-safe. */
+public record Cluster(ClusterKeys keys, AdminClient controllers, Sockets sockets) implements AutoCloseable {
+    /** The workers whose Redis ports are tried. Behind a firewall, each takes a timeout. */
+    private static final int MAX_REDIS_PORTS = 8;
+
+    /** Adds the TLS settings and the credentials to the address of a Redis port. */
+    public interface Sockets {
+        RedisSockets at(HostPort address) throws CommandFailedException;
+    }
+
+    /** Like {@link #redis}. */
+    public interface RedisPort {
+        RedisPort NONE = () -> {
+            throw new IOException("none is used here");
+        };
+
+        RespClient connect() throws IOException, CommandFailedException;
+    }
+
+    /** @param id the cluster's UUID, which a resumed transfer must match */
+    public record Identity(String id, int partitions) {
+        public static final Identity UNKNOWN = new Identity("", 0);
+    }
+
+    /**
+     * A database that may evict what a transfer writes.
+     *
+     * @param number that of its clients
+     * @param bytes its size; 0 if that is unknown
+     */
+    public record EvictingDatabase(int number, SizeLimit limit, long bytes) {}
+
+    /** Returns {@link Identity#UNKNOWN} on failure; the first key request then retries and reports the error. */
+    public Identity identity() {
+        try {
+            JsonNode map = controllers.json("/map");
+            return new Identity(
+                    map.path("cluster").asString(""), map.path("partitions").asInt(0));
+        } catch (RequestFailedException unavailable) {
+            return Identity.UNKNOWN;
+        }
+    }
+
+    /** Returns them by their stored numbers; none if no controller tells, as for a user without {@code monitor}. */
+    public Map<Integer, EvictingDatabase> evicting() {
+        Map<Integer, EvictingDatabase> found = new TreeMap<>();
+        try {
+            int swapped = redisDatabases(controllers).getLast();
+            for (AdminApi.Database each : controllers
+                    .get("/admin/databases", AdminApi.DatabaseList.class)
+                    .limited(swapped)) {
+                int stored = RedisConfig.swapped(each.database(), swapped);
+                SizeLimit.Policy.parse(each.policy())
+                        .filter(policy -> policy.mayEvict(true))
+                        .map(policy -> new SizeLimit(stored, each.maxBytes(), policy))
+                        .map(limit -> new EvictingDatabase(
+                                each.database(), limit, each.bytes().orElse(0L)))
+                        .ifPresent(database -> found.put(stored, database));
+            }
+        } catch (RequestFailedException unknown) {
+            // The transfer does not depend on the answer for the integrity of its keys.
+        }
+        return found;
+    }
+
+    /** Applies the workers' REDIS_DATABASE and the profile; see {@link DatabaseMapping#in}. */
+    public DatabaseMapping resolve(DatabaseMapping mapping, boolean isExport) throws RequestFailedException {
+        // Unlike a request to a controller, this waits for a cluster that is starting.
+        if (mapping.isDefault()
+                || identity().id().isEmpty()
+                || controllers.json("/map").path("workers").isEmpty()) {
+            DatabaseMarkers.read(keys, 1);
+        }
+        return redisDatabases(controllers).getLast() > 0
+                        && (mapping.isDefault()
+                                || controllers.health().redisProfile().orElse(false))
+                ? mapping.in(redisDatabase(controllers, " Choose the databases with --db."), isExport)
+                : mapping;
+    }
+
+    /** Returns the database that the clients of all workers see as number 0. */
+    public static int redisDatabase(AdminClient controllers, String advice) throws RequestFailedException {
+        List<Integer> numbers = redisDatabases(controllers);
+        if (numbers.size() > 1) {
+            throw RequestFailedException.badRequest("The workers differ in REDIS_DATABASE: " + numbers + "." + advice);
+        }
+        return numbers.getFirst();
+    }
+
+    /** Returns the values of REDIS_DATABASE, in ascending order, and at least one. */
+    private static List<Integer> redisDatabases(AdminClient controllers) throws RequestFailedException {
+        List<Integer> numbers = redisEndpoints(controllers.json("/map"))
+                .map(redis -> redis.path("database").asInt(0))
+                .distinct()
+                .sorted()
+                .toList();
+        return numbers.isEmpty() ? List.of(0) : numbers;
+    }
+
+    private static Stream<JsonNode> redisEndpoints(JsonNode map) {
+        return map.path("workers")
+                .valueStream()
+                .map(worker -> worker.path("redis"))
+                .filter(redis -> redis.hasNonNull("standalone"))
+                .distinct();
+    }
+
+    /** Connects to the advertised Redis port of a worker. */
+    public RespClient redis() throws IOException, CommandFailedException {
+        List<RedisSockets> workers = new ArrayList<>();
+        JsonNode map = controllers.json("/map");
+        for (JsonNode redis : redisEndpoints(map).limit(MAX_REDIS_PORTS).toList()) {
+            workers.add(sockets.at(
+                    HostPort.parse(redis.path("standalone").asString("")).orElseThrow()));
+        }
+        return connect(workers, map.path("cluster").asString(""));
+    }
+
+    /** Connects to the first worker that belongs to the cluster. Behind NAT, an address may lead to another server. */
+    static RespClient connect(List<RedisSockets> workers, String cluster) throws UnavailableException {
+        String reason = "none is advertised";
+        for (RedisSockets each : workers) {
+            RespClient client = null;
+            try {
+                client = RespClient.open(each, ServerKind.QUORATE);
+                if (client.clusterId().equals(cluster)) {
+                    return client;
+                }
+                reason = each.address() + " is not a worker of this cluster";
+            } catch (IOException | CommandFailedException unusable) {
+                reason = String.valueOf(unusable.getMessage());
+            }
+            Optional.ofNullable(client).ifPresent(RespClient::close);
+        }
+        throw new UnavailableException(reason);
+    }
+
+    @Override
+    public void close() {
+        keys.client().close();
+        controllers.close();
+    }
+}

@@ -1,0 +1,205 @@
+package io.quorate.transfer.format;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.CollectionSummary;
+import io.quorate.api.Element;
+import io.quorate.api.Limits;
+import io.quorate.api.Record;
+import io.quorate.api.Revision;
+import io.quorate.api.Value;
+import io.quorate.api.ValueForm;
+import io.quorate.api.json.ElementJson;
+import io.quorate.core.redis.Databases;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.text.BytesMember;
+import io.quorate.transfer.key.ElementSpool;
+import io.quorate.transfer.key.Item;
+import io.quorate.transfer.key.KeyTarget;
+import io.quorate.transfer.key.WholeKey;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Parses the objects of a {@link RecordLine}, and writes their keys to a target. It joins the consecutive parts of a collection,
+ * and rejects one that lacks a part. Not thread-safe.
+ */
+final class RecordParser {
+    /** The maximum line length: every byte of the largest key and value may be a six-character escape. */
+    static final int MAX_BYTES = 6 * (Limits.MAX_VALUE_BYTES + Limits.MAX_KEY_BYTES) + 4_096;
+
+    static final String EXAMPLE = "; example of a record: {\"key\":\"a\",\"value\":\"1\"}";
+    static final String IGNORE_HINT = " (add --ignore-extra to import without it)";
+    static final Set<String> MEMBERS =
+            Set.of("key", "keyBase64", "value", "valueBase64", "contentType", "revision", "expiresMillis");
+
+    private static final Set<String> COLLECTION_MEMBERS =
+            Set.of("key", "keyBase64", "type", "revision", "expiresMillis", "part", "more", "elements");
+
+    private static final class InvalidRecordException extends Exception {
+        InvalidRecordException(String reason) {
+            super(reason);
+        }
+    }
+
+    /** @param head what all parts have in common */
+    private record OpenCollection(String location, WholeKey head, ElementSpool elements) {}
+
+    private final KeyTarget target;
+    private final Predicate<String> ignores;
+    private @Nullable OpenCollection open;
+
+    /** The first part that the open collection lacks. */
+    private int nextPart;
+
+    private boolean hasGap;
+
+    /** @param ignores decides whether an unknown member is ignored instead of rejected */
+    RecordParser(KeyTarget target, Predicate<String> ignores) {
+        this.target = target;
+        this.ignores = ignores;
+    }
+
+    void read(String location, JsonNode object) throws IOException, CommandFailedException {
+        try {
+            if (object.has("elements")) {
+                readPart(location, given(object, COLLECTION_MEMBERS));
+            } else {
+                write(location, Item.ofStored(record(given(object, MEMBERS), Optional.empty())));
+            }
+        } catch (InvalidRecordException invalid) {
+            write(location, Item.malformed(String.valueOf(invalid.getMessage())));
+        }
+    }
+
+    /** Writes an item that is no part of a collection. */
+    void write(String location, Item item) throws IOException, CommandFailedException {
+        finish();
+        target.write(location, item);
+    }
+
+    /** Rejects a collection that is still open. Call it at the end of the input. */
+    void finish() throws IOException, CommandFailedException {
+        OpenCollection collection = open;
+        open = null;
+        if (collection != null) {
+            collection.elements().close();
+            target.write(
+                    collection.location(),
+                    Item.malformed("the collection " + collection.head().key() + " is incomplete: part " + nextPart
+                            + " is missing or out of order"));
+        }
+    }
+
+    private void readPart(String location, JsonNode object)
+            throws InvalidRecordException, IOException, CommandFailedException {
+        String type = object.path("type").stringValue("");
+        List<Element> elements = ElementJson.read(
+                        JsonMapper.shared().treeToValue(object.path("elements"), Object.class))
+                .filter(all -> ElementSpool.areOfType(all, type))
+                .orElseThrow(
+                        () -> new InvalidRecordException(
+                                "type must be hash, list, set, zset or stream, and elements must be one or more of its elements"));
+        JsonNode part = object.path("part");
+        JsonNode more = object.path("more");
+        require(
+                !(object.has("part") || object.has("more"))
+                        || (part.isIntegralNumber() && part.canConvertToInt() && more.isBoolean()),
+                "part must be an integer, and go together with more: true or false");
+        WholeKey head = record(object, Optional.of(new CollectionSummary(type, 0).toValue()));
+        OpenCollection collection = open;
+        if (collection == null || part.intValue(0) <= 0 || !collection.head().equals(head)) {
+            finish();
+            collection = new OpenCollection(location, head, new ElementSpool());
+            open = collection;
+            nextPart = 0;
+            hasGap = false;
+        }
+        hasGap |= part.intValue(0) != nextPart;
+        nextPart += hasGap ? 0 : 1;
+        elements.forEach(collection.elements()::add);
+        if (!more.booleanValue(false) && hasGap) {
+            finish();
+        } else if (!more.booleanValue(false)) {
+            open = null;
+            target.write(collection.location(), Item.ofStored(head.with(collection.elements())));
+        }
+    }
+
+    private JsonNode given(JsonNode object, Set<String> members) throws InvalidRecordException {
+        require(object.isObject(), "not a JSON object" + EXAMPLE);
+        for (String name : object.propertyNames()) {
+            if (!members.contains(name)) {
+                require(!MEMBERS.contains(name), "a record cannot have both elements and " + name);
+                require(ignores.test(name), "unknown member '" + name + "'" + IGNORE_HINT + EXAMPLE);
+            }
+        }
+        // Scripts write null for absent members. A null value has already been converted to the text "null".
+        return ((ObjectNode) object).removeNulls();
+    }
+
+    private static WholeKey record(JsonNode object, Optional<Value> summary) throws InvalidRecordException {
+        Bytes key = bytes(object, "key");
+        require(!object.has("key") || object.path("key").isString(), "key must be a string");
+        require(Databases.fits(0, key), "a key must have 1 to " + Limits.MAX_KEY_BYTES + " bytes");
+        Value value = summary.isPresent() ? summary.get() : value(object);
+        return new WholeKey(key, Record.of(value, revision(object), 0, expiresMillis(object)), Optional.empty());
+    }
+
+    /** A value that is not a string is stored as its JSON text, as in a {@code PUT}. */
+    private static Bytes bytes(JsonNode object, String name) throws InvalidRecordException {
+        return switch (BytesMember.of(object, name)) {
+            case BytesMember.Present(Bytes bytes) -> bytes;
+            case BytesMember.BothOrNeither _ ->
+                throw new InvalidRecordException("exactly one of " + name + " and " + name + "Base64 is required");
+            case BytesMember.NotBase64 _ -> throw new InvalidRecordException(name + "Base64 is not valid Base64");
+            case BytesMember.UnpairedSurrogate _ ->
+                throw new InvalidRecordException(name + " has an unpaired surrogate, which UTF-8 cannot encode");
+        };
+    }
+
+    private static Value value(JsonNode object) throws InvalidRecordException {
+        Bytes bytes = bytes(object, "value");
+        JsonNode type = object.path("contentType");
+        if (type.isMissingNode()) {
+            return object.has("value") ? new Value(bytes, "", ValueForm.JSON) : Value.raw(bytes, Value.OCTET_STREAM);
+        }
+        require(
+                type.isString() && Value.isStorableType(type.stringValue()),
+                "contentType must be a string of at most " + Limits.MAX_CONTENT_TYPE_BYTES
+                        + " printable ASCII characters");
+        return Value.raw(bytes, type.stringValue());
+    }
+
+    private static Revision revision(JsonNode object) throws InvalidRecordException {
+        JsonNode revision = object.path("revision");
+        return revision.isMissingNode()
+                ? Revision.NONE
+                : Revision.parse(revision.asString(""))
+                        .orElseThrow(() -> new InvalidRecordException("revision must be a string such as 7-41"));
+    }
+
+    private static long expiresMillis(JsonNode object) throws InvalidRecordException {
+        JsonNode expires = object.path("expiresMillis");
+        if (expires.isMissingNode()) {
+            return Record.NEVER;
+        }
+        if (!expires.canConvertToExactIntegral() || !expires.canConvertToLong() || expires.longValue() < 0) {
+            throw new InvalidRecordException(
+                    "expiresMillis must be an integer (milliseconds since 1970), not " + expires);
+        }
+        return expires.longValue();
+    }
+
+    private static void require(boolean isValid, String reason) throws InvalidRecordException {
+        if (!isValid) {
+            throw new InvalidRecordException(reason);
+        }
+    }
+}

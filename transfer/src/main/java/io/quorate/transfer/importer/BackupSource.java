@@ -1,0 +1,56 @@
+package io.quorate.transfer.importer;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.KeyedRecord;
+import io.quorate.core.collection.CollectionType;
+import io.quorate.core.redis.Databases;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.redis.transfer.Elements;
+import io.quorate.storage.backup.Replay;
+import io.quorate.transfer.index.StoredIndexes;
+import io.quorate.transfer.key.ElementSpool;
+import io.quorate.transfer.key.Item;
+import io.quorate.transfer.key.KeySource;
+import io.quorate.transfer.key.KeyTarget;
+import io.quorate.transfer.key.Warnings;
+import io.quorate.transfer.key.WholeKey;
+import java.io.IOException;
+import java.util.Iterator;
+
+/** The keys of a backup that have a prefix, followed by their definitions. */
+record BackupSource(Replay replay, Bytes prefix, Warnings warnings) implements KeySource {
+    @Override
+    public void copyTo(KeyTarget target) throws IOException, CommandFailedException {
+        for (Iterator<KeyedRecord> records = replay.records(); records.hasNext(); ) {
+            KeyedRecord each = records.next();
+            int database = replay.isMarked(Databases.of(each.key())) ? Databases.of(each.key()) : 0;
+            target.write(
+                    "key " + each.key(),
+                    new Item.Key(database, read(each).named(Databases.clientKey(database, each.key()))));
+        }
+        for (Item indexes : StoredIndexes.of(replay.indexes(), prefix, warnings::lose)) {
+            target.write(indexes);
+        }
+        Item libraries =
+                replay.libraries().map(WholeKey::of).map(Item::ofStored).orElse(null);
+        if (libraries instanceof Item.Rejected damaged) {
+            warnings.lose("Warning: the function libraries are not imported: " + damaged.reason() + ".");
+        } else if (libraries != null) {
+            target.write(libraries);
+        }
+    }
+
+    private WholeKey read(KeyedRecord each) {
+        if (CollectionType.of(each.record().value()).isEmpty()) {
+            return WholeKey.of(each);
+        }
+        ElementSpool elements = new ElementSpool();
+        long cursor = 0;
+        do {
+            Elements.Slice slice = Elements.read(replay.open(each), cursor, Elements.MAX_LIMIT);
+            slice.elements().forEach(elements::add);
+            cursor = slice.next();
+        } while (cursor != 0);
+        return WholeKey.of(each).with(elements);
+    }
+}

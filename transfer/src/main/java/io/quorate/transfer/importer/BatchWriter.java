@@ -1,0 +1,109 @@
+package io.quorate.transfer.importer;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Command;
+import io.quorate.api.Condition;
+import io.quorate.api.Lifetime;
+import io.quorate.api.Revision;
+import io.quorate.client.BulkResult;
+import io.quorate.transfer.admin.RequestFailedException;
+import io.quorate.transfer.cluster.Cluster;
+import io.quorate.transfer.cluster.ClusterKeys;
+import io.quorate.transfer.cluster.DatabaseMarkers;
+import io.quorate.transfer.cluster.PayloadPipeline;
+import io.quorate.transfer.key.ElementSpool;
+import io.quorate.transfer.key.Warnings;
+import io.quorate.transfer.key.WholeKey;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/** Writes the batches of an import to a cluster, each key in the first of three ways that gives it a result. Not thread-safe. */
+final class BatchWriter implements AutoCloseable {
+    /**
+     * A key under its stored name.
+     *
+     * @param isMarked whether its database must have a marker, even if that is not among the keys
+     */
+    record Entry(String location, WholeKey whole, boolean isMarked) {}
+
+    /**
+     * A TTL does not depend on the cluster's clock, but has a maximum, which an expiry time does not have. The keys of an RDB file
+     * keep their exact times, as in Redis.
+     */
+    private record Put(WholeKey whole, BatchWriter writer) implements ClusterKeys.Write {
+        @Override
+        public Command command() {
+            long expiresMillis = whole.record().expiresMillis();
+            long ttlMillis = Math.max(1, expiresMillis - writer.clockMillis.getAsLong());
+            Lifetime lifetime = writer.isRdbFile || ttlMillis > Lifetime.MAX_MILLIS
+                    ? ClusterKeys.until(expiresMillis)
+                    : new Lifetime.For(ttlMillis);
+            Condition condition = writer.options.onlyAbsent() ? new Condition.Absent() : Condition.ALWAYS;
+            return new Command.Put(whole.key(), whole.record().value(), condition, lifetime);
+        }
+
+        @Override
+        public Optional<ElementSpool> elements() {
+            return whole.elements();
+        }
+    }
+
+    final DatabaseMarkers markers;
+
+    /** Known once the input is open. */
+    boolean isRdbFile;
+
+    private final ImportOptions options;
+    private final ClusterKeys keys;
+    private final PayloadPipeline pipeline;
+    private final LongSupplier clockMillis;
+
+    BatchWriter(ImportOptions options, Cluster cluster, LongSupplier clockMillis, Warnings warnings) {
+        this.options = options;
+        this.keys = cluster.keys();
+        this.clockMillis = clockMillis;
+        this.markers = new DatabaseMarkers(keys.client(), options.dryRun());
+        this.pipeline = new PayloadPipeline(cluster::redis, warnings::note);
+    }
+
+    /** Returns the result of each key. It throws only if a marker cannot be read or written. */
+    Map<Bytes, BulkResult> write(Collection<Entry> batch) throws RequestFailedException {
+        Map<Bytes, BulkResult> results = new HashMap<>();
+        List<WholeKey> rest = new ArrayList<>();
+        for (Entry each : batch) {
+            Optional<BulkResult> decided = markers.prepare(each.whole(), each.isMarked(), !options.onlyAbsent());
+            if (decided.isPresent() || options.dryRun()) {
+                results.put(each.whole().key(), decided.orElse(new BulkResult.Applied(Revision.NONE)));
+            } else {
+                rest.add(each.whole());
+            }
+        }
+        if (isRdbFile) {
+            results.putAll(pipeline.restore(
+                    rest.stream().filter(each -> each.elements().isPresent()).toList(), !options.onlyAbsent()));
+            rest.removeIf(each ->
+                    results.containsKey(each.key()) && !(results.get(each.key()) instanceof BulkResult.Unknown));
+        }
+        Iterator<BulkResult> written = keys.write(
+                        rest.stream().map(each -> new Put(each, this)).toList())
+                .iterator();
+        // After a RESTORE without a result, a key that exists may be the import's own.
+        rest.forEach(each -> results.merge(
+                each.key(),
+                written.next(),
+                (_, result) ->
+                        result instanceof BulkResult.ConditionFailed ? new BulkResult.ConditionFailed(true) : result));
+        return results;
+    }
+
+    @Override
+    public void close() {
+        pipeline.close();
+    }
+}
