@@ -11,11 +11,16 @@ give() {
     fi
 }
 
+# Release 0.6.0 has its lock in node.lock.
+is_node() {
+    [ -f "$1/.quorate/LOCK" ] || [ -f "$1/node.lock" ]
+}
+
 # As in Redis's image, a directory that also has other files is the user's, and keeps its owners.
 give_data() {
     other=
     for file in ./* ./.[!.]* ./..?*; do
-        if [ ! -L "$file" ] && { [ -f "$file/node.lock" ] || [ -f "$file/node/node.lock" ]; }; then
+        if [ ! -L "$file" ] && { is_node "$file" || is_node "$file/node"; }; then
             find "$file" ! -user redis -exec chown -h redis {} + || echo "Files in $file keep their owner." >&2
         elif [ -e "$file" ] || [ -L "$file" ]; then
             case $file in

@@ -35,7 +35,7 @@ public final class EmbeddedController implements Node {
         this.vertx = vertx;
         this.options = options;
         this.listener = listener;
-        this.restart = DiskFullRestart.on(options.dataDir());
+        this.restart = DiskFullRestart.on(options.directory().root());
         options.tls().ifPresent(encryption -> telemetry.certificate(encryption::expiresAt));
         telemetry.open(this::isOpen);
     }

@@ -52,7 +52,7 @@ public final class EmbeddedWorker implements Node {
         this.vertx = vertx;
         this.options = options;
         this.listener = listener;
-        this.restart = DiskFullRestart.on(options.dataDir());
+        this.restart = DiskFullRestart.on(options.directory().root());
         WorkerMeters.bind(telemetry, this::stats);
         if (options.id().map(LoopId::isFirst).orElse(true)) {
             options.tls().ifPresent(encryption -> telemetry.certificate(encryption::expiresAt));
@@ -147,7 +147,8 @@ public final class EmbeddedWorker implements Node {
             running.quarantineDisk();
             restartNow();
         } catch (IOException e) {
-            reportExit("Could not quarantine the stale data in " + options.dataDir() + " (" + e.getMessage()
+            reportExit("Could not quarantine the stale data in "
+                    + options.directory().root() + " (" + e.getMessage()
                     + "). Move the directory away and restart the worker.");
         }
     }

@@ -8,10 +8,11 @@ import io.quorate.node.access.NodeAccess;
 import io.quorate.node.config.ControllerGroup;
 import io.quorate.node.config.InvalidSettingsException;
 import io.quorate.node.config.MemoryBudget;
+import io.quorate.node.config.Role;
 import io.quorate.node.config.Setting;
 import io.quorate.node.config.SettingType;
 import io.quorate.node.config.Settings;
-import io.quorate.node.wiring.DataDirectory;
+import io.quorate.node.directory.DataDirectory;
 import io.quorate.node.wiring.controller.ControllerOptions;
 import io.quorate.node.wiring.worker.StorageKind;
 import io.quorate.node.wiring.worker.WorkerDisk;
@@ -64,21 +65,28 @@ public final class NodeOptions {
     private final boolean inImage;
     private final Optional<NodeTls> nodeTls;
     private final Optional<NodeAccess> nodeAccess;
+    private final Optional<DataDirectory> nodeDirectory;
 
     /** @param inImage whether this is the container image, which stores data in {@code /app/data} */
     public NodeOptions(Settings settings, boolean inImage) {
-        this(settings, inImage, Optional.empty(), Optional.empty());
+        this(settings, inImage, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** For a part of a node of {@code quorate serve}, which shares these with its other part if the node is secured. */
-    public NodeOptions(Settings settings, Optional<NodeTls> nodeTls, Optional<NodeAccess> nodeAccess) {
-        this(settings, false, nodeTls, nodeAccess);
+    public NodeOptions(
+            Settings settings, DataDirectory directory, Optional<NodeTls> nodeTls, Optional<NodeAccess> nodeAccess) {
+        this(settings, false, Optional.of(directory), nodeTls, nodeAccess);
     }
 
     private NodeOptions(
-            Settings settings, boolean inImage, Optional<NodeTls> nodeTls, Optional<NodeAccess> nodeAccess) {
+            Settings settings,
+            boolean inImage,
+            Optional<DataDirectory> nodeDirectory,
+            Optional<NodeTls> nodeTls,
+            Optional<NodeAccess> nodeAccess) {
         this.settings = settings;
         this.inImage = inImage;
+        this.nodeDirectory = nodeDirectory;
         this.nodeTls = nodeTls;
         this.nodeAccess = nodeAccess;
     }
@@ -109,7 +117,7 @@ public final class NodeOptions {
         int wanted = settings.lowerCase(Setting.LOOPS).equals("auto")
                 ? Math.clamp(Runtime.getRuntime().availableProcessors() / CORES_PER_LOOP, 1, LoopId.MAX_LOOPS)
                 : settings.number(Setting.LOOPS);
-        if (wanted == 1 && !Files.exists(DataDirectory.internal(workerDir(), DataDirectory.LOOPS))) {
+        if (wanted == 1 && !Files.exists(workerDir().loops())) {
             return List.of(worker());
         }
         Optional<ProcessId> id = Optional.of(
@@ -139,13 +147,13 @@ public final class NodeOptions {
 
     private boolean holdsReplicas(Optional<ProcessId> id, int number)
             throws InvalidSettingsException, StartupException {
-        return Files.exists(DataDirectory.ofLoop(workerDir(), number))
+        return Files.exists(workerDir().loop(number).root())
                 && WorkerDisk.holdsReplicas(loop(
                         id, number, new WorkerOptions.Shared(workerDir(), number), MemoryBudget.ofLoop(1, settings)));
     }
 
-    private Path workerDir() {
-        return dataDir("worker-" + port(WORKER_PORT));
+    private DataDirectory workerDir() {
+        return nodeDirectory.orElseGet(() -> DataDirectory.of(dataDir("worker-" + port(WORKER_PORT)), Role.WORKER));
     }
 
     private static int portOfLoop(int first, int number) throws InvalidSettingsException {
@@ -169,7 +177,7 @@ public final class NodeOptions {
         WorkerOptions options = new WorkerOptions(
                 settings,
                 id.map(own -> new LoopId(own, number)),
-                DataDirectory.ofLoop(process.dataDir(), number),
+                process.directory().loop(number),
                 settings.list(Setting.CONTROLLER_ADDRESSES).stream()
                         .map(NodeOptions::withoutSlash)
                         .toList(),
@@ -251,7 +259,7 @@ public final class NodeOptions {
         return new ControllerOptions(
                 settings,
                 id,
-                dataDir(id),
+                nodeDirectory.orElseGet(() -> DataDirectory.of(dataDir(id), Role.CONTROLLER)),
                 settings.text(Setting.HOST),
                 port,
                 group.map(NodeOptions::peers).orElse(List.of(singleController(id, port))),

@@ -65,7 +65,7 @@ public final class WorkerProcess implements Node {
         List<EmbeddedWorker> added = new ArrayList<>();
         for (int index = 1; index < loops.size(); index++) {
             checkPeerPort(options.get(index));
-            (Files.exists(options.get(index).dataDir()) ? existing : added).add(loops.get(index));
+            (Files.exists(options.get(index).directory().root()) ? existing : added).add(loops.get(index));
         }
         first().start();
         try {

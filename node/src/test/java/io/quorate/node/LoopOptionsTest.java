@@ -34,7 +34,7 @@ class LoopOptionsTest {
                         data, Map.of("ID", "w1", "LOOPS", "3", "MEMORY", "48MiB", "ADVERTISE_PEER", "host:100"))
                 .getLast();
         assertThat(third.id()).map(LoopId::toString).contains("w1~3");
-        assertThat(third.dataDir()).isEqualTo(data.resolve(".quorate/loops/3"));
+        assertThat(third.directory().root()).isEqualTo(data.resolve(".quorate/loops/3"));
         assertThat(third.httpPort()).isEqualTo(8_001);
         assertThat(third.peerPort()).isEqualTo(9_003);
         assertThat(third.advertisedPeer()).contains("host:102");

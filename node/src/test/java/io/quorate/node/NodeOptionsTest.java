@@ -38,7 +38,7 @@ class NodeOptionsTest {
         assertThat(options.peerPort()).isEqualTo(9002);
         assertThat(options.advertisedHttp()).contains("http://localhost:8002");
         assertThat(options.settings().givenNumber(Setting.WRITE_QUORUM)).contains(1);
-        assertThat(options.dataDir()).isEqualTo(Path.of("quorate-data", "w2"));
+        assertThat(options.directory().root()).isEqualTo(Path.of("quorate-data", "w2"));
         assertThat(options.storage()).isEqualTo(StorageKind.ROCKSDB);
         assertThat(options.settings().millis(Setting.REQUEST_TIMEOUT)).isEqualTo(2_000);
     }
@@ -78,7 +78,7 @@ class NodeOptionsTest {
     void theImageStoresDataInItsVolume() throws Exception {
         Settings settings = Settings.of(Role.WORKER, Map.of(), Map.of("ID", "w1"), PropertiesFile.NONE);
 
-        assertThat(new NodeOptions(settings, true).worker().dataDir()).isEqualTo(Path.of("/app/data"));
+        assertThat(new NodeOptions(settings, true).worker().directory().root()).isEqualTo(Path.of("/app/data"));
     }
 
     @ParameterizedTest

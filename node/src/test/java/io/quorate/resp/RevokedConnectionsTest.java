@@ -9,6 +9,7 @@ import io.quorate.core.access.Security;
 import io.quorate.node.access.AuditLog;
 import io.quorate.node.access.Authenticator;
 import io.quorate.node.access.Secrets;
+import io.quorate.node.directory.AuditFile;
 import io.quorate.resp.execution.RedisLimits;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -39,8 +40,8 @@ class RevokedConnectionsTest {
 
     private final Vertx vertx = Vertx.vertx();
     private final Context context = ((VertxInternal) vertx).createEventLoopContext();
-    private final Authenticator access =
-            Authenticator.on(vertx, context, new AuditLog(Path.of("none"), AuditLog.Scope.OFF), "127.0.0.1");
+    private final Authenticator access = Authenticator.on(
+            vertx, context, new AuditLog(new AuditFile(Path.of("none")), AuditLog.Scope.OFF), "127.0.0.1");
     private final WorkerRedis server = new WorkerRedis(
             vertx,
             context,

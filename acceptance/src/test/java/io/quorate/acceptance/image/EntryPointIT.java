@@ -31,7 +31,8 @@ class EntryPointIT {
         start shared 'touch dump.rdb notes.txt; mkdir src' redis-server
         start clone 'mkdir quorate; touch quorate/README' redis-server
         start usable 'touch dump.rdb; chmod 777 . dump.rdb' redis-server
-        start rooted 'mkdir quorate; touch notes.txt quorate/node.lock' redis-server
+        start rooted 'mkdir -p quorate/.quorate; touch notes.txt quorate/.quorate/LOCK' redis-server
+        start released 'mkdir quorate; touch notes.txt quorate/node.lock' redis-server
         start config 'mkdir ../etc; touch ../etc/r.conf; chmod 600 ../etc/r.conf' /mnt/etc/r.conf
         echo "others:" $(stat -c %u group etc/r.conf)
         SKIP_FIX_PERMS=1 start unfixed : redis-server
@@ -59,7 +60,8 @@ class EntryPointIT {
                             "shared owns ./quorate",
                             "clone owns",
                             "usable owns",
-                            "rooted owns ./quorate ./quorate/node.lock",
+                            "rooted owns ./quorate ./quorate/.quorate ./quorate/.quorate/LOCK",
+                            "released owns ./quorate ./quorate/node.lock",
                             "others: 0 999",
                             "unfixed owns",
                             "root runs 0",

@@ -135,10 +135,8 @@ class GrowthIT {
     }
 
     private static boolean hasIndex(ServedNode node) {
-        return Stream.ofNullable(node.directory()
-                        .resolve("worker/.quorate/search")
-                        .toFile()
-                        .list())
+        return Stream.ofNullable(
+                        node.directory().resolve(".quorate/search").toFile().list())
                 .anyMatch(partitions -> partitions.length > 0);
     }
 

@@ -53,7 +53,7 @@ class RestoredFilesIT {
             node.kill();
             shell("tar xf ../$(basename $PWD).tar ./dump.rdb");
             assertThat(failure(node.restart())).contains("did not write", "Nothing was changed");
-            shell("rm dump.rdb; echo damaged > quorate/worker/.quorate/rocksdb/CURRENT");
+            shell("rm dump.rdb; echo damaged > quorate/.quorate/rocksdb/CURRENT");
             assertThat(failure(node.restart())).contains("no other node has a copy");
 
             shell("tar xf ../$(basename $PWD).tar ./dump.rdb");

@@ -291,7 +291,7 @@ class SearchIT {
         redis = connect(node.restart().awaitReady());
         assertThat(countRed()).isEqualTo("[:9998]");
         node.close();
-        Path indexes = node.directory().resolve("worker/.quorate/search");
+        Path indexes = node.directory().resolve(".quorate/search");
         Files.move(indexes, node.directory().resolve("moved"));
         redis = connect(node.restart().awaitReady());
         await("a build that no search has asked for").atMost(LIMIT).until(() -> Files.exists(indexes));

@@ -1,35 +1,19 @@
 package io.quorate.node.access;
 
-import ch.qos.logback.core.AsyncAppenderBase;
-import ch.qos.logback.core.ContextBase;
-import ch.qos.logback.core.encoder.EchoEncoder;
-import ch.qos.logback.core.rolling.FixedWindowRollingPolicy;
-import ch.qos.logback.core.rolling.RollingFileAppender;
-import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
-import ch.qos.logback.core.util.FileSize;
 import io.quorate.core.access.Caller;
-import java.nio.file.Path;
+import io.quorate.node.directory.AuditFile;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The audit log: one JSON object per line, never containing a value or a secret. The file is created on the first
- * event. Confined to one event loop; a background thread writes to disk.
+ * The audit log: one JSON object per line, never containing a value or a secret. Events that the file
+ * cannot take are dropped, and a later line reports how many. Confined to one event loop.
  */
 public final class AuditLog implements AutoCloseable {
-    /** The size at which the file is rotated. */
-    private static final FileSize FILE_LIMIT = new FileSize(16L << 20);
-
-    private static final int MAX_ROTATED_FILES = 8;
-
-    /** Events beyond this queue length are dropped; a later line reports how many. */
-    private static final int MAX_QUEUED = 8_192;
-
     /** Rate limit for unauthenticated events, so that they cannot displace all others. */
     static final int MAX_UNAUTHENTICATED_PER_MINUTE = 60;
 
@@ -46,17 +30,15 @@ public final class AuditLog implements AutoCloseable {
         ALL
     }
 
-    private final Path file;
+    private final AuditFile file;
     private final Scope scope;
-    private @Nullable AsyncAppenderBase<String> queue;
-    private @Nullable RollingFileAppender<String> disk;
     private Optional<Event> last = Optional.empty();
     private long repeated;
     private long dropped;
     private long minute;
     private int unauthenticated;
 
-    public AuditLog(Path file, Scope scope) {
+    public AuditLog(AuditFile file, Scope scope) {
         this.file = file;
         this.scope = scope;
     }
@@ -90,7 +72,7 @@ public final class AuditLog implements AutoCloseable {
             return;
         }
         logRepeated();
-        if (exceedsRateLimit(event) || !hasCapacity()) {
+        if (exceedsRateLimit(event) || !file.hasCapacity()) {
             dropped++;
             last = Optional.empty();
         } else {
@@ -101,7 +83,7 @@ public final class AuditLog implements AutoCloseable {
     }
 
     private void logRepeated() {
-        if (repeated > 0 && hasCapacity()) {
+        if (repeated > 0 && file.hasCapacity()) {
             append(new Event(
                     "repeated", Caller.ANONYMOUS, "previous event repeated " + repeated + " times", "", false));
         } else {
@@ -118,13 +100,8 @@ public final class AuditLog implements AutoCloseable {
         }
     }
 
-    /** Whether the queue can hold an event and the preceding line about dropped events. */
-    private boolean hasCapacity() {
-        return queue == null || queue.getRemainingCapacity() > 1;
-    }
-
     private void append(Event event) {
-        Optional.ofNullable(queue).orElseGet(this::open).doAppend(line(event));
+        file.append(line(event));
     }
 
     /** {@link Scope#ALL} logs every executed operation, even for anonymous clients. */
@@ -156,47 +133,11 @@ public final class AuditLog implements AutoCloseable {
         return line.toString();
     }
 
-    private AsyncAppenderBase<String> open() {
-        ContextBase context = new ContextBase();
-        RollingFileAppender<String> appender = new RollingFileAppender<>();
-        FixedWindowRollingPolicy rotation = new FixedWindowRollingPolicy();
-        rotation.setContext(context);
-        rotation.setParent(appender);
-        rotation.setFileNamePattern(file + ".%i");
-        rotation.setMaxIndex(MAX_ROTATED_FILES);
-        SizeBasedTriggeringPolicy<String> limit = new SizeBasedTriggeringPolicy<>();
-        limit.setContext(context);
-        limit.setMaxFileSize(FILE_LIMIT);
-        EchoEncoder<String> encoder = new EchoEncoder<>();
-        encoder.setContext(context);
-        encoder.start();
-        appender.setContext(context);
-        appender.setFile(file.toString());
-        appender.setEncoder(encoder);
-        appender.setRollingPolicy(rotation);
-        appender.setTriggeringPolicy(limit);
-        rotation.start();
-        limit.start();
-        appender.start();
-        AsyncAppenderBase<String> started = new AsyncAppenderBase<>();
-        started.setContext(context);
-        started.setQueueSize(MAX_QUEUED);
-        started.addAppender(appender);
-        started.start();
-        disk = appender;
-        queue = started;
-        return started;
-    }
-
     /** Flushes the queued events. */
     @Override
     public void close() {
         logRepeated();
         logDropped();
-        if (queue != null && disk != null) {
-            queue.stop();
-            disk.stop();
-            queue = null;
-        }
+        file.close();
     }
 }

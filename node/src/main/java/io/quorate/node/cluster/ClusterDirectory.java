@@ -1,15 +1,16 @@
 package io.quorate.node.cluster;
 
-import io.quorate.node.wiring.DataDirectory;
+import io.quorate.api.Bytes;
+import io.quorate.node.config.Role;
+import io.quorate.node.directory.Occupant;
 import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.failure.StartupException;
 import io.quorate.platform.files.Directories;
+import io.quorate.platform.files.DurableFiles;
 import io.quorate.platform.files.LockFile;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -92,34 +93,22 @@ public final class ClusterDirectory {
 
     /** Replaces the file atomically and durably. */
     static void write(Path file, String content) throws IOException {
-        Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
-        Files.writeString(temporary, content);
-        try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-            channel.force(true);
-        }
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-        Directories.sync(file.resolveSibling("."));
+        DurableFiles.replaceDurably(file, Bytes.utf8(content));
     }
 
     /** Like {@link #write}, but only the owner can read the file. */
     static void writeSecret(Path file, String content) throws IOException {
-        Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
-        Files.deleteIfExists(temporary);
-        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.createFile(temporary, Directories.PRIVATE_FILE);
-        }
-        write(file, content);
+        DurableFiles.replacePrivately(file, Bytes.utf8(content));
     }
 
     /** Locks the directory against a second {@code up}, in this or another process. */
     LockFile lock() throws CommandFailedException {
         try {
-            Optional<String> taken = DataDirectory.nodeProblem(root);
-            if (taken.isPresent()) {
-                throw new CommandFailedException(taken.get());
-            }
+            Occupant.check(root, Role.CLUSTER);
             Directories.createPrivate(root);
             return LockFile.tryLock(root.resolve("up.lock")).orElseThrow(this::alreadyLocked);
+        } catch (StartupException taken) {
+            throw new CommandFailedException(String.valueOf(taken.getMessage()));
         } catch (IOException e) {
             throw new CommandFailedException(
                     "Cannot use the directory " + root + " (" + e + "). Choose another with --data.");

@@ -4,16 +4,14 @@ import io.quorate.api.Bytes;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Declarations;
 import io.quorate.core.controller.state.DeclarationV1;
-import io.quorate.core.wire.MalformedException;
 import io.quorate.node.access.DeclaredUser;
 import io.quorate.node.access.NodeAccess;
-import io.quorate.platform.failure.StartupException;
-import io.quorate.platform.files.Directories;
-import io.quorate.platform.files.DurableFiles;
+import io.quorate.node.directory.NodeState;
+import io.quorate.node.directory.NodeState.Section;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,12 +20,11 @@ import org.slf4j.LoggerFactory;
  * Brings the password and the users of a node's configuration into the cluster's access rules, and then lets clients in.
  *
  * <p>The nodes of a cluster may disagree, for example while they are restarted one by one with a new password. So a node
- * changes the cluster only if its own configuration has changed since its last start, which the file {@code users} in its
- * data directory records. A node that merely restarts never brings an old password back.
+ * changes the cluster only if its own configuration has changed since its last start, which its {@link NodeState}
+ * records. A node that merely restarts never brings an old password back.
  */
 final class DeclaredUsers {
     private static final Logger LOG = LoggerFactory.getLogger(DeclaredUsers.class);
-    private static final String FILE = "users";
     private static final long RETRY_MILLIS = 100;
 
     /** How long the rules that the controller has committed may take to reach this node. */
@@ -43,24 +40,17 @@ final class DeclaredUsers {
     }
 
     private final List<DeclaredUser> users;
-    private final Path file;
+    private final NodeState state;
     private final Optional<AccessRules> earlier;
     private final NodeAccess access;
 
-    DeclaredUsers(List<DeclaredUser> users, Path directory, NodeAccess access) throws IOException, StartupException {
+    DeclaredUsers(List<DeclaredUser> users, NodeState state, NodeAccess access) {
         this.users = users;
-        this.file = directory.resolve(FILE);
+        this.state = state;
         this.access = access;
-        try {
-            this.earlier = Files.exists(file)
-                    ? Optional.of(DeclarationV1.decode(Bytes.wrap(Files.readAllBytes(file))))
-                    : Optional.empty();
-        } catch (MalformedException unreadable) {
-            throw new StartupException(
-                    "File " + file + " cannot be read (" + unreadable.getMessage() + "). Delete it;"
-                            + " the cluster then keeps its current passwords.",
-                    unreadable);
-        }
+        this.earlier = state.get(Section.USERS)
+                .map(fields ->
+                        DeclarationV1.decode(Bytes.wrap(Base64.getDecoder().decode(fields.get("declaration")))));
     }
 
     NodeAccess access() {
@@ -128,12 +118,16 @@ final class DeclaredUsers {
                             + " 'quorate config set security off' with that password.");
         }
         try {
-            if (!earlier.equals(Optional.of(own))) {
-                DurableFiles.replace(file, DeclarationV1.encode(own));
-                Directories.sync(file.resolveSibling("."));
-            }
+            state.put(
+                    Section.USERS,
+                    Map.of(
+                            "declaration",
+                            Base64.getEncoder()
+                                    .encodeToString(DeclarationV1.encode(own).toArray())));
         } catch (IOException e) {
-            LOG.warn("Cannot write {} ({}). The next start will apply this node's password again.", file, e.toString());
+            LOG.warn(
+                    "Cannot record the users ({}). The next start will apply this node's password again.",
+                    e.toString());
         }
         access.settle(rules.version());
     }

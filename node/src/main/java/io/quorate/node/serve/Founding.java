@@ -3,6 +3,9 @@ package io.quorate.node.serve;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.node.access.Authenticator;
 import io.quorate.node.config.Setting;
+import io.quorate.node.directory.DataDirectory;
+import io.quorate.node.directory.NodeIdentity;
+import io.quorate.node.directory.NodeState;
 import io.quorate.node.wiring.worker.WorkerDisk;
 import io.quorate.platform.failure.StartupException;
 import io.quorate.platform.text.Urls;
@@ -40,33 +43,40 @@ final class Founding {
     private Founding() {}
 
     /** Returns the node in the locked data directory. One that belongs to no cluster yet is decided and stored. */
-    static NodeFile identify(ServePlan plan) throws IOException, StartupException {
-        Optional<NodeFile> stored = NodeFile.read(plan.directory());
-        if (stored.isPresent()) {
+    static NodeIdentity identify(ServePlan plan, DataDirectory directory, NodeState state)
+            throws IOException, StartupException {
+        Optional<NodeIdentity> stored = NodeIdentity.of(state);
+        NodeIdentity node;
+        if (stored.isEmpty()) {
+            node = decide(plan, plan.settings().given(Setting.ID));
+        } else {
             check(plan, stored.get());
-            return isUndecided(plan, stored.get()) ? decideAgain(plan, stored.get()) : stored.get();
+            node = isUndecided(plan, directory, stored.get())
+                    ? decideAgain(plan, directory, stored.get())
+                    : stored.get();
         }
-        NodeFile node = decide(plan, plan.settings().given(Setting.ID));
-        node.write(plan.directory());
+        node.store(state);
         return node;
     }
 
     /** Whether the node has only waited for a cluster so far, for example because of a mistake in JOIN. */
-    private static boolean isUndecided(ServePlan plan, NodeFile node) throws StartupException {
+    private static boolean isUndecided(ServePlan plan, DataDirectory directory, NodeIdentity node)
+            throws StartupException {
         return !node.isFounder()
                 && (node.controllers().isEmpty() || isForced(plan))
-                && !WorkerDisk.hasJoined(plan.workerDirectory());
+                && !WorkerDisk.hasJoined(directory);
     }
 
-    private static NodeFile decideAgain(ServePlan plan, NodeFile earlier) throws IOException, StartupException {
-        NodeFile node = decide(plan, Optional.of(earlier.id()));
+    private static NodeIdentity decideAgain(ServePlan plan, DataDirectory directory, NodeIdentity earlier)
+            throws IOException, StartupException {
+        NodeIdentity node = decide(plan, Optional.of(earlier.id()));
         if (!node.isFounder()) {
             node = earlier.withControllers(node.controllers());
-        } else if (Files.exists(plan.controllerDirectory())) {
+        } else if (Files.exists(directory.metadata())) {
             // That controller would still wait to be added.
-            Files.move(plan.controllerDirectory(), plan.directory().resolve("unused-" + earlier.controllerId()));
+            Files.move(
+                    directory.metadata(), directory.controller().resolve("aside-metadata-" + earlier.controllerId()));
         }
-        node.write(plan.directory());
         return node;
     }
 
@@ -77,7 +87,7 @@ final class Founding {
                 .isPresent();
     }
 
-    private static void check(ServePlan plan, NodeFile node) throws StartupException {
+    private static void check(ServePlan plan, NodeIdentity node) throws StartupException {
         if (!plan.settings().given(Setting.ID).orElse(node.id()).equals(node.id())) {
             throw new StartupException("The data directory " + plan.directory() + " belongs to node " + node.id()
                     + ", not " + plan.settings().text(Setting.ID)
@@ -94,12 +104,12 @@ final class Founding {
         return plan.seeds().isEmpty() || plan.isOwn(plan.seeds().getFirst());
     }
 
-    private static NodeFile decide(ServePlan plan, Optional<String> id) throws StartupException {
+    private static NodeIdentity decide(ServePlan plan, Optional<String> id) throws StartupException {
         if (!mayFound(plan) || isForced(plan)) {
-            return NodeFile.create(id, mayFound(plan));
+            return NodeIdentity.create(id, mayFound(plan));
         }
         if (plan.seeds().size() > 1) {
-            return NodeFile.create(id, areOthersEmpty(plan));
+            return NodeIdentity.create(id, areOthersEmpty(plan));
         }
         String bound = plan.settings().text(Setting.HOST);
         Optional<PeerCalls.Call> call = PeerCalls.await(
@@ -113,14 +123,14 @@ final class Founding {
                             + " the votes, see docs/growth.md#recovery. For a new, empty cluster, remove "
                             + String.join(" and ", markers) + ".");
         }
-        return call.map(caller -> called(plan, id, caller)).orElseGet(() -> NodeFile.create(id, true));
+        return call.map(caller -> called(plan, id, caller)).orElseGet(() -> NodeIdentity.create(id, true));
     }
 
     /**
      * Under the ID that the caller expects, the node is told the controllers' addresses. Over TLS it learns no ID, and
      * can only assume that the caller has the same ports.
      */
-    private static NodeFile called(ServePlan plan, Optional<String> id, PeerCalls.Call call) {
+    private static NodeIdentity called(ServePlan plan, Optional<String> id, PeerCalls.Call call) {
         LOG.warn(
                 "This node has an empty disk, but a node on {} expects a member of its cluster here, so it joins that"
                         + " cluster. If that fails, start it with --join URL and the cluster's secret."
@@ -128,7 +138,7 @@ final class Founding {
                 call.host());
         Optional<String> expected =
                 call.greeting().targetId().map(loop -> LoopId.processOf(loop).id());
-        return NodeFile.create(id.or(() -> expected), false)
+        return NodeIdentity.create(id.or(() -> expected), false)
                 .withControllers(List.of("http://" + call.host() + ":" + plan.advertisedPort()));
     }
 

@@ -9,6 +9,8 @@ import io.quorate.node.config.InvalidSettingsException;
 import io.quorate.node.config.SecretSetting;
 import io.quorate.node.config.Setting;
 import io.quorate.node.config.Settings;
+import io.quorate.node.directory.NodeIdentity;
+import io.quorate.node.directory.SecretFile;
 import io.quorate.platform.failure.StartupException;
 import io.quorate.platform.tls.CertificateFiles;
 import io.quorate.platform.tls.ClusterSecret;
@@ -152,7 +154,7 @@ record NodeSecurity(
     }
 
     /** Stores the node's secret, which is generated if the node needs one and knows no other node. */
-    NodeSecurity store(NodeFile node) throws IOException, StartupException {
+    NodeSecurity store(NodeIdentity node) throws IOException, StartupException {
         if (lacksSecret() && !node.isAlone()) {
             throw missingSecret();
         }

@@ -6,6 +6,9 @@ import io.quorate.node.NodeOptions;
 import io.quorate.node.access.NodeAccess;
 import io.quorate.node.config.Setting;
 import io.quorate.node.config.Settings;
+import io.quorate.node.directory.DataDirectory;
+import io.quorate.node.directory.NodeIdentity;
+import io.quorate.node.startup.DirectoryStart;
 import io.quorate.node.wiring.worker.WorkerDisk;
 import io.quorate.platform.failure.StartupException;
 import io.quorate.platform.text.Urls;
@@ -35,6 +38,7 @@ final class SecurityTasks {
     private static final int STORED = 204;
 
     private final ServePlan plan;
+    private final DataDirectory directory;
     private final Optional<NodeTls> tls;
     private final NodeClient client;
     private final Optional<DeclaredUsers> users;
@@ -42,22 +46,24 @@ final class SecurityTasks {
     private final boolean isMember;
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
 
-    SecurityTasks(NodeSecurity security, NodeFile node) throws StartupException, IOException {
+    SecurityTasks(NodeSecurity security, DirectoryStart.Prepared start) throws StartupException, IOException {
+        NodeIdentity node = start.identity();
+        this.directory = start.directory();
         this.plan = security.plan();
         this.tls = security.store(node).tls(node.id());
         this.client = new NodeClient(tls);
         this.users = tls.isPresent()
-                ? Optional.of(new DeclaredUsers(security.users(), plan.directory(), new NodeAccess()))
+                ? Optional.of(new DeclaredUsers(security.users(), start.state(), new NodeAccess()))
                 : Optional.empty();
         this.others = Stream.concat(plan.seeds().stream(), node.controllers().stream())
                 .filter(url -> !plan.isOwn(url))
                 .distinct()
                 .toList();
-        this.isMember = others.isEmpty() || node.isFounder() || WorkerDisk.hasJoined(plan.workerDirectory());
+        this.isMember = others.isEmpty() || node.isFounder() || WorkerDisk.hasJoined(directory);
     }
 
     NodeOptions options(Settings part) {
-        return new NodeOptions(part, tls, access());
+        return new NodeOptions(part, directory, tls, access());
     }
 
     /** Empty if the node is not secured. */

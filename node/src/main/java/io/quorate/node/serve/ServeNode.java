@@ -10,25 +10,25 @@ import io.quorate.node.WorkerProcess;
 import io.quorate.node.access.StartupGate;
 import io.quorate.node.config.InvalidSettingsException;
 import io.quorate.node.config.Setting;
+import io.quorate.node.directory.DataDirectory;
+import io.quorate.node.directory.NodeIdentity;
+import io.quorate.node.directory.NodeState;
 import io.quorate.node.logging.LogSetup;
 import io.quorate.node.metadata.ControllerPeer;
 import io.quorate.node.snapshot.NodeSnapshots;
+import io.quorate.node.startup.DirectoryStart;
 import io.quorate.node.wiring.SettingsCopy;
 import io.quorate.node.wiring.controller.ControllerOptions;
 import io.quorate.node.wiring.worker.NodeLink;
 import io.quorate.node.wiring.worker.WorkerOptions;
 import io.quorate.platform.failure.StartupException;
-import io.quorate.platform.files.Directories;
-import io.quorate.platform.files.LockFile;
 import io.quorate.platform.net.LocalSockets;
 import io.quorate.platform.threads.Pause;
 import io.quorate.resp.LoaderConnection;
 import io.quorate.transfer.load.Load;
 import io.quorate.transfer.load.SizeCheck;
-import io.quorate.transfer.load.SnapshotFile;
 import io.vertx.core.Vertx;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -43,22 +43,19 @@ public final class ServeNode implements Node {
     /** The data directory of a node, locked for the life of the process, and the options of its parts. */
     public record Prepared(
             ServePlan plan,
-            LockFile lock,
-            NodeFile file,
-            SnapshotFile snapshot,
-            Optional<Load> load,
+            DirectoryStart lock,
+            DirectoryStart.Prepared start,
             SecurityTasks security,
             ControllerOptions controller,
             List<WorkerOptions> loops) {
         public boolean isAlone() {
-            return file.isAlone();
+            return start.identity().isAlone();
         }
     }
 
     private static final long ROUTE_POLL_MILLIS = 5;
     private static final long DEADLINE_POLL_MILLIS = 200;
     private static final int MAX_HOLD_POLLS = 1_000;
-    private static final int MAX_LOCK_POLLS = 600;
     private static final long PARAMETERS_RETRY_MILLIS = 200;
 
     private final Prepared prepared;
@@ -82,12 +79,11 @@ public final class ServeNode implements Node {
         this.gate = prepared.loops().getFirst().process().gate();
         this.controller = new EmbeddedController(vertx, prepared.controller(), gate, onExit);
         this.snapshots = NodeSnapshots.attach(
-                prepared.loops().getFirst(),
-                prepared.snapshot(),
-                prepared.plan().redisFiles());
+                prepared.loops().getFirst(), prepared.start().snapshot());
         snapshots.changeSavePoints(prepared.plan().savePoints());
         this.worker = new WorkerProcess(vertx, prepared.loops(), onExit);
-        this.knownControllers = new AtomicReference<>(prepared.file().controllers());
+        this.knownControllers =
+                new AtomicReference<>(prepared.start().identity().controllers());
         prepared.loops().getFirst().process().controllersListener().set(this::remember);
         ControllerOptions.Peer own = prepared.controller().group().getFirst();
         String peer = new ControllerPeer(own.id(), own.peerHost(), own.peerPort()).address();
@@ -101,18 +97,14 @@ public final class ServeNode implements Node {
     public static Prepared prepare(ServePlan wanted) throws StartupException, InvalidSettingsException {
         Path directory = wanted.directory();
         try {
-            DirectoryOwner.check(wanted);
-            Directories.createPrivate(directory);
-            LockFile lock = lock(directory.resolve("node.lock"))
-                    .orElseThrow(() -> new StartupException("The data directory " + directory + " is in use by another"
-                            + " process. Stop that process, or choose another directory with --data-dir or DATA_DIR."));
+            DirectoryStart lock = DirectoryStart.lock(wanted.home());
             if (wanted.hasNoPorts()) {
                 turnTcpOff(directory);
             }
             NodeSecurity given = NodeSecurity.read(wanted);
-            ServePlan claimed = DirectoryOwner.claim(wanted);
-            DirectoryStart start = DirectoryStart.of(claimed);
-            NodeFile file = start.file();
+            DirectoryStart.Prepared start = lock.prepare((paths, state) -> Founding.identify(wanted, paths, state));
+            ServePlan claimed = wanted.with(start.snapshot().files());
+            NodeIdentity file = start.identity();
             ServePlan plan = file.isAlone() ? claimed.onFreePorts() : claimed;
             if (plan.port() != wanted.port()) {
                 LoggerFactory.getLogger(ServeNode.class)
@@ -122,45 +114,28 @@ public final class ServeNode implements Node {
                                 wanted.port(),
                                 plan.port());
             }
-            SecurityTasks security = new SecurityTasks(given.with(plan), file);
+            SecurityTasks security = new SecurityTasks(given.with(plan), start);
             return new Prepared(
                     plan,
                     lock,
-                    file,
-                    start.snapshot(),
-                    start.load(),
+                    start,
                     security,
                     security.options(plan.controller(file)).controller(),
                     security.options(plan.worker(file)).loops());
-        } catch (AccessDeniedException e) {
-            throw new StartupException(
-                    "User " + System.getProperty("user.name") + " may not access " + e.getFile()
-                            + ". Give it the data directory " + directory + " with 'chown -R', or let it create that.",
-                    e);
-        } catch (IOException e) {
-            throw new StartupException(
-                    "Cannot use the data directory " + directory + " (" + e
-                            + "). Choose another with --data-dir or DATA_DIR.",
-                    e);
+        } catch (IOException failure) {
+            throw DataDirectory.unusable(directory, failure);
         }
     }
 
     private static void turnTcpOff(Path directory) throws IOException, StartupException {
-        if (!NodeFile.read(directory).map(NodeFile::isAlone).orElse(true)) {
+        if (!NodeIdentity.of(NodeState.read(DataDirectory.ofNode(directory)))
+                .map(NodeIdentity::isAlone)
+                .orElse(true)) {
             throw new StartupException(
                     "The node in " + directory + " belongs to a cluster of several nodes, but 'port 0'"
                             + " leaves it no port for them. Add --http-port with the port that it had.");
         }
         LocalSockets.PROCESS.enable(directory.resolve("sockets"));
-    }
-
-    /** Waits a moment, because {@code redis-cli shutdown} returns before the previous process has exited. */
-    private static Optional<LockFile> lock(Path file) throws IOException {
-        Optional<LockFile> lock = LockFile.tryLock(file);
-        for (int polls = 0; lock.isEmpty() && polls < MAX_LOCK_POLLS && Pause.millis(ROUTE_POLL_MILLIS); polls++) {
-            lock = LockFile.tryLock(file);
-        }
-        return lock;
     }
 
     /** Stores the controllers' addresses, because those of JOIN may be gone at the next start. */
@@ -174,9 +149,10 @@ public final class ServeNode implements Node {
     private void storeControllers() {
         synchronized (knownControllers) {
             try {
-                prepared.file()
+                prepared.start()
+                        .identity()
                         .withControllers(Objects.requireNonNull(knownControllers.get()))
-                        .write(prepared.plan().directory());
+                        .store(prepared.start().state());
             } catch (IOException e) {
                 knownControllers.set(List.of());
                 LoggerFactory.getLogger(ServeNode.class)
@@ -187,12 +163,12 @@ public final class ServeNode implements Node {
 
     @Override
     public String id() {
-        return prepared.file().id();
+        return prepared.start().identity().id();
     }
 
     @Override
     public synchronized void start() throws StartupException {
-        if (prepared.load().isPresent()) {
+        if (prepared.start().load().isPresent()) {
             gate.close(id());
         } else {
             gate.hold();
@@ -223,12 +199,14 @@ public final class ServeNode implements Node {
     }
 
     private boolean hasOnlyCopy() {
-        return prepared.isAlone() && !new SettingsCopy(prepared.plan().workerDirectory()).exists();
+        return prepared.isAlone() && !new SettingsCopy(prepared.start().directory()).exists();
     }
 
     /** A failed load has its own remedy. */
     private String explained(String failure) {
-        return prepared.load().isPresent() ? failure : StartDeadline.explain(failure, prepared.plan(), hasOnlyCopy());
+        return prepared.start().load().isPresent()
+                ? failure
+                : StartDeadline.explain(failure, prepared.plan(), hasOnlyCopy());
     }
 
     /** Starts both at once, and stops the other if one fails. */
@@ -258,7 +236,7 @@ public final class ServeNode implements Node {
 
     /** Opens the gate once the worker can serve, and has Redis's files if there are any. */
     private void open() {
-        if (!prepared.load().map(this::load).orElse(true)) {
+        if (!prepared.start().load().map(this::load).orElse(true)) {
             return;
         }
         // A node that waits for its cluster for longer gives its clients errors, as any worker does.
@@ -278,8 +256,8 @@ public final class ServeNode implements Node {
             if (worker.first().canRoute()) {
                 new ClusterParameters(
                                 prepared.plan().settings(),
-                                prepared.plan().directory(),
-                                prepared.file().isFounder())
+                                prepared.start().state(),
+                                prepared.start().identity().isFounder())
                         .applyTo(worker.first()::apply);
                 unmetParameters = List.of();
             }

@@ -7,6 +7,8 @@ import io.quorate.node.cluster.ClusterPlan;
 import io.quorate.node.config.InvalidSettingsException;
 import io.quorate.node.config.Setting;
 import io.quorate.node.config.Settings;
+import io.quorate.node.directory.NodeIdentity;
+import io.quorate.node.startup.NodeHome;
 import io.quorate.platform.text.Urls;
 import io.quorate.platform.tls.TlsOptions;
 import io.quorate.transfer.load.RedisFiles;
@@ -167,24 +169,20 @@ public record ServePlan(
         return port + 1 + NodeOptions.PEER_PORT_OFFSET;
     }
 
-    Path controllerDirectory() {
-        return directory.resolve("controller");
+    NodeHome home() {
+        return new NodeHome(directory, redisFiles, settings.isGiven(Setting.DATA_DIR));
     }
 
-    Path workerDirectory() {
-        return directory.resolve("worker");
-    }
-
-    Settings controller(NodeFile node) {
-        Map<Setting, String> derived = part(controllerDirectory(), node.controllerId(), 0);
+    Settings controller(NodeIdentity node) {
+        Map<Setting, String> derived = part(node.controllerId(), 0);
         derived.put(Setting.JOIN, node.isFounder() ? "no" : "yes");
         derived.put(Setting.WORKERS, "1");
 
         return settings.with(derived);
     }
 
-    Settings worker(NodeFile node) {
-        Map<Setting, String> derived = part(workerDirectory(), node.id(), 1);
+    Settings worker(NodeIdentity node) {
+        Map<Setting, String> derived = part(node.id(), 1);
         String own = "http://" + Urls.reachable(settings.text(Setting.HOST)) + ":" + port;
         List<String> controllers = Stream.of(List.of(own), node.controllers(), seeds())
                 .flatMap(List::stream)
@@ -210,10 +208,9 @@ public record ServePlan(
         return limits;
     }
 
-    private Map<Setting, String> part(Path dataDir, String id, int portOffset) {
+    private Map<Setting, String> part(String id, int portOffset) {
         Map<Setting, String> derived = new EnumMap<>(Setting.class);
         derived.put(Setting.ID, id);
-        derived.put(Setting.DATA_DIR, dataDir.toString());
         derived.put(Setting.PORT, Integer.toString(port + portOffset));
         derived.put(Setting.ADDRESS, "http://" + host + ":" + (advertisedPort + portOffset));
         return derived;

@@ -2,6 +2,7 @@ package io.quorate.node.serve;
 
 import io.quorate.core.port.Gate;
 import io.quorate.node.config.Setting;
+import io.quorate.node.startup.Advice;
 import io.quorate.node.wiring.worker.NodeLink;
 import io.quorate.platform.text.Sentence;
 import java.time.Duration;
@@ -52,7 +53,7 @@ final class StartDeadline {
                 && reason.contains(STALE)) {
             return Optional.of("The data in " + plan.directory() + " lacks writes that the node has acknowledged. It is"
                     + " unchanged. To continue from it, start with START_TIMEOUT=0, and run 'quorate salvage'. "
-                    + Advice.unusable(plan));
+                    + Advice.unusable(plan.home()));
         }
         if (isLoading || (!isAlone && !(contact instanceof NodeLink.Contact.None))) {
             sinceNanos = nowNanos;
@@ -69,7 +70,7 @@ final class StartDeadline {
         List<String> missing =
                 unmet.stream().filter(check -> !check.equals(Gate.CHECK)).toList();
         return Optional.of("The node has not become ready" + ending() + "It was waiting until: "
-                + String.join("; ", missing) + ". " + Advice.unusable(plan));
+                + String.join("; ", missing) + ". " + Advice.unusable(plan.home()));
     }
 
     /** Adds what to do to the message of a part that has failed before the node was ready, if the cause is its data. */
@@ -77,13 +78,13 @@ final class StartDeadline {
         if (failure.contains(" belongs to cluster ")) {
             return isAlone
                     ? "The controller and the worker in " + plan.directory() + " belong to different clusters. "
-                            + Advice.unusable(plan)
+                            + Advice.unusable(plan.home())
                     : "This node has data of one cluster, but has reached a node of another. Its data is unchanged; do not"
                             + " delete it. Correct --join, or if that node was emptied and has created a new cluster,"
                             + " stop it, and recover this one: see docs/growth.md#recovery.";
         }
         return isAlone && DAMAGE.matcher(failure).find() && !failure.contains(" in use")
-                ? Sentence.terminated(failure) + " " + Advice.unusable(plan)
+                ? Sentence.terminated(failure) + " " + Advice.unusable(plan.home())
                 : failure;
     }
 }

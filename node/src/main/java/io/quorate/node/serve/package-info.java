@@ -1,8 +1,7 @@
 /**
  * The node of {@code quorate serve}: a controller and a worker in one process and one data directory.
  *
- * <p>{@code DirectoryOwner} and {@code DirectoryState} determine what earlier starts have left, and {@code DirectoryStart} acts on
- * it. {@code Founding} decides whether a new node creates a cluster, {@link io.quorate.node.serve.NodeFile} stores who the node is, {@link io.quorate.node.serve.ServePlan} derives the
+ * <p>{@code Founding} decides whether a new node creates a cluster, {@link io.quorate.node.serve.ServePlan} derives the
  * settings of both parts, and {@link io.quorate.node.serve.ServeNode} runs them.
  */
 @NullMarked

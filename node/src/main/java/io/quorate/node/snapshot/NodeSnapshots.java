@@ -7,8 +7,6 @@ import io.quorate.platform.threads.Pause;
 import io.quorate.resp.execution.SnapshotLink;
 import io.quorate.resp.execution.Snapshots;
 import io.quorate.transfer.admin.RequestFailedException;
-import io.quorate.transfer.load.RedisFiles;
-import io.quorate.transfer.load.SnapshotFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -83,10 +81,10 @@ public final class NodeSnapshots implements Snapshots {
     private @Nullable CompletableFuture<Optional<String>> next;
 
     /** @param reserveBytes the free space below which the node refuses writes */
-    NodeSnapshots(SnapshotLink link, SnapshotFile file, RedisFiles files, Path dataDirectory, long reserveBytes) {
+    NodeSnapshots(SnapshotLink link, SnapshotFile file, Path dataDirectory, long reserveBytes) {
         this.link = link;
         this.file = file;
-        this.directory = new RedisDirectory(files);
+        this.directory = new RedisDirectory(file.files());
         this.dataDirectory = dataDirectory;
         this.reserveBytes = reserveBytes;
         this.points = SavePoints.parse("");
@@ -95,10 +93,10 @@ public final class NodeSnapshots implements Snapshots {
     }
 
     /** Gives a worker that has not started yet the snapshots of its node. */
-    public static NodeSnapshots attach(WorkerOptions worker, SnapshotFile file, RedisFiles files) {
+    public static NodeSnapshots attach(WorkerOptions worker, SnapshotFile file) {
         SnapshotLink link = worker.process().snapshots();
         NodeSnapshots snapshots = new NodeSnapshots(
-                link, file, files, worker.dataDir(), worker.settings().bytes(Setting.DISK_RESERVE));
+                link, file, worker.directory().root(), worker.settings().bytes(Setting.DISK_RESERVE));
         link.attach(snapshots);
         return snapshots;
     }

@@ -1,7 +1,6 @@
 package io.quorate.node.snapshot;
 
 import io.quorate.api.Bytes;
-import io.quorate.platform.files.Directories;
 import io.quorate.platform.files.DurableFiles;
 import io.quorate.redis.rdb.RdbFormat;
 import io.quorate.transfer.load.FoundFiles;
@@ -106,17 +105,15 @@ record RedisDirectory(RedisFiles files) {
     /** Whether another server may have the same manifest, and must still start. */
     private boolean isShared() throws IOException {
         return FoundFiles.isShared(files)
-                || DurableFiles.list(files.directory()).stream()
-                        .map(file -> String.valueOf(file.getFileName()))
+                || DurableFiles.names(files.directory()).stream()
                         .anyMatch(name -> name.endsWith(".rdb") && !name.equals(files.dbFilename()));
     }
 
     /** Never replaces a file of Redis. */
     private static void guard(Path file, String text) throws IOException {
         if (Files.notExists(file) || FoundFiles.isGuard(file)) {
-            Path parent = Files.createDirectories(file.resolveSibling(""));
-            DurableFiles.replace(file, Bytes.utf8(text));
-            Directories.sync(parent);
+            Files.createDirectories(file.resolveSibling(""));
+            DurableFiles.replaceDurably(file, Bytes.utf8(text));
         }
     }
 }

@@ -10,7 +10,7 @@ import io.quorate.core.controller.state.MetadataCodec;
 import io.quorate.core.controller.state.MetadataCommand;
 import io.quorate.core.controller.state.MetadataRecord;
 import io.quorate.core.message.HeartbeatResponse;
-import io.quorate.platform.files.Directories;
+import io.quorate.node.directory.DataDirectory;
 import io.quorate.platform.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,14 +26,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class SettingsCopy {
     private static final Logger LOG = LoggerFactory.getLogger(SettingsCopy.class);
-    private static final String NAME = "settings";
 
     private final Path file;
     private volatile List<MetadataRecord> latest = List.of();
 
-    /** @param dataDir that of the worker */
-    public SettingsCopy(Path dataDir) {
-        this.file = DataDirectory.internal(dataDir, NAME);
+    public SettingsCopy(DataDirectory directory) {
+        this.file = directory.worker().resolve("settings");
     }
 
     /** Stores any change in the background. A node that is alone needs no copy, because it has the vote. */
@@ -60,8 +58,7 @@ public final class SettingsCopy {
         ClusterState state = new ClusterState();
         var _ = state.apply(new MetadataCommand(0, latest), 0);
         try {
-            DurableFiles.replace(file, MetadataCodec.encode(state));
-            Directories.sync(file.resolveSibling("."));
+            DurableFiles.replaceDurably(file, MetadataCodec.encode(state));
         } catch (IOException e) {
             LOG.warn("Cannot store the copy of the cluster's settings in {}: {}", file, e.toString());
         }

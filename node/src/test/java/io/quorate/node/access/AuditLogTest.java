@@ -6,6 +6,7 @@ import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Credentials;
 import io.quorate.core.access.Security;
+import io.quorate.node.directory.AuditFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ class AuditLogTest {
 
     private List<String> linesAfter(String kind, AuditLog.Scope extent) throws IOException {
         Path file = directory.resolve("audit.log");
-        try (AuditLog log = new AuditLog(file, extent)) {
+        try (AuditLog log = new AuditLog(new AuditFile(file), extent)) {
             for (int path = 0; path < 1_000; path++) {
                 log.log(kind, Caller.anonymous("10.0.0.7"), "GET /keys/" + path, "");
             }
@@ -52,7 +53,7 @@ class AuditLogTest {
     /** Returns the lines logged for a thousand distinct events in a cluster with the user ann. */
     private List<String> linesAfter(ObjIntConsumer<Authenticator> event) throws IOException {
         Path file = directory.resolve("audit.log");
-        try (AuditLog log = new AuditLog(file, AuditLog.Scope.ON)) {
+        try (AuditLog log = new AuditLog(new AuditFile(file), AuditLog.Scope.ON)) {
             // No verification completes, so attempts beyond the queue limit fail immediately.
             Authenticator authenticator =
                     new Authenticator(new PasswordVerifier((_, _, _) -> {}, (_, _) -> {}, () -> 0), log, () -> 0, "");
@@ -81,7 +82,7 @@ class AuditLogTest {
     @Test
     void aSignInWithTheOldPasswordIsMarked() throws IOException {
         Path file = directory.resolve("audit.log");
-        try (AuditLog log = new AuditLog(file, AuditLog.Scope.ON)) {
+        try (AuditLog log = new AuditLog(new AuditFile(file), AuditLog.Scope.ON)) {
             PasswordVerifier.Hasher plain = (password, _, callback) -> callback.accept(Optional.of(password));
             Authenticator authenticator =
                     new Authenticator(new PasswordVerifier(plain, (_, _) -> {}, () -> 0), log, () -> 0, "");
@@ -113,5 +114,20 @@ class AuditLogTest {
         List<String> lines = linesAfter((authenticator, number) -> authenticator.deny(ann, "read " + number / 2));
 
         assertThat(lines).hasSize(1_000).noneMatch(line -> line.contains("left-out"));
+    }
+
+    @Test
+    void oneRoleContinuesTheFileThatTheOtherHasClosed() throws IOException {
+        Path path = directory.resolve("audit.log");
+        AuditFile file = new AuditFile(path);
+        try (AuditLog controller = new AuditLog(file, AuditLog.Scope.ON)) {
+            try (AuditLog worker = new AuditLog(file, AuditLog.Scope.ON)) {
+                controller.log("first", Caller.ANONYMOUS, "", "");
+                worker.log("second", Caller.ANONYMOUS, "", "");
+            }
+            controller.log("third", Caller.ANONYMOUS, "", "");
+        }
+
+        assertThat(Files.readString(path)).containsSubsequence("first", "second", "third");
     }
 }

@@ -13,6 +13,7 @@ import io.quorate.core.access.Credentials;
 import io.quorate.core.access.Declarations;
 import io.quorate.core.access.Security;
 import io.quorate.core.port.AccessService.AuthResult;
+import io.quorate.node.directory.AuditFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +48,7 @@ class AuthenticatorTest {
                         loop.add(step);
                     },
                     () -> nowNanos),
-            new AuditLog(Path.of("none"), AuditLog.Scope.OFF),
+            new AuditLog(new AuditFile(Path.of("none")), AuditLog.Scope.OFF),
             () -> nowMillis,
             "0.0.0.0");
 

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.quorate.core.cluster.SizeLimit.Policy;
-import io.quorate.node.config.InvalidSettingsException;
 import io.quorate.node.config.PropertiesFile;
 import io.quorate.node.config.Role;
 import io.quorate.node.config.Settings;
+import io.quorate.node.directory.NodeState.Section;
+import io.quorate.node.directory.TestDirectories;
 import io.quorate.node.wiring.worker.RedisParameters.Values;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -35,9 +35,11 @@ class ClusterParametersTest {
         return new Values(Optional.of(maxBytes), Optional.of(policy), Optional.of(flags));
     }
 
-    private ClusterParameters node(boolean isFounder, Map<String, String> environment) throws InvalidSettingsException {
+    private ClusterParameters node(boolean isFounder, Map<String, String> environment) throws Exception {
         return new ClusterParameters(
-                Settings.of(Role.NODE, Map.of(), environment, PropertiesFile.NONE), directory, isFounder);
+                Settings.of(Role.NODE, Map.of(), environment, PropertiesFile.NONE),
+                TestDirectories.state(directory),
+                isFounder);
     }
 
     private String start(boolean isFounder, Map<String, String> environment) throws Exception {
@@ -75,16 +77,14 @@ class ClusterParametersTest {
     }
 
     @Test
-    void theFileNeverChangesAndACorruptOneIsNoEdit() throws Exception {
-        Path file = directory.resolve("parameters");
-        String golden =
-                "format=1\nmaxmemory=2097152\nmaxmemory-policy=allkeys-lru\nnotify-keyspace-events=xE\nchecksum=4b17b577\n";
+    void theFieldsNeverChangeAndUnreadableOnesAreNoEdit() throws Exception {
+        var golden = Map.of("maxmemory", "2097152", "maxmemory-policy", "allkeys-lru", "notify-keyspace-events", "xE");
         start(true, CACHE);
-        assertThat(Files.readString(file)).isEqualTo(golden);
+        assertThat(TestDirectories.state(directory).get(Section.PARAMETERS)).contains(golden);
 
-        Files.writeString(file, golden.replace("2097152", "2097153"));
+        TestDirectories.state(directory).put(Section.PARAMETERS, Map.of("maxmemory", "7", "maxmemory-policy", ""));
         maxBytes = 5_000_000;
         assertThat(start(true, CACHE)).startsWith("5000000 ");
-        assertThat(Files.readString(file)).isEqualTo(golden);
+        assertThat(TestDirectories.state(directory).get(Section.PARAMETERS)).contains(golden);
     }
 }

@@ -8,7 +8,7 @@ import io.quorate.core.access.Security;
 import io.quorate.node.access.DeclaredUser;
 import io.quorate.node.access.NodeAccess;
 import io.quorate.node.access.Secrets;
-import java.nio.file.Files;
+import io.quorate.node.directory.TestDirectories;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,7 @@ class DeclaredUsersTest {
     private void start(String node, DeclaredUser... users) throws Exception {
         NodeAccess access = new NodeAccess();
         access.observe(cluster);
-        new DeclaredUsers(List.of(users), Files.createDirectories(root.resolve(node)), access).apply(declaration -> {
+        new DeclaredUsers(List.of(users), TestDirectories.state(root.resolve(node)), access).apply(declaration -> {
             if (refusals-- > 0) {
                 return Optional.of("No controller is active.");
             }

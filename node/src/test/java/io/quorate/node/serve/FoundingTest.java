@@ -7,6 +7,8 @@ import com.sun.net.httpserver.HttpServer;
 import io.quorate.node.config.PropertiesFile;
 import io.quorate.node.config.Role;
 import io.quorate.node.config.Settings;
+import io.quorate.node.directory.NodeIdentity;
+import io.quorate.node.directory.TestDirectories;
 import io.quorate.transfer.load.RedisFiles;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -40,12 +42,16 @@ class FoundingTest {
         return ServePlan.of(Settings.of(Role.NODE, Map.of(), Map.of("JOIN", join), PropertiesFile.NONE), directory);
     }
 
+    private static NodeIdentity identify(ServePlan plan) throws Exception {
+        return Founding.identify(plan, TestDirectories.node(plan.directory()), TestDirectories.state(plan.directory()));
+    }
+
     @Test
     void aNodeThatIsNotListedFirstNeverCreatesACluster() throws Exception {
-        NodeFile node = Founding.identify(plan(OTHER + "," + OWN));
+        NodeIdentity node = identify(plan(OTHER + "," + OWN));
 
         assertThat(node.isFounder()).isFalse();
-        assertThat(Founding.identify(plan(OTHER))).isEqualTo(node);
+        assertThat(identify(plan(OTHER))).isEqualTo(node);
     }
 
     @Test
@@ -64,7 +70,7 @@ class FoundingTest {
         try {
             ServePlan plan =
                     plan(OWN + ",http://127.0.0.1:" + (worker.getAddress().getPort() - 1));
-            FutureTask<NodeFile> first = new FutureTask<>(() -> Founding.identify(plan));
+            FutureTask<NodeIdentity> first = new FutureTask<>(() -> identify(plan));
             Thread.startVirtualThread(first);
             assertThat(asked.tryAcquire(2, 1, TimeUnit.MINUTES)).isTrue();
             assertThat(first.isDone()).isFalse();
@@ -73,7 +79,7 @@ class FoundingTest {
             assertThat(first.get().isFounder()).isFalse();
 
             health.set("{\"cluster\":null}");
-            assertThat(Founding.identify(plan).isFounder()).isTrue();
+            assertThat(identify(plan).isFounder()).isTrue();
         } finally {
             worker.stop(0);
         }
@@ -81,32 +87,32 @@ class FoundingTest {
 
     @Test
     void aNodeThatHasOnlyWaitedCanCreateAClusterWithAnotherController() throws Exception {
-        NodeFile waiting = Founding.identify(plan(OTHER));
-        Files.createDirectory(directory.resolve("controller"));
+        NodeIdentity waiting = identify(plan(OTHER));
+        Files.createDirectory(directory.resolve(".quorate/metadata"));
 
-        NodeFile founder = Founding.identify(plan("no"));
+        NodeIdentity founder = identify(plan("no"));
 
         assertThat(founder.isFounder()).isTrue();
         assertThat(founder.id()).isEqualTo(waiting.id());
         assertThat(founder.controllerId()).isNotEqualTo(waiting.controllerId());
-        assertThat(directory.resolve("controller")).doesNotExist();
+        assertThat(directory.resolve(".quorate/metadata")).doesNotExist();
     }
 
     @Test
     void aNodeThatWasCalledDoesNotCreateAClusterAtItsNextStart() throws Exception {
-        NodeFile called = new NodeFile("n", "n.1", false, List.of(OTHER));
-        called.write(directory);
+        NodeIdentity called = new NodeIdentity("n", "n.1", false, List.of(OTHER));
+        called.store(TestDirectories.state(directory));
 
-        assertThat(Founding.identify(plan(""))).isEqualTo(called);
+        assertThat(identify(plan(""))).isEqualTo(called);
     }
 
     @Test
     void aSingleNodeRefusesToJoinAnotherClusterButAMemberAcceptsAnyUrl() throws Exception {
-        NodeFile founder = Founding.identify(plan("no"));
-        assertThatThrownBy(() -> Founding.identify(plan(OTHER))).hasMessageContaining("clusters cannot merge");
+        NodeIdentity founder = identify(plan("no"));
+        assertThatThrownBy(() -> identify(plan(OTHER))).hasMessageContaining("clusters cannot merge");
 
-        founder.withControllers(List.of(OWN, OTHER)).write(directory);
-        assertThat(Founding.identify(plan(OTHER)).isFounder()).isTrue();
+        founder.withControllers(List.of(OWN, OTHER)).store(TestDirectories.state(directory));
+        assertThat(identify(plan(OTHER)).isFounder()).isTrue();
     }
 
     @Test
@@ -120,18 +126,18 @@ class FoundingTest {
                 ServePlan.of(Settings.of(Role.NODE, Map.of(), Map.of("PORT", port), PropertiesFile.NONE), emptied);
         MemberMarker.write(plan);
 
-        assertThatThrownBy(() -> Founding.identify(plan)).hasMessageContaining("creates no cluster");
-        assertThat(emptied).isEmptyDirectory();
+        assertThatThrownBy(() -> identify(plan)).hasMessageContaining("creates no cluster");
+        assertThat(emptied.resolve(".quorate")).isEmptyDirectory();
 
         Files.delete(directory.resolve(".first.member"));
-        assertThat(Founding.identify(plan).isFounder()).isTrue();
+        assertThat(identify(plan).isFounder()).isTrue();
 
         RedisFiles files = RedisFiles.in(directory.resolve("redis"));
         ServePlan nested = ServePlan.of(plan.settings(), Files.createDirectories(files.dataDirectory()))
                 .with(files);
         MemberMarker.write(nested);
         Files.delete(files.directory().resolve(".quorate.member"));
-        assertThatThrownBy(() -> Founding.identify(nested))
+        assertThatThrownBy(() -> identify(nested))
                 .as("all of Redis's directory was emptied")
                 .hasMessageContaining(".redis.quorate.member");
     }

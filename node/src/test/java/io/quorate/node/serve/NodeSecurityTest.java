@@ -7,6 +7,8 @@ import io.quorate.node.access.DeclaredUser;
 import io.quorate.node.config.PropertiesFile;
 import io.quorate.node.config.Role;
 import io.quorate.node.config.Settings;
+import io.quorate.node.directory.NodeIdentity;
+import io.quorate.node.directory.SecretFile;
 import io.quorate.platform.tls.CertificateAuthority;
 import io.quorate.platform.tls.ClusterSecret;
 import io.quorate.platform.tls.PemDirectory;
@@ -22,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class NodeSecurityTest {
-    private static final NodeFile ALONE = NodeFile.create(Optional.of("n1"), true);
+    private static final NodeIdentity ALONE = NodeIdentity.create(Optional.of("n1"), true);
     private static final String SECRET = ClusterSecret.generate().text();
 
     @TempDir
@@ -67,7 +69,7 @@ class NodeSecurityTest {
 
     @Test
     void aNodeThatHasOthersNeverGeneratesASecret() {
-        NodeFile member = ALONE.withControllers(List.of("http://127.0.0.1:8000", "http://127.0.0.1:8100"));
+        NodeIdentity member = ALONE.withControllers(List.of("http://127.0.0.1:8000", "http://127.0.0.1:8100"));
 
         assertThatThrownBy(() -> read(Map.of("PASSWORD", "pw", "JOIN", "http://127.0.0.1:8100")))
                 .hasMessageContaining("Set SECRET");

@@ -9,6 +9,7 @@ import io.quorate.node.config.PropertiesFile;
 import io.quorate.node.config.Role;
 import io.quorate.node.config.Setting;
 import io.quorate.node.config.Settings;
+import io.quorate.node.directory.NodeIdentity;
 import io.quorate.node.wiring.worker.WorkerOptions;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -18,7 +19,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ServePlanTest {
-    private static final NodeFile NODE = new NodeFile("n", "n.1", false, List.of("http://10.0.0.3:8000"));
+    private static final NodeIdentity NODE = new NodeIdentity("n", "n.1", false, List.of("http://10.0.0.3:8000"));
 
     private static ServePlan plan(Map<String, String> variables) throws InvalidSettingsException {
         return ServePlan.of(Settings.of(Role.NODE, Map.of(), variables, PropertiesFile.NONE), Path.of("data"));

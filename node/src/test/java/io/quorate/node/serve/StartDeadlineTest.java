@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.node.config.PropertiesFile;
 import io.quorate.node.config.Role;
 import io.quorate.node.config.Settings;
+import io.quorate.node.directory.TestDirectories;
 import io.quorate.node.wiring.worker.NodeLink.Contact;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +71,8 @@ class StartDeadlineTest {
     void theFirstListedNodeGivesUpWithoutCreatingACluster() throws Exception {
         ServePlan plan = plan(Map.of("START_TIMEOUT", "1ms", "JOIN", "http://127.0.0.1:8000,http://127.0.0.1:1"));
 
-        assertThatThrownBy(() -> Founding.identify(plan))
+        assertThatThrownBy(() ->
+                        Founding.identify(plan, TestDirectories.node(directory), TestDirectories.state(directory)))
                 .hasMessageContaining("No node has answered at http://127.0.0.1:1");
         assertThat(directory).isEmptyDirectory();
     }

@@ -21,11 +21,12 @@ import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.wire.CopyCommandsV1;
+import io.quorate.node.directory.TestDirectories;
+import io.quorate.platform.failure.StartupException;
 import io.quorate.resp.execution.SnapshotLink;
 import io.quorate.resp.execution.Snapshots.AtShutdown;
 import io.quorate.transfer.load.FoundFiles;
 import io.quorate.transfer.load.RedisFiles;
-import io.quorate.transfer.load.SnapshotFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -66,7 +67,7 @@ class NodeSnapshotsTest {
     private NodeSnapshots snapshots;
 
     @BeforeEach
-    void start() throws IOException {
+    void start() throws Exception {
         dump = directory.resolve("dump.rdb");
         WorkerService service = (WorkerService) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
@@ -83,10 +84,13 @@ class NodeSnapshotsTest {
         snapshots = open(0);
     }
 
-    private NodeSnapshots open(long reserveBytes) throws IOException {
-        RedisFiles files = RedisFiles.in(directory);
-        Path data = Files.createDirectories(directory.resolve("quorate"));
-        NodeSnapshots opened = new NodeSnapshots(link, new SnapshotFile(files, data), files, data, reserveBytes);
+    private SnapshotFile file() throws IOException, StartupException {
+        Path data = directory.resolve("quorate");
+        return new SnapshotFile(RedisFiles.in(directory), TestDirectories.node(data), TestDirectories.state(data));
+    }
+
+    private NodeSnapshots open(long reserveBytes) throws IOException, StartupException {
+        NodeSnapshots opened = new NodeSnapshots(link, file(), directory.resolve("quorate"), reserveBytes);
         opened.open();
         return opened;
     }
@@ -123,12 +127,12 @@ class NodeSnapshotsTest {
         snapshots.afterStop();
     }
 
-    private String content() throws IOException {
+    private String content() throws Exception {
         return Files.readString(dump, StandardCharsets.ISO_8859_1);
     }
 
     @Test
-    void aShutdownRenamesAnOutdatedFileBeforeItSaves() throws IOException {
+    void aShutdownRenamesAnOutdatedFileBeforeItSaves() throws Exception {
         saveAndWrite();
         stop();
 
@@ -156,7 +160,7 @@ class NodeSnapshotsTest {
     }
 
     @Test
-    void aWriteAfterTheLastSaveTakesItsNameAway() throws IOException {
+    void aWriteAfterTheLastSaveTakesItsNameAway() throws Exception {
         Path manifest = takeOver();
         saveAndWrite();
         snapshots.beforeStop(true);
@@ -169,7 +173,7 @@ class NodeSnapshotsTest {
 
     /** {@code redis-cli shutdown} returns when the worker closes its connections. */
     @Test
-    void theDirectoryIsReadyForRedisOrARestoreBeforeTheWorkerStops() throws IOException {
+    void theDirectoryIsReadyForRedisOrARestoreBeforeTheWorkerStops() throws Exception {
         Path manifest = takeOver();
         saveAndWrite();
         snapshots.beforeStop(true);
@@ -177,8 +181,7 @@ class NodeSnapshotsTest {
 
         Files.writeString(dump, "restored");
         snapshots.afterStop();
-        assertThat(new SnapshotFile(RedisFiles.in(directory), directory.resolve("quorate")).wasCurrent())
-                .isTrue();
+        assertThat(file().wasCurrent()).isTrue();
     }
 
     @Test
@@ -192,7 +195,7 @@ class NodeSnapshotsTest {
     }
 
     @Test
-    void appendOnlyFilesThatWerePutBackSurviveASaveAndTheShutdown() throws IOException {
+    void appendOnlyFilesThatWerePutBackSurviveASaveAndTheShutdown() throws Exception {
         RedisFiles files = RedisFiles.in(directory);
         Files.writeString(takeOver(), "# " + FoundFiles.GUARD + "\n" + files.guardBaseLine());
         Files.writeString(files.guardBase(), "restored");
@@ -203,17 +206,16 @@ class NodeSnapshotsTest {
     }
 
     @Test
-    void aStartEndsTheRecordedShutdownWhenItServes() throws IOException {
+    void aStartEndsTheRecordedShutdownWhenItServes() throws Exception {
         saveAndWrite();
         stop();
         open(0);
 
-        assertThat(new SnapshotFile(RedisFiles.in(directory), directory.resolve("quorate")).wasCurrent())
-                .isFalse();
+        assertThat(file().wasCurrent()).isFalse();
     }
 
     @Test
-    void instancesThatShareADirectoryLeaveDifferentBaseFiles() throws IOException {
+    void instancesThatShareADirectoryLeaveDifferentBaseFiles() throws Exception {
         for (String name : List.of("a", "b")) {
             RedisDirectory instance = new RedisDirectory(
                     new RedisFiles(directory, name + ".rdb", Optional.of(true), name + ".aof", "appendonlydir", true));
@@ -227,7 +229,7 @@ class NodeSnapshotsTest {
     }
 
     /** Returns the manifest that keeps a Redis from starting. */
-    private Path takeOver() throws IOException {
+    private Path takeOver() throws Exception {
         Files.createFile(
                 Files.createDirectory(directory.resolve("redis-files-1")).resolve("dump.rdb"));
         snapshots = open(0);
@@ -235,7 +237,7 @@ class NodeSnapshotsTest {
     }
 
     @Test
-    void aShutdownLeavesAFileThatSomebodyHasPutBack() throws IOException {
+    void aShutdownLeavesAFileThatSomebodyHasPutBack() throws Exception {
         saveAndWrite();
         Files.writeString(dump, "restored");
         stop();
@@ -258,7 +260,7 @@ class NodeSnapshotsTest {
     }
 
     @Test
-    void aSaveLeavesTheReserveOfTheDiskWithoutWaitingForTheWorker() throws IOException {
+    void aSaveLeavesTheReserveOfTheDiskWithoutWaitingForTheWorker() throws Exception {
         leader = new CompletableFuture<>();
 
         assertThat(open(directory.toFile().getTotalSpace()).save().join().orElseThrow())

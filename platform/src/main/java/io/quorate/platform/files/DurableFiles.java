@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -61,6 +62,20 @@ public final class DurableFiles {
         move(temporary, file);
     }
 
+    /** Replaces a file atomically and durably. */
+    public static void replaceDurably(Path file, Bytes content) throws IOException {
+        replace(file, content);
+        syncParent(file);
+    }
+
+    /** Like {@link #replaceDurably}, but only the owner can read the file. */
+    public static void replacePrivately(Path file, Bytes content) throws IOException {
+        Path temporary = file.resolveSibling(file.getFileName() + TEMPORARY_SUFFIX);
+        Files.deleteIfExists(temporary);
+        Files.createFile(temporary, Directories.PRIVATE_FILE);
+        replaceDurably(file, content);
+    }
+
     /** Appends to a file and syncs it. */
     public static void append(Path file, Bytes content) throws IOException {
         try (FileChannel channel = FileChannel.open(
@@ -73,6 +88,24 @@ public final class DurableFiles {
     /** Renames a file atomically, replacing the target. */
     public static void move(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    /** Like {@link #move}, and syncs both directories. */
+    public static void moveDurably(Path from, Path to) throws IOException {
+        move(from, to);
+        syncParent(to);
+        syncParent(from);
+    }
+
+    private static void syncParent(Path file) throws IOException {
+        Directories.sync(file.toAbsolutePath().resolveSibling(""));
+    }
+
+    /** Returns the sorted names in a directory. */
+    public static List<String> names(Path directory) throws IOException {
+        return list(directory).stream()
+                .map(file -> String.valueOf(file.getFileName()))
+                .toList();
     }
 
     /** Returns the sorted entries of a directory. */
@@ -90,6 +123,16 @@ public final class DurableFiles {
             }
             Files.delete(directory);
         }
+    }
+
+    /** Deletes a file or a directory with all that it has, if it exists. Links are not followed. */
+    public static void deleteTree(Path root) throws IOException {
+        if (Files.isDirectory(root, LinkOption.NOFOLLOW_LINKS)) {
+            for (Path entry : list(root)) {
+                deleteTree(entry);
+            }
+        }
+        Files.deleteIfExists(root);
     }
 
     private static void write(FileChannel file, Bytes content) throws IOException {

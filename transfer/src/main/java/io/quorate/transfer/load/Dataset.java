@@ -38,7 +38,7 @@ record Dataset(List<Path> files, boolean isAppendOnly) {
     }
 
     static Dataset ofSnapshot(RedisFiles config, Consumer<String> warnings) {
-        Path dump = config.directory().resolve(config.dbFilename());
+        Path dump = config.snapshot();
         if (!config.appendOnly().orElse(true)) {
             ignored(config, dump).ifPresent(warnings);
         }
@@ -81,7 +81,7 @@ record Dataset(List<Path> files, boolean isAppendOnly) {
     private static List<Path> appendOnlyFiles(RedisFiles config, Consumer<String> warnings) throws IOException {
         Path single = config.directory().resolve(config.appendFilename());
         Path directory = config.directory().resolve(config.appendDirname());
-        Path manifest = directory.resolve(config.appendFilename() + ".manifest");
+        Path manifest = config.manifest();
         List<Path> listed = exists(manifest) ? listed(manifest) : List.of();
         if (!exists(single)) {
             if (listed.isEmpty() && exists(directory) && hasData(directory)) {

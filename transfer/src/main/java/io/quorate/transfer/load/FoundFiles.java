@@ -39,6 +39,13 @@ public record FoundFiles(RedisFiles config, List<Path> paths) {
     /** A copy of a directory gives its files new times, in any order. */
     private static final Duration COPY_TIME = Duration.ofSeconds(5);
 
+    /**
+     * A load that has completed.
+     *
+     * @param digest see {@link Load#digest}
+     */
+    public record Loaded(long digest, Instant time) {}
+
     public FoundFiles {
         paths = List.copyOf(paths);
     }
@@ -46,14 +53,13 @@ public record FoundFiles(RedisFiles config, List<Path> paths) {
     /** @param withSnapshot false to leave out the snapshot, because the node has written it */
     public static FoundFiles find(RedisFiles config, boolean withSnapshot) throws IOException {
         List<Path> paths = new ArrayList<>();
-        Path dump = config.directory().resolve(config.dbFilename());
+        Path dump = config.snapshot();
         if (withSnapshot && Dataset.exists(dump)) {
             paths.add(dump);
         }
         if (config.appendOnly().orElse(true) || !isShared(config)) {
             Path directory = config.directory().resolve(config.appendDirname());
-            Path manifest = directory.resolve(config.appendFilename() + ".manifest");
-            if (Dataset.exists(manifest)
+            if (Dataset.exists(config.manifest())
                     || (Files.isDirectory(directory) && !hasOtherManifest(config) && Dataset.hasData(directory))) {
                 paths.add(directory);
             }
@@ -91,12 +97,7 @@ public record FoundFiles(RedisFiles config, List<Path> paths) {
     }
 
     private static List<String> names(Path directory) throws IOException {
-        if (!Files.isReadable(directory)) {
-            return List.of();
-        }
-        return DurableFiles.list(directory).stream()
-                .map(file -> String.valueOf(file.getFileName()))
-                .toList();
+        return Files.isReadable(directory) ? DurableFiles.names(directory) : List.of();
     }
 
     public boolean isEmpty() {
@@ -104,7 +105,7 @@ public record FoundFiles(RedisFiles config, List<Path> paths) {
     }
 
     public boolean isOnlySnapshot() {
-        return paths.equals(List.of(config.directory().resolve(config.dbFilename())));
+        return paths.equals(List.of(config.snapshot()));
     }
 
     /**
@@ -113,7 +114,7 @@ public record FoundFiles(RedisFiles config, List<Path> paths) {
      */
     Dataset dataset(Consumer<String> warnings) throws IOException {
         Dataset configured = configured(warnings);
-        Path dump = config.directory().resolve(config.dbFilename());
+        Path dump = config.snapshot();
         if (config.appendOnly().isPresent() || !configured.isAppendOnly() || !paths.contains(dump)) {
             return configured;
         }
@@ -126,7 +127,7 @@ public record FoundFiles(RedisFiles config, List<Path> paths) {
     }
 
     /** Throws if the snapshot that would be loaded has no known header. Changes nothing. */
-    public void checkHeader() throws IOException {
+    void checkHeader() throws IOException {
         Dataset dataset = dataset(_ -> {});
         Path first = dataset.files().getFirst();
         if (Files.size(first) > 0 && (!dataset.isAppendOnly() || ReplayPlan.hasPreamble(first))) {
@@ -140,7 +141,7 @@ public record FoundFiles(RedisFiles config, List<Path> paths) {
 
     /** Returns what Redis would load, or the other kind of file if only that is there. */
     private Dataset configured(Consumer<String> warnings) throws IOException {
-        Path dump = config.directory().resolve(config.dbFilename());
+        Path dump = config.snapshot();
         return isOnlySnapshot() || (paths.contains(dump) && !config.appendOnly().orElse(true))
                 ? Dataset.ofSnapshot(config, warnings)
                 : Dataset.ofAppendOnlyFiles(config, warnings);
@@ -150,27 +151,23 @@ public record FoundFiles(RedisFiles config, List<Path> paths) {
      * Whether the node has loaded these very files. They are then still there because it has crashed before it moved them,
      * because they cannot be moved, or because it ran release 0.6.0.
      */
-    public boolean wereLoaded(Path dataDirectory) throws IOException {
-        return loaded(dataDirectory).isPresent();
+    public boolean are(Loaded load) {
+        return loaded(load).isPresent();
     }
 
-    private Optional<Dataset> loaded(Path dataDirectory) throws IOException {
-        Optional<LoadStateV1> state = LoadStateV1.read(dataDirectory);
-        if (state.isEmpty() || !state.get().isComplete()) {
-            return Optional.empty();
-        }
+    private Optional<Dataset> loaded(Loaded load) {
         try {
             Dataset configured = configured(_ -> {});
-            Dataset dataset = configured.digest() == state.get().digest() ? configured : dataset(_ -> {});
-            Instant loaded = Files.getLastModifiedTime(dataDirectory.resolve(LoadStateV1.NAME))
-                    .toInstant();
+            Dataset dataset = configured.digest() == load.digest() ? configured : dataset(_ -> {});
             for (Path path : paths) {
                 if (!dataset.isIn(path)
-                        && Files.getLastModifiedTime(path).toInstant().isAfter(loaded.plus(COPY_TIME))) {
+                        && Files.getLastModifiedTime(path)
+                                .toInstant()
+                                .isAfter(load.time().plus(COPY_TIME))) {
                     return Optional.empty();
                 }
             }
-            return dataset.digest() == state.get().digest() ? Optional.of(dataset) : Optional.empty();
+            return dataset.digest() == load.digest() ? Optional.of(dataset) : Optional.empty();
         } catch (IOException unusable) {
             LOG.debug("The files are unusable, so they have changed", unusable);
             return Optional.empty();
@@ -197,11 +194,13 @@ public record FoundFiles(RedisFiles config, List<Path> paths) {
 
     /**
      * Moves files that the node no longer needs to a new directory beside them, durably. Those that it has loaded move last,
-     * so that {@link #wereLoaded} holds for the rest after a crash. It also holds for files that cannot be moved.
+     * so that {@link #are} holds for the rest after a crash. It also holds for files that cannot be moved.
+     *
+     * @return false if they cannot be moved
      */
-    public void moveAside(Path dataDirectory) throws IOException {
+    public boolean moveAside(Optional<Loaded> load) throws IOException {
         Path aside = config.directory().resolve(timestamped("redis-files-"));
-        Optional<Dataset> loaded = loaded(dataDirectory);
+        Optional<Dataset> loaded = load.flatMap(this::loaded);
         try {
             for (Path path : paths.stream()
                     .sorted(Comparator.comparing(
@@ -212,10 +211,10 @@ public record FoundFiles(RedisFiles config, List<Path> paths) {
         } catch (FileSystemException immovable) {
             LOG.warn("Redis's files are outdated from now on, but cannot be moved: {}", immovable.getMessage());
             var _ = aside.toFile().delete();
-            return;
+            return false;
         }
-        LoadStateV1.delete(dataDirectory);
         LOG.info("Redis's files are now in {}. Delete that directory when you no longer need it.", aside);
+        return true;
     }
 
     /** The files of another server stay. Without their manifest, the rest of this one's pass for that server's. */
@@ -229,9 +228,7 @@ public record FoundFiles(RedisFiles config, List<Path> paths) {
                 move(path.resolve(name), Directories.createPrivate(target));
             }
         } else {
-            DurableFiles.move(path, target);
-            Directories.sync(aside);
-            Directories.sync(path.resolveSibling("."));
+            DurableFiles.moveDurably(path, target);
         }
     }
 

@@ -21,17 +21,14 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The load of Redis's files that a node has to complete before it serves anybody. It is recorded before the node has any
- * data. Before the gate opens, it is marked as complete, and the files are moved aside.
- */
+/** The load of Redis's files that a node has to complete before it serves anybody. */
 public final class Load {
     private static final Logger LOG = LoggerFactory.getLogger(Load.class);
     private static final long PROGRESS_NANOS = 5_000_000_000L;
 
-    /** Makes a complete load final. */
-    public interface Commit {
-        void run() throws IOException;
+    /** What the node does once the data is in its cluster. */
+    public interface Step {
+        void run(long digest) throws IOException;
     }
 
     private final FoundFiles found;
@@ -39,46 +36,57 @@ public final class Load {
     private final Path directory;
     private final Dataset dataset;
     private final long digest;
-    private final Commit commit;
+    private final Step commit;
+    private final Step cleanUp;
 
-    private Load(FoundFiles found, Path directory, Dataset dataset, Commit commit) throws IOException {
+    private Load(FoundFiles found, Path directory, Dataset dataset, Step commit, Step cleanUp) throws IOException {
         this.found = found;
         this.config = found.config();
         this.directory = directory;
         this.dataset = dataset;
         this.digest = dataset.digest();
         this.commit = commit;
+        this.cleanUp = cleanUp;
     }
 
     /**
-     * Records a load. Call it before the node's controller and worker have any data.
+     * Chooses among the files, and changes nothing.
      *
-     * @param directory the node's locked data directory
-     * @param commit runs after all checks, while the files are still in place
+     * @param directory for temporary files
+     * @param commit makes the load final, after all checks and while the files are still in place
+     * @param cleanUp moves the files aside
      */
-    public static Load prepare(FoundFiles found, Path directory, Commit commit) throws StartupException {
-        return prepare(found, directory, commit, LOG::warn);
+    public static Load prepare(FoundFiles found, Path directory, Step commit, Step cleanUp) throws StartupException {
+        return prepare(found, directory, commit, cleanUp, LOG::warn);
     }
 
-    static Load prepare(FoundFiles found, Path directory, Commit commit, Consumer<String> warnings)
+    static Load prepare(FoundFiles found, Path directory, Step commit, Step cleanUp, Consumer<String> warnings)
             throws StartupException {
         try {
-            Load load = new Load(found, directory, found.dataset(warnings), commit);
-            new LoadStateV1(false, load.digest).write(directory);
-            return load;
+            return new Load(found, directory, found.dataset(warnings), commit, cleanUp);
         } catch (IOException failure) {
             throw stopped(failure, found.config());
         }
     }
 
-    /** Whether the node in a data directory has begun a load, and so has served nobody. */
-    public static boolean isUnfinished(Path directory) throws IOException {
-        return LoadStateV1.read(directory).filter(state -> !state.isComplete()).isPresent();
+    /** Returns a number that changes when Redis writes to the files, but not when they are copied. */
+    public long digest() {
+        return digest;
     }
 
-    /** Removes the record of any load. */
-    public static void forget(Path directory) throws IOException {
-        LoadStateV1.delete(directory);
+    /** Throws if it is evident at once that the files cannot be loaded. Changes nothing. */
+    public static void check(FoundFiles files) throws StartupException {
+        Optional<String> process = runningServer(files.config());
+        if (process.isPresent()) {
+            throw new StartupException(
+                    "Redis is still running in " + files.config().directory() + ", as process " + process.get()
+                            + ", and its later writes would be lost. Stop it first. Its files are unchanged.");
+        }
+        try {
+            files.checkHeader();
+        } catch (IOException unusable) {
+            throw stopped(unusable, files.config());
+        }
     }
 
     /**
@@ -133,10 +141,9 @@ public final class Load {
                 throw new LoadException(dataset + " has changed while it was loaded, so Redis is still running."
                         + " Stop it, and start this node again.");
             }
-            new LoadStateV1(true, digest).write(directory);
-            commit.run();
+            commit.run(digest);
             progress.finished();
-            found.moveAside(directory);
+            cleanUp.run(digest);
         } catch (IOException failure) {
             throw stopped(failure, config);
         } catch (UncheckedIOException failure) {

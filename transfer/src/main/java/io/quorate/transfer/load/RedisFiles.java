@@ -3,6 +3,7 @@ package io.quorate.transfer.load;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -18,6 +19,9 @@ public record RedisFiles(
         String appendFilename,
         String appendDirname,
         boolean loadsTruncated) {
+    /** The {@link #owner} of files whose configuration is unknown. */
+    public static final String SERVE = "serve";
+
     /** Returns Redis's default names in a directory whose configuration is unknown. */
     public static RedisFiles in(Path directory) {
         return new RedisFiles(directory, "dump.rdb", Optional.empty(), "appendonly.aof", "appendonlydir", true);
@@ -26,6 +30,20 @@ public record RedisFiles(
     /** Returns the same names in another directory. */
     public RedisFiles movedTo(Path other) {
         return new RedisFiles(other, dbFilename, appendOnly, appendFilename, appendDirname, loadsTruncated);
+    }
+
+    /** Whether the command is {@code serve}, which does not know Redis's configuration. */
+    public boolean isServe() {
+        return appendOnly.isEmpty();
+    }
+
+    public Path snapshot() {
+        return directory.resolve(dbFilename);
+    }
+
+    /** Returns a number that depends on the content of a snapshot, but not on its name. */
+    public long digest(Path snapshot) throws IOException {
+        return Dataset.digest(List.of(snapshot), _ -> dbFilename);
     }
 
     public Path manifest() {
@@ -64,6 +82,6 @@ public record RedisFiles(
     public String owner() {
         return appendOnly
                 .map(isOn -> "redis-server" + (isOn ? " " + appendDirname + "/" + appendFilename : ""))
-                .orElse("serve");
+                .orElse(SERVE);
     }
 }

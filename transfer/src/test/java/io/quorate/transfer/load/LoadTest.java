@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +36,7 @@ class LoadTest {
     private final List<String> sent = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private Optional<Boolean> appendOnly = Optional.empty();
+    private Optional<FoundFiles.Loaded> committed = Optional.empty();
     private boolean acceptsLoss;
     private boolean loadsTruncated = true;
     private Function<String, Reply> replies = _ -> Reply.OK;
@@ -64,7 +66,7 @@ class LoadTest {
         warnings.clear();
         var files =
                 new RedisFiles(directory, "dump.rdb", appendOnly, "appendonly.aof", "appendonlydir", loadsTruncated);
-        return Load.prepare(FoundFiles.find(files, true), directory, () -> keep(files), warnings::add);
+        return Load.prepare(FoundFiles.find(files, true), directory, this::keep, _ -> {}, warnings::add);
     }
 
     private CompletableFuture<List<Reply>> run(List<Arguments> batch) {
@@ -79,8 +81,9 @@ class LoadTest {
     }
 
     /** Ends a load before it moves the files, which most tests use again. */
-    private static void keep(RedisFiles files) {
-        throw new CancellationException(files.dbFilename());
+    private void keep(long digest) {
+        committed = Optional.of(new FoundFiles.Loaded(digest, Instant.now()));
+        throw new CancellationException();
     }
 
     private String load() throws StartupException, IOException {
@@ -253,13 +256,13 @@ class LoadTest {
         FoundFiles found = FoundFiles.find(RedisFiles.in(directory), true);
         replies = line -> line.startsWith("SET") ? new Reply.ErrorReply("MISCONF the disk is full") : Reply.OK;
         assertStops("free disk space");
-        assertThat(found.wereLoaded(directory)).isFalse();
+        assertThat(committed).isEmpty();
 
         replies = _ -> Reply.OK;
         load();
-        assertThat(found.wereLoaded(directory)).isTrue();
+        assertThat(found.are(committed.orElseThrow())).isTrue();
         write("dump.rdb", snapshot("new"));
-        assertThat(found.wereLoaded(directory)).isFalse();
+        assertThat(found.are(committed.orElseThrow())).isFalse();
     }
 
     @Test
@@ -269,16 +272,6 @@ class LoadTest {
         write("appendonly.aof", commands("INCR a; INCR a"));
         assertThatThrownBy(() -> load.run(this::run, NO_LIMIT, acceptsLoss))
                 .hasMessageContaining("Redis is still running");
-        assertThat(Load.isUnfinished(directory)).isTrue();
-    }
-
-    @Test
-    void theStateHasGoldenBytesAndAChecksum() throws Exception {
-        String golden = "format=1\ncomplete=true\ndigest=abc\nchecksum=9ba18c67\n";
-        new LoadStateV1(true, 0xabc).write(directory);
-        assertThat(directory.resolve(LoadStateV1.NAME)).hasContent(golden);
-        assertThat(LoadStateV1.read(directory)).contains(new LoadStateV1(true, 0xabc));
-        write(LoadStateV1.NAME, golden.replace("true", "false"));
-        assertThatThrownBy(() -> Load.isUnfinished(directory)).hasMessageContaining("is corrupt");
+        assertThat(committed).isEmpty();
     }
 }

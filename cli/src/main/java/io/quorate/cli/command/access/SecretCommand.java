@@ -1,7 +1,7 @@
 package io.quorate.cli.command.access;
 
 import io.quorate.cli.command.Output;
-import io.quorate.node.serve.SecretFile;
+import io.quorate.node.directory.SecretFile;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.platform.failure.StartupException;

@@ -1,12 +1,10 @@
 package io.quorate.cli.command.run;
 
 import io.quorate.cli.command.Output;
-import io.quorate.node.serve.NodeRecovery;
 import io.quorate.node.wiring.controller.GroupRecovery;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.platform.failure.StartupException;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,8 +27,7 @@ final class Recover implements Callable<Integer> {
 
     @Override
     public Integer call() throws StartupException {
-        Optional<GroupRecovery> ofNode = NodeRecovery.of(directory, confirmed);
-        GroupRecovery found = ofNode.isPresent() ? ofNode.get() : GroupRecovery.of(directory, confirmed);
+        GroupRecovery found = GroupRecovery.of(directory, confirmed);
         String lost = String.join(", ", found.lost());
         output.print(
                 String.join(

@@ -4,14 +4,13 @@ import io.quorate.node.metadata.MetadataLogException;
 import io.quorate.node.metadata.MetadataLogSettings;
 import io.quorate.node.metadata.disk.PeersFile.Membership;
 import io.quorate.platform.files.Directories;
+import io.quorate.platform.files.DurableFiles;
 import io.quorate.platform.files.LockFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** A controller's metadata directory, locked against other processes and checked against the configured group. */
 public final class MetadataDirectory implements AutoCloseable {
@@ -79,22 +78,12 @@ public final class MetadataDirectory implements AutoCloseable {
             PeersFile.write(directory, found.get().reconfigured());
         }
         if (Files.exists(directory.resolve(STORAGE))) {
-            deleteTree(directory.resolve(FORMER_STORAGE));
+            DurableFiles.deleteTree(directory.resolve(FORMER_STORAGE));
             Files.move(directory.resolve(STORAGE), directory.resolve(FORMER_STORAGE));
         }
         Directories.sync(directory);
         Files.delete(directory.resolve(REMOVED));
         Directories.sync(directory);
-    }
-
-    private static void deleteTree(Path root) throws IOException {
-        if (Files.exists(root)) {
-            try (Stream<Path> files = Files.walk(root)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
-        }
     }
 
     private static Membership check(Path directory, Membership configured, boolean joins)

@@ -7,11 +7,9 @@ import io.quorate.platform.files.Directories;
 import io.quorate.platform.files.DurableFiles;
 import java.io.File;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.NavigableMap;
@@ -98,7 +96,9 @@ public final class SnapshotFiles {
 
     public void write(Snapshot snapshot) throws IOException {
         Path file = storage.getSnapshotFile(snapshot.epoch(), snapshot.index()).toPath();
-        replace(file, Bytes.wrap(SnapshotFormatV1.encode(snapshot)));
+        Path unfinished = file.resolveSibling(file.getFileName() + UNFINISHED);
+        DurableFiles.write(unfinished, Bytes.wrap(SnapshotFormatV1.encode(snapshot)));
+        DurableFiles.move(unfinished, file);
         FileInfo published = new FileInfo(file, digest(file.toFile()));
         Directories.sync(file.resolveSibling("."));
         storage.updateLatestSnapshot(
@@ -109,24 +109,5 @@ public final class SnapshotFiles {
     private static MD5Hash digest(File file) throws IOException {
         MD5Hash stored = MD5FileUtil.readStoredMd5ForFile(file);
         return stored == null ? MD5FileUtil.computeAndSaveMd5ForFile(file) : stored;
-    }
-
-    /** Replaces a file atomically. The caller must sync the directory. */
-    static void replace(Path file, Bytes content) throws IOException {
-        Path unfinished = file.resolveSibling(file.getFileName() + UNFINISHED);
-        writeSynced(unfinished, content);
-        Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
-    }
-
-    /** Writes a file in place and syncs it. */
-    public static void writeSynced(Path file, Bytes content) throws IOException {
-        try (FileChannel out = FileChannel.open(
-                file, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
-            ByteBuffer left = content.asBuffer();
-            while (left.hasRemaining()) {
-                out.write(left);
-            }
-            out.force(true);
-        }
     }
 }

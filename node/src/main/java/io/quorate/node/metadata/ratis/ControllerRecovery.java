@@ -193,9 +193,9 @@ public final class ControllerRecovery {
         for (Path leftover : DurableFiles.list(snapshots)) {
             Files.delete(leftover);
         }
-        SnapshotFiles.writeSynced(log.resolve("raft-meta"), Bytes.utf8("term=" + snapshot.epoch() + "\nvotedFor=\n"));
-        SnapshotFiles.writeSynced(log.resolve(CONFIGURATION), Bytes.wrap(configuration.toByteArray()));
-        SnapshotFiles.writeSynced(
+        DurableFiles.write(log.resolve("raft-meta"), Bytes.utf8("term=" + snapshot.epoch() + "\nvotedFor=\n"));
+        DurableFiles.write(log.resolve(CONFIGURATION), Bytes.wrap(configuration.toByteArray()));
+        DurableFiles.write(
                 snapshots.resolve(SimpleStateMachineStorage.getSnapshotFileName(snapshot.epoch(), snapshot.index())),
                 Bytes.wrap(SnapshotFormatV1.encode(snapshot)));
         Files.write(directory.resolve(MetadataDirectory.NEXT_STORAGE).resolve(MARKER_PREFIX + nowMillis), new byte[0]);

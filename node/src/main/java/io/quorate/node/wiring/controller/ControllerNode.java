@@ -24,6 +24,7 @@ import io.quorate.node.access.AuditLog;
 import io.quorate.node.access.Authenticator;
 import io.quorate.node.config.Role;
 import io.quorate.node.config.Setting;
+import io.quorate.node.directory.DataDirectory;
 import io.quorate.node.metadata.ControllerPeer;
 import io.quorate.node.metadata.MetadataLogException;
 import io.quorate.node.metadata.MetadataLogLimits;
@@ -40,16 +41,17 @@ import io.quorate.node.peer.link.TcpPeerNetwork;
 import io.quorate.node.wiring.BoundedWait;
 import io.quorate.node.wiring.Clock;
 import io.quorate.node.wiring.ControlLoop;
-import io.quorate.node.wiring.DataDirectory;
 import io.quorate.node.wiring.Machine;
 import io.quorate.node.wiring.SecureLinks;
 import io.quorate.platform.failure.StartupException;
+import io.quorate.platform.files.Closing;
 import io.quorate.platform.net.LocalSockets;
 import io.quorate.platform.tls.Subject;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -84,6 +86,7 @@ public final class ControllerNode {
     private final ControllerOptions options;
     private final Optional<AdminPassword> adminPassword;
     private final DataDirectory directory;
+    private final Closeable lock;
     private final ControllerLoop loop;
     private final AuditLog audit;
     private final Authenticator authenticator;
@@ -109,10 +112,11 @@ public final class ControllerNode {
         this.adminPassword = password.isPresent()
                 ? Optional.of(AdminPassword.read(password.get(), requiresAuth()))
                 : Optional.empty();
-        NewCluster newCluster = new NewCluster(UUID.randomUUID(), Predecessor.read(options.dataDir()));
-        this.directory = DataDirectory.open(options.dataDir());
+        NewCluster newCluster = new NewCluster(UUID.randomUUID(), Predecessor.read(options.directory()));
+        this.directory = options.directory();
+        this.lock = directory.lockForOneRole();
         this.secure = openSecureLinks();
-        this.audit = new AuditLog(directory.internal(DataDirectory.AUDIT), options.audit());
+        this.audit = new AuditLog(directory.audit(), options.audit());
         this.authenticator = Authenticator.on(vertx, context, audit, options.host());
         authenticator.protectedMode(options.settings().isTrue(Setting.PROTECTED_MODE));
         secure.protectedMode(options.settings().isTrue(Setting.PROTECTED_MODE));
@@ -156,8 +160,7 @@ public final class ControllerNode {
 
     /** Whether this is the controller of a node, and has stopped only because it was removed from the group. It can start again. */
     public boolean hasLostVote() {
-        return isNode()
-                && Files.exists(directory.internal(DataDirectory.METADATA).resolve(MetadataDirectory.REMOVED));
+        return isNode() && Files.exists(directory.metadata().resolve(MetadataDirectory.REMOVED));
     }
 
     private boolean requiresAuth() {
@@ -179,23 +182,15 @@ public final class ControllerNode {
 
     private SecureLinks openSecureLinks() throws StartupException {
         Subject self = new Subject(Subject.Kind.CONTROLLER, options.id());
-        Path marker = directory.internal(DataDirectory.TLS_REQUIRED);
-        boolean isNew = !Files.exists(directory.internal(DataDirectory.METADATA));
+        Path marker = directory.tlsRequired();
+        boolean isNew = !Files.exists(directory.metadata());
         try {
             return requiresAuth()
                     ? SecureLinks.authenticated(options.tls().orElseThrow(), self, marker, false, isNew)
                     : SecureLinks.of(options.tls(), self, marker, false);
         } catch (StartupException failed) {
-            closeDirectory();
+            Closing.quietly(lock);
             throw failed;
-        }
-    }
-
-    private void closeDirectory() {
-        try {
-            directory.close();
-        } catch (IOException e) {
-            LOG.warn("Could not close the data directory; its lock is released when the process exits", e);
         }
     }
 
@@ -325,7 +320,7 @@ public final class ControllerNode {
                     options.id(),
                     peers,
                     GROUP_NAME,
-                    directory.internal(DataDirectory.METADATA),
+                    directory.metadata(),
                     options.host(),
                     MetadataLogLimits.SNAPSHOT_EVERY_ENTRIES,
                     MetadataLogLimits.ELECTION_TIMEOUT_MILLIS,
@@ -363,7 +358,7 @@ public final class ControllerNode {
     }
 
     private void resetIfRemoved() throws MetadataLogException {
-        Path metadataDirectory = directory.internal(DataDirectory.METADATA);
+        Path metadataDirectory = directory.metadata();
         try {
             MetadataDirectory.resetIfRemoved(metadataDirectory);
         } catch (IOException e) {
@@ -479,6 +474,6 @@ public final class ControllerNode {
             metadata.close();
         }
         audit.close();
-        closeDirectory();
+        Closing.quietly(lock);
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.node.wiring.controller;
 import io.quorate.node.access.AuditLog;
 import io.quorate.node.access.NodeAccess;
 import io.quorate.node.config.Settings;
+import io.quorate.node.directory.DataDirectory;
 import io.quorate.platform.tls.NodeTls;
 import io.quorate.storage.backup.BackupSecrets;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ import java.util.Set;
 public record ControllerOptions(
         Settings settings,
         String id,
-        Path dataDir,
+        DataDirectory directory,
         String host,
         int httpPort,
         List<Peer> group,

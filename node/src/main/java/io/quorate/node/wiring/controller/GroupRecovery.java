@@ -5,10 +5,15 @@ import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.MetadataCodec;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.node.access.AuditLog;
+import io.quorate.node.config.Role;
+import io.quorate.node.directory.DataDirectory;
+import io.quorate.node.directory.LegacyLayout;
+import io.quorate.node.directory.NodeIdentity;
+import io.quorate.node.directory.NodeState;
+import io.quorate.node.directory.Occupant;
 import io.quorate.node.metadata.ControllerPeer;
 import io.quorate.node.metadata.MetadataLogException;
 import io.quorate.node.metadata.ratis.ControllerRecovery;
-import io.quorate.node.wiring.DataDirectory;
 import io.quorate.node.wiring.SettingsCopy;
 import io.quorate.platform.failure.StartupException;
 import io.quorate.platform.net.HttpAddress;
@@ -17,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,44 +40,37 @@ public record GroupRecovery(
     private static final int CONNECT_MILLIS = 1_000;
 
     /**
-     * Inspects a controller's data directory.
+     * Inspects the data directory of a controller, or of a node with both roles, which need not have a vote.
      *
      * @param confirmed whether to perform the recovery as well
      * @throws StartupException if the directory is in use, corrupt or unsuitable, or another member is still running
      */
     public static GroupRecovery of(Path dataDir, boolean confirmed) throws StartupException {
-        return of(dataDir, Optional.empty(), List.of(), confirmed);
-    }
-
-    /**
-     * Like {@link #of(Path, boolean)}, for a node of {@code quorate serve}, which need not have a vote.
-     *
-     * @param voters the URLs of the controllers that the node last knew
-     */
-    public static GroupRecovery ofNode(Path controllerDir, Path workerDir, List<String> voters, boolean confirmed)
-            throws StartupException {
-        return of(controllerDir, Optional.of(new SettingsCopy(workerDir)), voters, confirmed);
-    }
-
-    private static GroupRecovery of(Path dataDir, Optional<SettingsCopy> copy, List<String> voters, boolean confirmed)
-            throws StartupException {
-        if (!Files.isDirectory(dataDir.resolve(".quorate").resolve(DataDirectory.METADATA))) {
+        boolean isNode = Occupant.NODE.isIn(dataDir);
+        DataDirectory directory = isNode ? DataDirectory.ofNode(dataDir) : DataDirectory.of(dataDir, Role.CONTROLLER);
+        if (LegacyLayout.isMigrating(dataDir)) {
+            throw new StartupException("The node in " + dataDir + " was stopped while it moved its files. Start it once"
+                    + " to complete that, stop it, and repeat this command.");
+        }
+        if (!Files.isDirectory(directory.metadata())) {
             throw new StartupException(dataDir + " is not a controller's data directory. Specify its DATA_DIR.");
         }
-        try (DataDirectory directory = DataDirectory.open(dataDir)) {
+        try (var _ = directory.lock(Duration.ZERO)) {
+            List<String> voters = NodeIdentity.of(NodeState.read(directory))
+                    .map(NodeIdentity::controllers)
+                    .orElse(List.of());
             MetadataRelay relay = new MetadataRelay(_ -> {}, _ -> Optional.empty());
-            ControllerRecovery survivor = ControllerRecovery.read(directory.internal(DataDirectory.METADATA), relay);
+            ControllerRecovery survivor = ControllerRecovery.read(directory.metadata(), relay);
             boolean votes =
                     survivor.members().stream().anyMatch(peer -> peer.id().equals(survivor.id()));
-            Optional<ClusterState> copied =
-                    votes || copy.isEmpty() ? Optional.empty() : copy.get().read();
+            Optional<ClusterState> copied = votes ? Optional.empty() : new SettingsCopy(directory).read();
             ClusterState state = copied.orElse(relay.state());
             List<String> lost = copied.isPresent() ? stopped(voters) : lost(survivor, state);
             Optional<String> aside = Optional.empty();
             if (confirmed) {
                 aside = Optional.of(survivor.forceNewGroup(MetadataCodec.encode(state), System.currentTimeMillis())
                         .toString());
-                try (AuditLog audit = new AuditLog(directory.internal(DataDirectory.AUDIT), AuditLog.Scope.ON)) {
+                try (AuditLog audit = new AuditLog(directory.audit(), AuditLog.Scope.ON)) {
                     audit.log(
                             "recovered",
                             Caller.anonymous("the command line"),

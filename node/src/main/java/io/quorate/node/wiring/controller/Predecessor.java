@@ -4,11 +4,10 @@ import io.quorate.api.Bytes;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.MetadataCodec;
 import io.quorate.core.wire.MalformedException;
+import io.quorate.node.directory.DataDirectory;
 import io.quorate.node.metadata.MetadataLogException;
 import io.quorate.node.metadata.ratis.ControllerRecovery;
-import io.quorate.node.wiring.DataDirectory;
 import io.quorate.platform.failure.StartupException;
-import io.quorate.platform.files.Directories;
 import io.quorate.platform.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,28 +22,25 @@ public final class Predecessor {
     private Predecessor() {}
 
     /** Returns the state of a stopped controller as far as its log is readable, or empty if that has no cluster. */
-    public static Optional<ClusterState> stateOf(Path dataDir) {
+    public static Optional<ClusterState> stateOf(DataDirectory directory) {
         MetadataRelay relay = new MetadataRelay(_ -> {}, _ -> Optional.empty());
         try {
-            ControllerRecovery.read(DataDirectory.internal(dataDir, DataDirectory.METADATA), relay);
+            ControllerRecovery.read(directory.metadata(), relay);
         } catch (IOException | MetadataLogException | MalformedException incomplete) {
-            LoggerFactory.getLogger(Predecessor.class).debug("The log in {} ends early", dataDir, incomplete);
+            LoggerFactory.getLogger(Predecessor.class).debug("The log in {} ends early", directory.root(), incomplete);
         }
         return Optional.of(relay.state()).filter(state -> state.cluster().isPresent());
     }
 
-    /** @param dataDir that of the new controller, which has not started yet */
-    public static void write(ClusterState state, Path dataDir) throws IOException {
-        Path file = DataDirectory.internal(Directories.createPrivate(dataDir), NAME);
-        Path internal = Directories.createPrivate(dataDir.resolve(".quorate"));
-        DurableFiles.replace(file, MetadataCodec.encode(state));
-        Directories.sync(internal);
+    /** Call it before the new controller starts. */
+    public static void write(ClusterState state, DataDirectory directory) throws IOException {
+        DurableFiles.replaceDurably(directory.controller().resolve(NAME), MetadataCodec.encode(state));
     }
 
     /** Returns it only at the first start, because the log has the cluster afterwards. */
-    static Optional<ClusterState> read(Path dataDir) throws StartupException {
-        Path file = DataDirectory.internal(dataDir, NAME);
-        if (Files.notExists(file) || Files.exists(file.resolveSibling(DataDirectory.METADATA))) {
+    static Optional<ClusterState> read(DataDirectory directory) throws StartupException {
+        Path file = directory.controller().resolve(NAME);
+        if (Files.notExists(file) || Files.exists(directory.metadata())) {
             return Optional.empty();
         }
         try {

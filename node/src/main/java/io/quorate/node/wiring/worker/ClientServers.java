@@ -206,7 +206,7 @@ final class ClientServers {
     private ServerOptions serverOptions(WorkerOptions options, SecureLinks secure) {
         Settings settings = options.settings();
         boolean isNode = settings.role() == Role.NODE;
-        Path directory = options.process().dataDir().toAbsolutePath().normalize();
+        Path directory = options.process().directory().root().toAbsolutePath().normalize();
         return new ServerOptions(
                 new Listeners(
                         settings.list(Setting.REDIS_BIND),

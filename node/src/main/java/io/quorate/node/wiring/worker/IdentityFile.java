@@ -1,68 +1,42 @@
 package io.quorate.node.wiring.worker;
 
-import io.quorate.api.Bytes;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.platform.failure.StartupException;
-import io.quorate.platform.files.Directories;
-import io.quorate.platform.files.DurableFiles;
 import io.quorate.platform.files.IoErrors;
+import io.quorate.platform.files.StateFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.IntStream;
-import java.util.zip.CRC32C;
 
-/**
- * Stores an {@link Identity} as {@code name=value} lines: {@code format}, one line for each component, and finally
- * {@code checksum}, the CRC32C of all preceding lines in 8 hex digits.
- *
- * <p>All formats have the same lines.
- */
+/** Stores an {@link Identity} in a {@link StateFile}, with one field for each component. All versions have the same. */
 final class IdentityFile {
     private static final int VERSION = Identity.formatAt(FeatureLevel.CURRENT);
 
-    private final Path file;
+    private static final String REMEDY =
+            "Move the data directory away; the worker will then start empty and copy its data from other replicas.";
+
+    private final StateFile file;
 
     IdentityFile(Path file) {
-        this.file = file;
+        this.file = new StateFile(file, VERSION, REMEDY);
     }
 
     /** Returns empty if the file does not exist. */
     Optional<Identity> read() throws StartupException {
-        if (!Files.exists(file)) {
-            return Optional.empty();
-        }
         try {
-            return Optional.of(parse(Files.readAllLines(file)));
+            return file.read().map(content -> parse(content.version(), content.fields()));
+        } catch (StateFile.UnreadableException unreadable) {
+            throw new StartupException(String.valueOf(unreadable.getMessage()), unreadable);
         } catch (IOException | IllegalArgumentException e) {
             throw corrupted(e);
         }
     }
 
-    private Identity parse(List<String> lines) throws StartupException {
-        Map<String, String> values = new TreeMap<>();
-        for (String line : lines) {
-            int equals = line.indexOf('=');
-            if (equals > 0) {
-                values.put(line.substring(0, equals), line.substring(equals + 1));
-            }
-        }
-        String version = values.getOrDefault("format", "");
-        if (IntStream.rangeClosed(1, VERSION).mapToObj(Integer::toString).noneMatch(version::equals)) {
-            throw new StartupException("File " + file + " has format version " + version
-                    + ", but this release reads version " + VERSION + ". Start the release that wrote it.");
-        }
-        if (!checksum(lines.subList(0, lines.size() - 1)).equals(values.get("checksum"))) {
-            throw new IllegalArgumentException("checksum mismatch");
-        }
+    private static Identity parse(int version, Map<String, String> values) {
         return new Identity(
                 required(values, "worker"),
                 UUID.fromString(required(values, "disk")),
@@ -72,7 +46,7 @@ final class IdentityFile {
                 Long.parseLong(values.getOrDefault("stopped", "0")),
                 // Earlier releases ignore this line and drop it. Their last incarnation counts as confirmed.
                 Long.parseLong(values.getOrDefault("confirmed", required(values, "incarnation"))),
-                Integer.parseInt(version));
+                version);
     }
 
     private static String required(Map<String, String> values, String name) {
@@ -84,35 +58,23 @@ final class IdentityFile {
     }
 
     StartupException corrupted(Exception cause) {
-        if (IoErrors.isEnvironmental(cause)) {
-            return new StartupException("Cannot read " + file + " (" + cause + "). Nothing was changed.", cause);
-        }
         return new StartupException(
-                "File " + file + " is corrupt (" + cause.getMessage()
-                        + "). Move the data directory away; the worker will then start empty and copy its data"
-                        + " from other replicas.",
+                IoErrors.isEnvironmental(cause)
+                        ? "Cannot read " + file.path() + " (" + cause + "). Nothing was changed."
+                        : "File " + file.path() + " is corrupt (" + cause.getMessage() + "). " + REMEDY,
                 cause);
     }
 
     /** Replaces the file atomically and durably. */
     void write(Identity identity) throws IOException {
-        List<String> lines = new ArrayList<>();
-        lines.add("format=" + identity.format());
-        lines.add("worker=" + identity.worker());
-        lines.add("disk=" + identity.disk());
-        lines.add("incarnation=" + identity.incarnation());
-        identity.cluster().ifPresent(cluster -> lines.add("cluster=" + cluster));
-        lines.add("storage=" + identity.storage().name().toLowerCase(Locale.ROOT));
-        lines.add("stopped=" + identity.stopped());
-        lines.add("confirmed=" + identity.confirmed());
-        lines.add("checksum=" + checksum(lines));
-        DurableFiles.replace(file, Bytes.utf8(String.join("\n", lines) + "\n"));
-        Directories.sync(file.resolveSibling("."));
-    }
-
-    private static String checksum(List<String> lines) {
-        CRC32C crc = new CRC32C();
-        lines.forEach(line -> crc.update((line + "\n").getBytes(StandardCharsets.UTF_8)));
-        return "%08x".formatted(crc.getValue());
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("worker", identity.worker());
+        fields.put("disk", identity.disk());
+        fields.put("incarnation", identity.incarnation());
+        identity.cluster().ifPresent(cluster -> fields.put("cluster", cluster));
+        fields.put("storage", identity.storage().name().toLowerCase(Locale.ROOT));
+        fields.put("stopped", identity.stopped());
+        fields.put("confirmed", identity.confirmed());
+        file.write(identity.format(), fields);
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.node.wiring.worker;
 
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Incarnation;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.Member;
@@ -8,10 +9,10 @@ import io.quorate.core.port.KeyValueStore;
 import io.quorate.core.replica.state.Recovery;
 import io.quorate.core.wire.LogRecordCodecV1;
 import io.quorate.node.config.Setting;
-import io.quorate.node.wiring.DataDirectory;
+import io.quorate.node.directory.DataDirectory;
 import io.quorate.node.wiring.SettingsCopy;
 import io.quorate.platform.failure.StartupException;
-import io.quorate.platform.files.Directories;
+import io.quorate.platform.files.Closing;
 import io.quorate.platform.files.DurableFiles;
 import io.quorate.platform.heap.HeapLimits;
 import io.quorate.platform.net.DescriptorBudget;
@@ -28,6 +29,7 @@ import io.quorate.storage.store.json.JsonStore;
 import io.quorate.storage.store.rocksdb.RocksStore;
 import io.quorate.storage.store.rocksdb.shared.RocksMemory;
 import io.quorate.storage.store.rocksdb.shared.RocksSettings;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -35,8 +37,8 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,10 +57,8 @@ public final class WorkerDisk {
 
     private static final int MAX_ATTEMPTS = 2;
 
-    private static final Set<String> NOT_QUARANTINED =
-            Set.of("LOCK", DataDirectory.TLS_REQUIRED, DataDirectory.LOOPS, ".quorate");
-
     private final DataDirectory directory;
+    private final Closeable lock;
     private final IdentityFile identityFile;
     private final KeyValueStore store;
     private final LuceneSearch search;
@@ -68,21 +68,22 @@ public final class WorkerDisk {
     private Identity identity;
 
     private WorkerDisk(
-            DataDirectory directory,
+            Closeable lock,
             IdentityFile identityFile,
             Identity identity,
             KeyValueStore store,
             RecoveredLog.Clean log,
             Recovery recovery,
             WorkerOptions options) {
+        this.directory = options.directory();
         this.search = new LuceneSearch(
-                directory.internal("search"),
+                directory.worker().resolve("search"),
                 new LuceneSearch.Settings(
                         HeapLimits.MAX_ARGUMENT_BYTES,
                         HeapLimits.SEARCH_BYTES,
                         options.settings().bytes(Setting.DISK_RESERVE)),
                 BackgroundThreads.named(identity.worker() + "-index"));
-        this.directory = directory;
+        this.lock = lock;
         this.identityFile = identityFile;
         this.identity = identity;
         this.store = store;
@@ -93,29 +94,29 @@ public final class WorkerDisk {
 
     /** Locks the directory, durably increments the incarnation, opens the store and replays the log. */
     static WorkerDisk open(WorkerOptions options, LogListener listener) throws StartupException {
-        DataDirectory directory = DataDirectory.open(options.dataDir());
+        Closeable lock = options.directory().lockForOneRole();
         try {
             for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
-                Optional<WorkerDisk> disk = attempt(directory, options, listener);
+                Optional<WorkerDisk> disk = attempt(lock, options, listener);
                 if (disk.isPresent()) {
                     return disk.get();
                 }
             }
-            throw new StartupException("The log in " + options.dataDir() + " is corrupt and could not be quarantined.");
+            throw new StartupException(
+                    "The log in " + options.directory().root() + " is corrupt and could not be quarantined.");
         } catch (IOException | StoreOpenException e) {
-            closeQuietly(directory);
+            Closing.quietly(lock);
             throw new StartupException(String.valueOf(e.getMessage()), e);
         } catch (StartupException e) {
-            closeQuietly(directory);
+            Closing.quietly(lock);
             throw e;
         }
     }
 
     /** Returns the ID of the worker to which any loop in the data directory belongs, or else a generated one. */
-    public static ProcessId storedOrNewId(Path dataDir) throws StartupException {
+    public static ProcessId storedOrNewId(DataDirectory directory) throws StartupException {
         for (int number = 1; number <= LoopId.MAX_LOOPS; number++) {
-            Optional<Identity> stored =
-                    new IdentityFile(DataDirectory.internal(DataDirectory.ofLoop(dataDir, number), "identity")).read();
+            Optional<Identity> stored = stored(directory.loop(number));
             if (stored.isPresent()) {
                 return LoopId.processOf(stored.get().worker());
             }
@@ -123,22 +124,28 @@ public final class WorkerDisk {
         return new ProcessId("w-" + UUID.randomUUID().toString().substring(0, 8));
     }
 
+    private static Optional<Identity> stored(DataDirectory directory) throws StartupException {
+        return new IdentityFile(directory.identity()).read();
+    }
+
     /** Whether a cluster has ever accepted the worker in this directory. */
-    public static boolean hasJoined(Path dataDir) throws StartupException {
-        return new IdentityFile(DataDirectory.internal(dataDir, "identity"))
-                .read()
-                .flatMap(Identity::cluster)
+    public static boolean hasJoined(DataDirectory directory) throws StartupException {
+        return stored(directory).flatMap(Identity::cluster).isPresent();
+    }
+
+    /** Whether the worker has seen a feature level at which release 0.6.0 no longer starts. */
+    public static boolean excludesPreviousRelease(DataDirectory directory) throws StartupException {
+        return stored(directory)
+                .filter(found -> found.format() >= Identity.formatAt(FeatureLevel.V0_7))
                 .isPresent();
     }
 
     /** Whether the directory may have data: a cluster has accepted the worker, with this disk or a quarantined one. */
-    public static boolean hasBeenUsed(Path dataDir) throws StartupException, IOException {
-        Path internal = DataDirectory.internal(dataDir, "");
-        return hasJoined(dataDir)
-                || (Files.isDirectory(internal)
-                        && DurableFiles.list(internal).stream()
-                                .anyMatch(file ->
-                                        String.valueOf(file.getFileName()).startsWith("aside-")));
+    public static boolean hasBeenUsed(DataDirectory directory) throws StartupException, IOException {
+        return hasJoined(directory)
+                || (Files.isDirectory(directory.worker())
+                        && DurableFiles.names(directory.worker()).stream()
+                                .anyMatch(name -> name.matches("aside-(?!metadata).*")));
     }
 
     /** Recovers the directory of a loop that is not running, and returns whether it stores any replica. */
@@ -147,25 +154,19 @@ public final class WorkerDisk {
         try {
             disk.close();
         } catch (IOException e) {
-            throw new StartupException("Cannot close the data directory " + options.dataDir() + ": " + e, e);
+            throw new StartupException(
+                    "Cannot close the data directory " + options.directory().root() + ": " + e, e);
         }
         return !disk.recovery().held().isEmpty();
     }
 
-    private static void closeQuietly(DataDirectory directory) {
-        try {
-            directory.close();
-        } catch (IOException e) {
-            LOG.debug("Failed to unlock the data directory; the lock is released at exit", e);
-        }
-    }
-
-    private static Optional<WorkerDisk> attempt(DataDirectory directory, WorkerOptions options, LogListener listener)
+    private static Optional<WorkerDisk> attempt(Closeable lock, WorkerOptions options, LogListener listener)
             throws StartupException, IOException, StoreOpenException {
-        IdentityFile file = new IdentityFile(directory.internal("identity"));
+        DataDirectory directory = options.directory();
+        IdentityFile file = new IdentityFile(directory.identity());
         Identity identity = identify(file, options).nextIncarnation(new SecureRandom().nextInt(Incarnation.NONCES));
         file.write(identity);
-        Files.createDirectories(directory.internal("log"));
+        Files.createDirectories(directory.log());
         KeyValueStore store;
         try {
             store = openStore(directory, options);
@@ -176,13 +177,13 @@ public final class WorkerDisk {
         Recovery recovery = new Recovery();
         store.replicas().values().forEach(recovery::stored);
         RecoveredLog opened = LogOpener.open(
-                directory.internal("log"),
+                directory.log(),
                 LogSettings.standard(),
                 (sequence, record) -> recovery.read(sequence, LogRecordCodecV1.decode(record)),
                 listener);
         return switch (opened) {
             case RecoveredLog.Clean clean ->
-                Optional.of(new WorkerDisk(directory, file, identity, store, clean, recovery, options));
+                Optional.of(new WorkerDisk(lock, file, identity, store, clean, recovery, options));
             case RecoveredLog.UnsupportedVersion unsupported -> {
                 store.close();
                 throw new StartupException(unsupported.reason());
@@ -199,7 +200,7 @@ public final class WorkerDisk {
             throws IOException, StartupException {
         boolean isOnlyCopy = identity.cluster().isPresent()
                 && options.process().node().controller().isPresent()
-                && !new SettingsCopy(options.process().dataDir()).exists();
+                && !new SettingsCopy(options.process().directory()).exists();
         if (isOnlyCopy) {
             throw new StartupException(
                     reason + " The data is corrupt, and stays in place, because no other node has a copy.");
@@ -214,19 +215,22 @@ public final class WorkerDisk {
     private static Identity identify(IdentityFile file, WorkerOptions options) throws StartupException {
         Optional<Identity> stored = file.read();
         if (stored.isEmpty()) {
-            LoopId id = options.id().isPresent() ? options.id().get() : new LoopId(storedOrNewId(options.dataDir()), 1);
+            LoopId id =
+                    options.id().isPresent() ? options.id().get() : new LoopId(storedOrNewId(options.directory()), 1);
             return new Identity(id.toString(), UUID.randomUUID(), 0, Optional.empty(), options.storage());
         }
         Identity identity = stored.get();
         if (options.id().filter(id -> !id.toString().equals(identity.worker())).isPresent()) {
-            throw new StartupException("The data directory " + options.dataDir() + " belongs to worker "
-                    + identity.worker() + ", not " + options.id().orElseThrow()
-                    + ". Correct ID, or choose another directory with --data-dir or DATA_DIR.");
+            throw new StartupException(
+                    "The data directory " + options.directory().root() + " belongs to worker "
+                            + identity.worker() + ", not " + options.id().orElseThrow()
+                            + ". Correct ID, or choose another directory with --data-dir or DATA_DIR.");
         }
         if (identity.storage() != options.storage()) {
-            throw new StartupException("The data directory " + options.dataDir() + " was created with STORAGE="
-                    + identity.storage().name().toLowerCase(java.util.Locale.ROOT)
-                    + ". Use that setting, or choose another directory with --data-dir or DATA_DIR.");
+            throw new StartupException(
+                    "The data directory " + options.directory().root() + " was created with STORAGE="
+                            + identity.storage().name().toLowerCase(java.util.Locale.ROOT)
+                            + ". Use that setting, or choose another directory with --data-dir or DATA_DIR.");
         }
         return identity;
     }
@@ -236,11 +240,12 @@ public final class WorkerDisk {
             case ROCKSDB -> {
                 RocksSettings settings = RocksSettings.within(options.memory().storeBytes())
                         .withDescriptors(DescriptorBudget.PROCESS.storeFiles());
-                RocksStore store = RocksStore.open(directory.internal("rocksdb"), RocksMemory.allocate(settings));
+                RocksStore store =
+                        RocksStore.open(directory.worker().resolve("rocksdb"), RocksMemory.allocate(settings));
                 store.prewarm(PREWARM_DELAY);
                 yield store;
             }
-            case JSON -> JsonStore.open(directory.root());
+            case JSON -> JsonStore.open(directory.keys());
         };
     }
 
@@ -251,37 +256,30 @@ public final class WorkerDisk {
      * not a member of any partition.
      */
     private static void quarantine(DataDirectory directory, Identity identity) throws IOException {
-        Path target = directory.internal("aside-" + identity.disk() + "-" + identity.incarnation());
-        Files.createDirectories(target);
-        Files.move(directory.internal("identity"), target.resolve("identity"));
-        Directories.sync(target);
-        Directories.sync(directory.internal("."));
-        moveAll(directory.internal("."), target);
-        Path keys = target.resolve("keys");
-        Files.createDirectories(keys);
-        moveAll(directory.root(), keys);
+        Path target = directory.worker().resolve("aside-" + identity.disk() + "-" + identity.incarnation());
+        DurableFiles.moveDurably(
+                directory.identity(), Files.createDirectories(target).resolve("identity"));
+        moveAll(directory.worker(), target, DataDirectory::isWorkerData);
+        if (Files.exists(directory.keys())) {
+            moveAll(
+                    directory.keys(),
+                    Files.createDirectories(target.resolve("keys")),
+                    key -> !key.endsWith(DataDirectory.INTERNAL));
+        }
     }
 
-    private static void moveAll(Path from, Path to) throws IOException {
-        try (var entries = Files.list(from)) {
-            for (Path entry : entries.toList()) {
-                String name = String.valueOf(entry.getFileName());
-                if (!NOT_QUARANTINED.contains(name)
-                        && !name.startsWith("aside-")
-                        && !name.startsWith(DataDirectory.AUDIT)) {
-                    Files.move(entry, to.resolve(name));
-                }
-            }
+    private static void moveAll(Path from, Path to, Predicate<Path> isMoved) throws IOException {
+        for (Path entry : DurableFiles.list(from).stream().filter(isMoved).toList()) {
+            Files.move(entry, to.resolve(entry.getFileName()));
         }
     }
 
     /** Closes and quarantines a stale disk. The worker must then be restarted. */
     void closeAndQuarantine() throws IOException {
-        close();
-        try (DataDirectory again = DataDirectory.open(directory.root())) {
-            quarantine(again, identity);
-        } catch (StartupException e) {
-            throw new IOException(e);
+        try (lock) {
+            log.close();
+            store.close();
+            quarantine(directory, identity);
         }
     }
 
@@ -295,7 +293,7 @@ public final class WorkerDisk {
 
     /** Resolves a name under {@code .quorate}. */
     Path internal(String name) {
-        return directory.internal(name);
+        return directory.worker().resolve(name);
     }
 
     KeyValueStore store() {
@@ -338,6 +336,6 @@ public final class WorkerDisk {
     void close() throws IOException {
         log.close();
         store.close();
-        directory.close();
+        lock.close();
     }
 }

@@ -31,7 +31,6 @@ import io.quorate.node.peer.link.TcpPeerNetwork;
 import io.quorate.node.peer.message.MessageBatcher;
 import io.quorate.node.wiring.BoundedWait;
 import io.quorate.node.wiring.Clock;
-import io.quorate.node.wiring.DataDirectory;
 import io.quorate.node.wiring.Machine;
 import io.quorate.node.wiring.SecureLinks;
 import io.quorate.node.wiring.stats.WorkerInstrumentation;
@@ -141,7 +140,7 @@ public final class WorkerNode {
                 Clock.SYSTEM,
                 options.settings().number(Setting.SCRIPT_STEPS));
         this.monitor = new ResourceMonitor(vertx, loop, disk, store, options, health);
-        this.audit = new AuditLog(disk.internal(DataDirectory.AUDIT), options.audit());
+        this.audit = new AuditLog(options.directory().audit(), options.audit());
         this.authenticator = Authenticator.on(vertx, context, audit, options.mostExposedHost());
         authenticator.protectedMode(options.settings().isTrue(Setting.PROTECTED_MODE));
         authenticator.gate(options.process().gate());
@@ -155,7 +154,7 @@ public final class WorkerNode {
                 loop,
                 this::stats,
                 secure::imminentExpiry,
-                options.dataDir(),
+                options.directory().root(),
                 disk.identity().incarnation());
         if (options.settings().isTrue(Setting.REQUIRE_AUTH)) {
             authenticator.requireAuthentication();
@@ -178,7 +177,7 @@ public final class WorkerNode {
 
     private SecureLinks secureLinks() throws StartupException {
         Subject self = new Subject(Subject.Kind.WORKER, loopId.process().id());
-        Path marker = DataDirectory.internal(options.process().dataDir(), DataDirectory.TLS_REQUIRED);
+        Path marker = options.process().directory().tlsRequired();
         boolean strict = options.controllers().stream().anyMatch(HttpAddress::isTls);
         boolean isNew = loopId.isFirst() && disk.identity().cluster().isEmpty();
         try {

@@ -12,13 +12,13 @@ import io.quorate.node.config.Setting;
 import io.quorate.node.config.SettingType.Endpoint;
 import io.quorate.node.config.SettingType.MasterName;
 import io.quorate.node.config.Settings;
+import io.quorate.node.directory.DataDirectory;
 import io.quorate.platform.net.BindAddresses;
 import io.quorate.platform.text.Urls;
 import io.quorate.platform.tls.NodeTls;
 import io.quorate.resp.client.ClientState;
 import io.quorate.resp.execution.SnapshotLink;
 import io.quorate.storage.backup.BackupSecrets;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +48,7 @@ import java.util.stream.Stream;
 public record WorkerOptions(
         Settings settings,
         Optional<LoopId> id,
-        Path dataDir,
+        DataDirectory directory,
         List<String> controllers,
         String host,
         int httpPort,
@@ -72,7 +72,7 @@ public record WorkerOptions(
     /**
      * What the loops of one worker share.
      *
-     * @param dataDir the directory of the first loop, which contains those of the others
+     * @param directory that of the first loop, which contains those of the others
      * @param redisClients by client ID
      * @param mayAddLoops completes when a cluster whose feature level allows further loops has accepted the worker
      * @param controllersListener receives the URLs of the controllers whenever the active one announces them
@@ -81,7 +81,7 @@ public record WorkerOptions(
      * @param shutdownRequested completes when a client of a node has sent SHUTDOWN
      */
     public record Shared(
-            Path dataDir,
+            DataDirectory directory,
             LoopServers servers,
             ConcurrentMap<Long, ClientState> redisClients,
             CompletableFuture<Boolean> mayAddLoops,
@@ -91,9 +91,9 @@ public record WorkerOptions(
             ConcurrentMap<String, String> redisParameters,
             CompletableFuture<Boolean> shutdownRequested,
             SnapshotLink snapshots) {
-        public Shared(Path dataDir, int loops) {
+        public Shared(DataDirectory directory, int loops) {
             this(
-                    dataDir,
+                    directory,
                     new LoopServers(loops),
                     new ConcurrentHashMap<>(),
                     new CompletableFuture<>(),
@@ -113,6 +113,10 @@ public record WorkerOptions(
     public WorkerOptions {
         controllers = List.copyOf(controllers);
         allowedHosts = Set.copyOf(allowedHosts);
+    }
+
+    DataDirectory dataDir() {
+        return directory;
     }
 
     public OptionalInt redisTlsPort() {

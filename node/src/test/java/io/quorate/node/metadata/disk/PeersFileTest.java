@@ -35,8 +35,10 @@ class PeersFileTest {
     private Path directory;
 
     @Test
-    void version1MatchesTheGoldenText() {
-        assertThat(PeersFile.encode(MEMBERSHIP)).isEqualTo(GOLDEN);
+    void version1MatchesTheGoldenText() throws IOException {
+        PeersFile.write(directory, MEMBERSHIP);
+
+        assertThat(Files.readString(PeersFile.in(directory))).isEqualTo(GOLDEN);
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.quorate.http.outgoing.HeartbeatClient;
 import io.quorate.http.outgoing.HeartbeatClient.Reply;
 import io.quorate.node.access.AuditLog;
 import io.quorate.node.access.Authenticator;
+import io.quorate.node.directory.AuditFile;
 import io.quorate.node.wiring.Clock;
 import io.quorate.node.wiring.Release;
 import io.quorate.node.wiring.store.WorkerRedisConfig;
@@ -74,7 +75,7 @@ class HeartbeatSenderTest {
         Context context = vertx.getOrCreateContext();
         WorkerOptions options = WorkerDiskTest.options(directory);
         WorkerDisk disk = WorkerDisk.open(options, new LogRelay());
-        try (AuditLog audit = new AuditLog(directory.resolve("audit"), options.audit())) {
+        try (AuditLog audit = new AuditLog(new AuditFile(directory.resolve("audit")), options.audit())) {
             var core = new WorkerCore(
                     disk.member(),
                     1,

@@ -10,6 +10,8 @@ import io.quorate.node.config.MemoryBudget;
 import io.quorate.node.config.PropertiesFile;
 import io.quorate.node.config.Role;
 import io.quorate.node.config.Settings;
+import io.quorate.node.directory.DataDirectory;
+import io.quorate.node.directory.TestDirectories;
 import io.quorate.storage.backup.BackupSecrets;
 import io.quorate.storage.log.LogListener;
 import java.nio.file.Files;
@@ -39,6 +41,10 @@ class WorkerDiskTest {
     }
 
     static WorkerOptions options(Path directory) throws Exception {
+        return options(DataDirectory.of(directory, Role.WORKER));
+    }
+
+    private static WorkerOptions options(DataDirectory directory) throws Exception {
         return new WorkerOptions(
                 Settings.of(Role.WORKER, Map.of(), Map.of(), PropertiesFile.NONE),
                 Optional.of(LoopId.of("w1")),
@@ -86,5 +92,22 @@ class WorkerDiskTest {
                     .satisfies(aside -> assertThat(aside.resolve("rocksdb").resolve("CURRENT"))
                             .exists());
         }
+    }
+
+    @Test
+    void theQuarantineOfANodeLeavesEverythingButItsWorkersData(@TempDir Path root) throws Exception {
+        String others =
+                "secret dump.rdb .quorate/node .quorate/generation-3 .quorate/metadata/peers .quorate/predecessor"
+                        + " .quorate/audit.log .quorate/controller-audit.log.1 .quorate/aside-metadata-7/peers";
+        TestDirectories.files(root, others + " .quorate/keys/key");
+        DataDirectory directory = TestDirectories.node(root);
+        assertThat(WorkerDisk.hasBeenUsed(directory)).isFalse();
+
+        WorkerDisk.open(options(directory), NOBODY).closeAndQuarantine();
+
+        assertThat(Stream.of(others.split(" ")).map(root::resolve)).allMatch(Files::exists);
+        assertThat(List.of(directory.identity(), directory.log(), directory.keys()))
+                .noneMatch(Files::exists);
+        assertThat(WorkerDisk.hasBeenUsed(directory)).isTrue();
     }
 }

@@ -1,8 +1,9 @@
-package io.quorate.node.wiring;
+package io.quorate.node.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.node.config.Role;
 import io.quorate.platform.files.DurableFiles;
 import io.quorate.platform.files.FsyncRecorder;
 import io.quorate.platform.tls.CertificateAuthority;
@@ -28,7 +29,8 @@ class StoredFilesTest {
     void aNewDataDirectoryIsPrivateAndItsPathIsDurable() throws Throwable {
         Path root = directory.resolve("nodes/w1");
 
-        assertThat(FsyncRecorder.during(() -> DataDirectory.open(root).close()))
+        assertThat(FsyncRecorder.during(() ->
+                        DataDirectory.of(root, Role.WORKER).lockForOneRole().close()))
                 .contains(directory, directory.resolve("nodes"), root);
         assertThat(permissions(root)).isEqualTo("rwx------");
         assertThat(permissions(root.resolve(".quorate"))).isEqualTo("rwx------");
@@ -39,7 +41,7 @@ class StoredFilesTest {
         Path root = existing(directory.resolve("w1"), "rwxr-xr-x");
         Path own = existing(root.resolve(".quorate"), "rwxr-xr-x");
 
-        DataDirectory.open(root).close();
+        DataDirectory.of(root, Role.WORKER).lockForOneRole().close();
 
         assertThat(permissions(own)).isEqualTo("rwx------");
         assertThat(permissions(root)).isEqualTo("rwxr-xr-x");
@@ -49,7 +51,7 @@ class StoredFilesTest {
     void groupOnlyAccessIsPreserved() throws Exception {
         Path own = existing(directory.resolve(".quorate"), "rwxr-x---");
 
-        DataDirectory.open(directory).close();
+        DataDirectory.of(directory, Role.WORKER).lockForOneRole().close();
 
         assertThat(permissions(own)).isEqualTo("rwxr-x---");
     }
@@ -87,7 +89,7 @@ class StoredFilesTest {
     void theTlsRequirementIsDurable() throws Throwable {
         Subject self = new Subject(Subject.Kind.WORKER, "w1");
         NodeTls tls = new TestCertificates(directory).encryption(self);
-        tls.join(self, directory.resolve(DataDirectory.TLS_REQUIRED), false);
+        tls.join(self, directory.resolve("tls-required"), false);
 
         assertThat(FsyncRecorder.during(() -> tls.require(true))).contains(directory);
     }

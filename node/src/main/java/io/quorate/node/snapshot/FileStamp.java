@@ -1,4 +1,4 @@
-package io.quorate.transfer.load;
+package io.quorate.node.snapshot;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,13 +1,16 @@
-package io.quorate.transfer.load;
+package io.quorate.node.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.transfer.load.SnapshotFile.Origin;
+import io.quorate.node.directory.NodeState;
+import io.quorate.node.directory.TestDirectories;
+import io.quorate.node.snapshot.SnapshotFile.Origin;
+import io.quorate.platform.failure.StartupException;
+import io.quorate.transfer.load.RedisFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,11 +21,13 @@ class SnapshotFileTest {
     @TempDir
     private Path root = Path.of("");
 
-    private SnapshotFile snapshot() {
-        return new SnapshotFile(RedisFiles.in(root.resolve("d")), root.resolve("d/quorate"));
+    private SnapshotFile snapshot() throws IOException, StartupException {
+        Path data = root.resolve("d/quorate");
+        return new SnapshotFile(
+                RedisFiles.in(root.resolve("d")), TestDirectories.node(data), TestDirectories.state(data));
     }
 
-    private void save(String content, boolean isRequested) throws IOException {
+    private void save(String content, boolean isRequested) throws IOException, StartupException {
         snapshot().install(Files.writeString(root.resolve("d/temp"), content), isRequested);
     }
 
@@ -37,7 +42,7 @@ class SnapshotFileTest {
 
     @BeforeEach
     void saveOnce() throws Exception {
-        shell("mkdir -p d/quorate; touch d/quorate/node.lock");
+        shell("mkdir -p d/quorate/.quorate; touch d/quorate/.quorate/LOCK");
         save("first", false);
     }
 
@@ -58,7 +63,7 @@ class SnapshotFileTest {
         cp d/dump.rdb c; cp c d/dump.rdb; chown -R $(id -u) d | OTHER
         tar cf a.tar d; tar xf a.tar                         | OTHER
         mv d e; cp -a e d; echo other > d/dump.rdb           | OTHER
-        echo corrupt >> d/quorate/snapshot-state             | OTHER
+        rm d/quorate/.quorate/node                           | OTHER
         """)
     void aRestoreIsToldFromWhatHappensToTheWholeDirectory(String script, Origin origin) throws Exception {
         shell(script);
@@ -103,21 +108,14 @@ class SnapshotFileTest {
     }
 
     @Test
-    void theStateHasGoldenBytesAndAChecksum() throws Exception {
-        var state = new SnapshotStateV1(
-                7,
-                true,
-                "serve",
-                "h",
-                "l",
-                List.of(new SnapshotStateV1.Written(0xabc, new FileStamp("i", "m", "c", "a"))));
-        String golden =
-                "format=1\ngeneration=7\nstopped=true\nowner=serve\nhome=h\nlock=l\nsnapshot=abc i m c a\nchecksum=d8542a0b\n";
-        state.write(root);
-        assertThat(root.resolve(SnapshotStateV1.NAME)).hasContent(golden);
-        assertThat(SnapshotStateV1.read(root)).contains(state);
-
-        Files.writeString(root.resolve(SnapshotStateV1.NAME), golden.replace("true", "false"));
-        assertThat(SnapshotStateV1.read(root)).isEmpty();
+    void theRecordHasGoldenFields() throws Exception {
+        assertThat(TestDirectories.state(root.resolve("d/quorate"))
+                        .get(NodeState.Section.SNAPSHOT)
+                        .orElseThrow())
+                .containsOnlyKeys("generation", "stopped", "owner", "home", "lock", "files")
+                .containsEntry("generation", "2")
+                .containsEntry("stopped", "false")
+                .containsEntry("owner", "serve")
+                .hasEntrySatisfying("files", files -> assertThat(files).matches("[0-9a-f]{1,8}( [^ ,]+){4}"));
     }
 }

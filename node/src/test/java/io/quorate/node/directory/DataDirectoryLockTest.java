@@ -1,8 +1,11 @@
-package io.quorate.node.wiring;
+package io.quorate.node.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.node.config.Role;
+import io.quorate.platform.failure.StartupException;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -29,16 +32,19 @@ class DataDirectoryLockTest {
     @Timeout(120)
     void aRejectedSecondOpenLeavesTheDirectoryLockedAgainstOtherProcesses(@TempDir Path temporary) throws Exception {
         Path root = temporary.resolve("data");
-        Path lock;
-        try (DataDirectory first = DataDirectory.open(root)) {
-            lock = first.internal("LOCK");
+        Path lock = root.resolve(".quorate/LOCK");
+        try (var _ = lock(root)) {
             Path alias = Files.createSymbolicLink(temporary.resolve("alias"), root);
-            assertThatThrownBy(() -> DataDirectory.open(root)).hasMessageContaining("is in use");
-            assertThatThrownBy(() -> DataDirectory.open(alias)).hasMessageContaining("is in use");
+            assertThatThrownBy(() -> lock(root)).hasMessageContaining("is in use");
+            assertThatThrownBy(() -> lock(alias)).hasMessageContaining("is in use");
             assertThat(seenByAnotherProcess(lock)).isEqualTo("locked");
         }
         assertThat(seenByAnotherProcess(lock)).isEqualTo("free");
-        DataDirectory.open(root).close();
+        lock(root).close();
+    }
+
+    private static Closeable lock(Path root) throws StartupException {
+        return DataDirectory.of(root, Role.WORKER).lockForOneRole();
     }
 
     private static String seenByAnotherProcess(Path lock) throws IOException, InterruptedException {

@@ -1,15 +1,22 @@
-package io.quorate.transfer.load;
+package io.quorate.node.snapshot;
 
 import io.quorate.api.Bytes;
+import io.quorate.node.directory.DataDirectory;
+import io.quorate.node.directory.NodeState;
+import io.quorate.node.directory.NodeState.Section;
 import io.quorate.platform.files.Directories;
 import io.quorate.platform.files.DurableFiles;
-import io.quorate.transfer.load.SnapshotStateV1.Written;
+import io.quorate.transfer.load.FoundFiles;
+import io.quorate.transfer.load.RedisFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The file {@code dump.rdb} of a node, and the record by which the node tells the snapshot that it wrote from one that
@@ -23,8 +30,6 @@ import java.util.Optional;
  * over the directory brings an old record back, but cannot remove the newer of those files.
  */
 public final class SnapshotFile {
-    private static final String GENERATION = "generation-";
-
     /** The change time of a file that is about to be renamed. */
     private static final String UNKNOWN = "-";
 
@@ -37,38 +42,61 @@ public final class SnapshotFile {
         OTHER
     }
 
+    /** @param digest see {@link RedisFiles#digest} */
+    private record Written(long digest, FileStamp stamp) {
+        static Written parse(String text) {
+            String[] words = text.split(" ", -1);
+            return new Written(Long.parseLong(words[0], 16), new FileStamp(words[1], words[2], words[3], words[4]));
+        }
+
+        String encode() {
+            return String.join(
+                    " ", Long.toHexString(digest), stamp.identity(), stamp.modified(), stamp.changed(), stamp.access());
+        }
+    }
+
     private final RedisFiles files;
-    private final Path directory;
+    private final DataDirectory directory;
+    private final NodeState state;
 
     /** @param directory the node's locked data directory */
-    public SnapshotFile(RedisFiles files, Path directory) {
+    public SnapshotFile(RedisFiles files, DataDirectory directory, NodeState state) {
         this.files = files;
         this.directory = directory;
+        this.state = state;
+    }
+
+    public RedisFiles files() {
+        return files;
     }
 
     public Path path() {
-        return files.directory().resolve(files.dbFilename());
+        return files.snapshot();
+    }
+
+    /** Returns Redis's files, except a snapshot that the node has written. */
+    public FoundFiles foreignFiles() throws IOException {
+        return FoundFiles.find(files, origin() != Origin.NODE);
     }
 
     public synchronized Origin origin() throws IOException {
         Optional<FileStamp> found = FileStamp.of(path());
-        Optional<SnapshotStateV1> state = SnapshotStateV1.read(directory);
-        if (found.isEmpty() || state.isEmpty()) {
-            return found.isEmpty() ? Origin.ABSENT : Origin.OTHER;
+        if (found.isEmpty()) {
+            return Origin.ABSENT;
         }
-        long digest = digest(path());
+        long digest = files.digest(path());
         Origin origin = Origin.OTHER;
-        for (Written written : state.get().snapshots()) {
+        for (Written written : recorded()) {
             if (written.digest() == digest && origin != Origin.NODE) {
-                origin = compare(state.get(), written.stamp(), found.get());
+                origin = compare(written.stamp(), found.get());
             }
         }
         return origin;
     }
 
-    private Origin compare(SnapshotStateV1 state, FileStamp written, FileStamp found) throws IOException {
+    private Origin compare(FileStamp written, FileStamp found) throws IOException {
         // After a graceful shutdown, a copy of the snapshot has nothing to restore.
-        if (state.isStopped() || !state.home().equals(home())) {
+        if (isStopped() || !field("home").equals(home())) {
             return Origin.NODE;
         }
         if (!written.identity().equals(found.identity()) || !written.modified().equals(found.modified())) {
@@ -77,7 +105,7 @@ public final class SnapshotFile {
         boolean isExplained = written.changed().equals(found.changed())
                 || written.changed().equals(UNKNOWN)
                 || !written.access().equals(found.access())
-                || !state.lockChanged().equals(lockChanged());
+                || !field("lock").equals(lockChanged());
         return isExplained ? Origin.NODE : Origin.TOUCHED;
     }
 
@@ -104,27 +132,24 @@ public final class SnapshotFile {
         FileStamp stamp = FileStamp.of(temporary).orElseThrow(() -> new IOException(temporary + " is missing"));
         List<Written> both = new ArrayList<>(inPlace());
         both.add(new Written(
-                digest(temporary), new FileStamp(stamp.identity(), stamp.modified(), UNKNOWN, stamp.access())));
+                files.digest(temporary), new FileStamp(stamp.identity(), stamp.modified(), UNKNOWN, stamp.access())));
         record(both, false);
-        DurableFiles.move(temporary, path());
-        Directories.sync(files.directory());
+        DurableFiles.moveDurably(temporary, path());
         record(inPlace(), false);
     }
 
     /** Appends {@code .outdated} to the name of the snapshot, durably, unless somebody else has put it there. */
     public synchronized void retire() throws IOException {
         if (origin() == Origin.NODE) {
-            DurableFiles.move(path(), path().resolveSibling(files.dbFilename() + ".outdated"));
-            Directories.sync(files.directory());
+            DurableFiles.moveDurably(path(), path().resolveSibling(files.dbFilename() + ".outdated"));
             record(List.of(), false);
         }
     }
 
     /** Records the command of a start. A graceful shutdown remains the last event, because the start may fail. */
     public synchronized void recordStart() throws IOException {
-        Optional<SnapshotStateV1> stopped = SnapshotStateV1.read(directory).filter(SnapshotStateV1::isStopped);
-        if (stopped.isPresent()) {
-            record(stopped.get().snapshots(), true);
+        if (isStopped()) {
+            record(recorded(), true);
         } else {
             record(false);
         }
@@ -136,10 +161,8 @@ public final class SnapshotFile {
     }
 
     /** Whether the node has shut down gracefully, and left a snapshot with all its data. */
-    public synchronized boolean wasCurrent() throws IOException {
-        return SnapshotStateV1.read(directory)
-                .filter(state -> state.isStopped() && !state.snapshots().isEmpty())
-                .isPresent();
+    public synchronized boolean wasCurrent() {
+        return isStopped() && !recorded().isEmpty();
     }
 
     /**
@@ -153,12 +176,9 @@ public final class SnapshotFile {
         if (!files.hasGuardBase() || (!files.appendOnly().orElse(true) && FoundFiles.isShared(files))) {
             return;
         }
-        long digest = digest(files.guardBase());
-        Optional<SnapshotStateV1> state = SnapshotStateV1.read(directory);
-        boolean isOwn = state.filter(SnapshotStateV1::isStopped).stream()
-                .flatMap(stopped -> stopped.snapshots().stream())
-                .anyMatch(written -> written.digest() == digest);
-        boolean yields = origin() == Origin.OTHER && (isNew || digest(path()) == digest);
+        long digest = files.digest(files.guardBase());
+        boolean isOwn = isStopped() && recorded().stream().anyMatch(written -> written.digest() == digest);
+        boolean yields = origin() == Origin.OTHER && (isNew || files.digest(path()) == digest);
         if (!isOwn && !yields) {
             DurableFiles.replace(files.manifest(), Bytes.utf8(files.guardBaseLine()));
         }
@@ -166,58 +186,81 @@ public final class SnapshotFile {
 
     /** Whether an earlier copy of the data directory has been written over it, so that it has files of both. */
     public synchronized boolean isOverwritten() throws IOException {
-        Optional<SnapshotStateV1> state = SnapshotStateV1.read(directory);
-        return state.isPresent() && lastGeneration() > state.get().generation();
+        return state.get(Section.SNAPSHOT).isPresent() && lastGeneration() > Long.parseLong(field("generation"));
     }
 
-    /** Returns the {@link RedisFiles#owner} of the last start in a data directory. */
-    public static Optional<String> owner(Path directory) throws IOException {
-        return SnapshotStateV1.read(directory).map(SnapshotStateV1::owner);
+    /** Returns the {@link RedisFiles#owner} of a node's last start. */
+    public static Optional<String> owner(NodeState state) {
+        return state.get(Section.SNAPSHOT).map(fields -> fields.get("owner"));
+    }
+
+    private String field(String name) {
+        return state.get(Section.SNAPSHOT).orElse(Map.of()).getOrDefault(name, "");
+    }
+
+    /** Whether the node has shut down gracefully since its last start. */
+    private boolean isStopped() {
+        return Boolean.parseBoolean(field("stopped"));
+    }
+
+    /** Returns the file that the node has written; two while one replaces the other. */
+    private List<Written> recorded() {
+        return Stream.of(field("files").split(","))
+                .filter(text -> !text.isEmpty())
+                .map(Written::parse)
+                .toList();
     }
 
     private List<Written> inPlace() throws IOException {
         Optional<FileStamp> stamp = FileStamp.of(path());
-        return stamp.isEmpty() ? List.of() : List.of(new Written(digest(path()), stamp.get()));
+        return stamp.isEmpty() ? List.of() : List.of(new Written(files.digest(path()), stamp.get()));
     }
 
     private void record(List<Written> snapshots, boolean isStopped) throws IOException {
-        List<Path> earlier = generations();
+        List<String> earlier = generations();
         long generation = lastGeneration() + 1;
-        new SnapshotStateV1(generation, isStopped, files.owner(), home(), lockChanged(), snapshots).write(directory);
-        Files.createFile(directory.resolve(GENERATION + generation));
-        for (Path file : earlier) {
-            Files.delete(file);
+        state.put(
+                Section.SNAPSHOT,
+                Map.of(
+                        "generation", generation,
+                        "stopped", isStopped,
+                        "owner", files.owner(),
+                        "home", home(),
+                        "lock", lockChanged(),
+                        "files", snapshots.stream().map(Written::encode).collect(Collectors.joining(","))));
+        Files.createFile(stateDirectory().resolve(DataDirectory.GENERATION + generation));
+        for (String name : earlier) {
+            Files.delete(stateDirectory().resolve(name));
         }
-        Directories.sync(directory);
+        Directories.sync(stateDirectory());
     }
 
-    private List<Path> generations() throws IOException {
-        return DurableFiles.list(directory).stream()
-                .filter(file -> String.valueOf(file.getFileName()).matches(GENERATION + "\\d{1,18}"))
+    private Path stateDirectory() {
+        return directory.lockFile().resolveSibling("");
+    }
+
+    private List<String> generations() throws IOException {
+        return DurableFiles.names(stateDirectory()).stream()
+                .filter(name -> name.matches(DataDirectory.GENERATION + "\\d{1,18}"))
                 .toList();
     }
 
     private long lastGeneration() throws IOException {
         return generations().stream()
-                .mapToLong(file ->
-                        Long.parseLong(String.valueOf(file.getFileName()).substring(GENERATION.length())))
+                .mapToLong(name -> Long.parseLong(name.substring(DataDirectory.GENERATION.length())))
                 .max()
                 .orElse(0);
     }
 
     /** Without birth times, the JDK reports the modification time instead, which a directory does not keep. */
     private String home() throws IOException {
-        FileStamp stamp = FileStamp.of(directory).orElseThrow(() -> new IOException(directory + " is missing"));
+        FileStamp stamp =
+                FileStamp.of(stateDirectory()).orElseThrow(() -> new IOException(stateDirectory() + " is missing"));
         return stamp.identity().replace("/" + stamp.modified(), "");
     }
 
+    /** Changes with a recursive {@code chown} or {@code chmod} of the data directory. */
     private String lockChanged() throws IOException {
-        return FileStamp.of(directory.resolve("node.lock"))
-                .map(FileStamp::changed)
-                .orElse(UNKNOWN);
-    }
-
-    private long digest(Path file) throws IOException {
-        return Dataset.digest(List.of(file), _ -> files.dbFilename());
+        return FileStamp.of(directory.lockFile()).map(FileStamp::changed).orElse(UNKNOWN);
     }
 }

@@ -1,36 +1,37 @@
-package io.quorate.node.serve;
+package io.quorate.node.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.redis.Reply;
-import io.quorate.node.config.PropertiesFile;
 import io.quorate.node.config.Role;
-import io.quorate.node.config.Settings;
-import io.quorate.node.wiring.DataDirectory;
+import io.quorate.node.directory.DataDirectory;
+import io.quorate.node.directory.LegacyLayout;
+import io.quorate.node.directory.NodeIdentity;
+import io.quorate.node.directory.NodeState;
+import io.quorate.node.directory.NodeState.Section;
+import io.quorate.node.directory.TestDirectories;
 import io.quorate.platform.failure.StartupException;
 import io.quorate.transfer.load.RedisFiles;
 import io.quorate.transfer.load.SizeCheck;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Starts a node, without its parts, on what earlier starts and operators have left. Its data is one word in a file. */
 class DirectoryStartTest {
@@ -40,7 +41,7 @@ class DirectoryStartTest {
     private Path root = Path.of("");
 
     private Path home = Path.of("");
-    private @Nullable DirectoryStart running;
+    private DirectoryStart.@Nullable Prepared running;
     private Path data = Path.of("");
 
     @BeforeEach
@@ -69,13 +70,11 @@ class DirectoryStartTest {
     }
 
     /** @param words {@code serve} or {@code redis}, and its options */
-    private ServePlan plan(List<String> words) throws Exception {
-        Map<String, String> given = new HashMap<>(Map.of("JOIN", words.contains("join") ? "http://127.0.0.1:1" : "no"));
-        words.stream()
+    private NodeHome home(List<String> words) {
+        Optional<Path> chosen = words.stream()
                 .filter(word -> word.startsWith("@"))
-                .forEach(word ->
-                        given.put("DATA_DIR", root.resolve(word.substring(1)).toString()));
-        Settings settings = Settings.of(Role.NODE, Map.of(), given, PropertiesFile.NONE);
+                .map(word -> root.resolve(word.substring(1)))
+                .findFirst();
         RedisFiles usual = RedisFiles.in(home);
         RedisFiles files = new RedisFiles(
                 home,
@@ -85,29 +84,37 @@ class DirectoryStartTest {
                 usual.appendDirname(),
                 true);
         return words.contains("serve")
-                ? ServePlan.of(settings, home)
-                : ServePlan.of(settings, files.dataDirectory()).with(files);
+                ? new NodeHome(chosen.orElse(home), RedisFiles.in(chosen.orElse(home)), chosen.isPresent())
+                : new NodeHome(chosen.orElse(files.dataDirectory()), files, chosen.isPresent());
+    }
+
+    /** Like a node that has only waited so far, one without data decides again whether it creates a cluster. */
+    private static NodeIdentity identify(DataDirectory directory, NodeState state, boolean joins) throws IOException {
+        NodeIdentity node = NodeIdentity.of(state)
+                .filter(stored -> stored.isFounder() || Files.exists(directory.identity()))
+                .orElseGet(() -> NodeIdentity.create(Optional.empty(), !joins));
+        node.store(state);
+        return node;
+    }
+
+    /** Leaves what release 0.6.0 has after serving the data "released". */
+    private void release(Path directory) throws Exception {
+        TestDirectories.register(LegacyLayout.paths(directory), 5);
+        NodeIdentity.create(Optional.empty(), true).store(NodeState.read(LegacyLayout.paths(directory)));
+        data = Files.writeString(directory.resolve("worker/.quorate/data"), "released");
     }
 
     /** With {@code fails}, the worker never registers; with {@code dies}, the load never ends. */
     private void start(List<String> words) throws Exception {
-        ServePlan plan = plan(words);
-        DirectoryOwner.check(plan);
-        Path directory = Files.createDirectories(plan.directory());
-        if (Files.notExists(directory.resolve("node.lock"))) {
-            Files.createFile(directory.resolve("node.lock"));
+        DirectoryStart.Prepared start;
+        try (DirectoryStart locked = DirectoryStart.lock(home(words))) {
+            start = locked.prepare((directory, state) -> identify(directory, state, words.contains("join")));
         }
-        DirectoryStart start = DirectoryStart.of(DirectoryOwner.claim(plan));
         running = start;
-        Files.createDirectories(plan.controllerDirectory());
-        data = Files.createDirectories(DataDirectory.internal(plan.workerDirectory(), ""))
-                .resolve("data");
+        Files.createDirectories(start.directory().metadata());
+        data = start.directory().worker().resolve("data");
         if (!words.contains("fails") && Files.notExists(data)) {
-            String identity = "format=1\nworker=w\ndisk=%1$s\nincarnation=1\ncluster=%1$s\nstorage=rocksdb\n"
-                    .formatted(UUID.randomUUID());
-            CRC32C crc = new CRC32C();
-            crc.update(identity.getBytes(StandardCharsets.UTF_8));
-            Files.writeString(data.resolveSibling("identity"), identity + "checksum=%08x\n".formatted(crc.getValue()));
+            TestDirectories.register(start.directory(), 6);
             Files.writeString(data, words.contains("dies") ? "partial" : "empty");
         }
         if (start.load().isPresent() && !words.contains("fails") && !words.contains("dies")) {
@@ -158,6 +165,10 @@ class DirectoryStartTest {
                         refusal = String.valueOf(refused.getMessage());
                     }
                 }
+                case "released" -> release(root.resolve(words.get(1)));
+                case "level8" ->
+                    TestDirectories.register(
+                            Optional.ofNullable(running).orElseThrow().directory(), 6);
                 case "write" -> Files.writeString(data, words.get(1));
                 case "save" -> {
                     var file = Optional.ofNullable(running).orElseThrow().snapshot();
@@ -226,17 +237,52 @@ class DirectoryStartTest {
         redis; serve                                                                          | Start it with 'quorate redis-server'
         redis x.rdb; serve                                                                    | quorate-x
         redis; serve @d/quorate                                                               | users and limits
+        redis; write new; mv d/quorate e; touch e/serve.signal; serve @e; serve @e            | serves new.
+        serve fails; redis                                                                    | serves empty.
+        serve; rm d/.quorate/node; serve                                                      | no file '.quorate/node'
         serve; redis                                                                          | Start it with 'quorate serve'
         serve; write new; redis @d                                                            | serves new.
         redis aof; redis aof x.rdb                                                            | Set dbfilename as before
         redis; write new; redis x.rdb; redis                                                  | serves new.
         redis @e; write new; save; write newer; redis                                         | serves newer.
         redis @e; write new; save; redis @f; write second; save; redis @e                     | serves new.
-        mkdir d/.quorate; redis                                                               | 'quorate up'
-        mkdir d/worker; serve                                                                 | no file 'node'
+        touch d/cluster.json; redis                                                           | 'quorate up'
+        mkdir -p d/worker/.quorate; serve                                                     | no file 'node'
         """)
     void aStartAfterAFailedOrDifferentOneServesTheDataOrGivesTheReason(String steps, String outcome) throws Exception {
         assertThat(run(steps)).contains(outcome);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        released d; serve; serve; test ! -e d/.quorate                                        | serves released.
+        released d; serve; save; level8; serve; test ! -e d/node; serve                       | serves released.
+        released d/quorate; redis; save; level8; write new; stop; redis; test ! -e d/*/node   | serves new.
+        released d; serve; save; level8; cp -p d/dump.rdb c; cp -p c d/dump.rdb; serve        | did not write
+        released d; cp old.rdb d/dump.rdb; serve; refused; test ! -e d/.quorate               | serves released.
+        released d; cp old.rdb d/dump.rdb; serve; follow; serve; test ! -e d/node             | serves old.
+        released d; cp old.rdb d/dump.rdb; serve; follow; serve dies; rm d/d*b d/*l; serve    | serves released.
+        released d; cp newer.rdb d/dump.rdb; serve; follow; serve; refused; test -e d/node    | serves released.
+        released d; rm -r d/worker/.quorate; cp old.rdb d/dump.rdb; serve                     | serves old.
+        released d; tar cf t d; serve; level8; write new; serve; tar xf t; serve; follow; serve | serves released.
+        released d; serve; tar cf t d; stop; level8; tar xf t; serve                          | files of two states
+        released d; redis                                                                     | Start it with 'quorate serve'
+        released d/quorate; serve                                                             | Start it with 'quorate redis-server'
+        released d/quorate; cp old.rdb d/dump.rdb; serve @d/quorate                           | users and limits
+        """)
+    void aDirectoryOfTheLastReleaseMovesOnlyWhenNoRollbackNeedsIt(String steps, String outcome) throws Exception {
+        assertThat(run(steps)).contains(outcome);
+    }
+
+    /** The rows undo the last steps of an interrupted restore by hand, as if it had been killed earlier, or during its undo. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "node", "node metadata", "node metadata identity", "node metadata identity data"})
+    void aRestoreThatIsKilledWhileItMovesTheFormerNodeIsTakenBack(String unmoved) throws Exception {
+        run("serve; write new; save; stop; cp old.rdb d/dump.rdb; serve dies");
+        shell("cd d; rm dump.rdb; cd .quorate; rm -r node metadata identity data; for f in " + unmoved
+                + "; do mv ../replacing/.quorate/$f .; done");
+
+        assertThat(run("serve; test ! -e d/replacing")).isEqualTo("serves new.");
     }
 
     /** {@code leave} copies what a shutdown leaves for the data "left". */
@@ -268,34 +314,42 @@ class DirectoryStartTest {
         assertThat(data).hasContent("new");
     }
 
+    private static Closeable lockForWorker(Path directory) throws StartupException {
+        return DataDirectory.of(directory, Role.WORKER).lockForOneRole();
+    }
+
     @Test
     void aNewControllerOrWorkerDoesNotStartEmptyBesideFilesOfRedis() throws Exception {
-        DataDirectory.open(root.resolve("used")).close();
-        shell("cp old.rdb d/dump.rdb; cp old.rdb used/dump.rdb");
+        shell("mkdir -p used/.quorate/log; cp old.rdb d/dump.rdb; cp old.rdb used/dump.rdb");
 
-        assertThatThrownBy(() -> DataDirectory.open(home)).hasMessageContainingAll("dump.rdb", "quorate serve");
-        DataDirectory.open(root.resolve("used")).close();
+        assertThatThrownBy(() -> lockForWorker(home)).hasMessageContainingAll("dump.rdb", "quorate serve");
+        lockForWorker(root.resolve("used")).close();
     }
 
     @Test
     void aRestoreKeepsWhatItReplaces() throws Exception {
         run("redis; write new; save; stop; cp other.rdb d/dump.rdb; redis");
 
-        shell("grep new d/quorate/replaced-*/worker/.quorate/data; cmp other.rdb d/redis-files-*/dump.rdb");
+        shell("grep new d/quorate/replaced-*/.quorate/data; cmp other.rdb d/redis-files-*/dump.rdb");
+        assertThat(run("mv d/quorate/replaced-* former; serve @former")).isEqualTo("serves new.");
     }
 
     @Test
     void aNewClusterGetsTheSettingsThatAnEarlierOneHad() throws Exception {
-        run("serve; touch d/parameters d/users; rm -r d/node d/controller d/worker; serve");
+        start(List.of("serve", "fails"));
+        TestDirectories.state(home).put(Section.PARAMETERS, Map.of("maxmemory", 1));
+        TestDirectories.state(home).put(Section.USERS, Map.of("declaration", "AA=="));
+        run("serve");
 
-        assertThat(Stream.of("parameters", "users").map(home::resolve)).noneMatch(Files::exists);
+        assertThat(TestDirectories.state(home).get(Section.PARAMETERS)).isEmpty();
+        assertThat(TestDirectories.state(home).get(Section.USERS)).isEmpty();
     }
 
     @Test
     void aControllerOrWorkerRefusesTheDirectoryOfANode() throws Exception {
         run("redis");
 
-        assertThatThrownBy(() -> DataDirectory.open(home)).hasMessageContaining("'quorate redis-server'");
-        assertThatThrownBy(() -> DataDirectory.open(home.resolve("quorate"))).hasMessageContaining("would not use");
+        assertThatThrownBy(() -> lockForWorker(home)).hasMessageContaining("'quorate redis-server'");
+        assertThatThrownBy(() -> lockForWorker(home.resolve("quorate"))).hasMessageContaining("would not use");
     }
 }

@@ -1,8 +1,7 @@
-package io.quorate.node.serve;
+package io.quorate.node.directory;
 
 import io.quorate.api.Bytes;
 import io.quorate.platform.failure.StartupException;
-import io.quorate.platform.files.Directories;
 import io.quorate.platform.files.DurableFiles;
 import io.quorate.platform.text.TextDecoding;
 import io.quorate.platform.tls.ClusterSecret;
@@ -13,13 +12,15 @@ import java.util.Optional;
 
 /** The file {@code secret} in a node's data directory. It has only the secret, so that a copy can serve as SECRET_FILE. */
 public final class SecretFile {
-    private static final String NAME = "secret";
-
     private SecretFile() {}
+
+    public static Path in(Path directory) {
+        return directory.resolve("secret");
+    }
 
     /** Returns empty if the node has no secret. */
     public static Optional<ClusterSecret> read(Path directory) throws IOException, StartupException {
-        Path file = directory.resolve(NAME);
+        Path file = in(directory);
         if (Files.notExists(file)) {
             return Optional.empty();
         }
@@ -31,16 +32,11 @@ public final class SecretFile {
     }
 
     /** Replaces the file atomically and durably, unless it has this secret. Only its owner can read it. */
-    static void write(Path directory, ClusterSecret secret) throws IOException {
-        Path file = directory.resolve(NAME);
+    public static void write(Path directory, ClusterSecret secret) throws IOException {
+        Path file = in(directory);
         Bytes content = Bytes.utf8(secret.text() + "\n");
-        if (Files.exists(file) && Bytes.wrap(Files.readAllBytes(file)).equals(content)) {
-            return;
+        if (Files.notExists(file) || !Bytes.wrap(Files.readAllBytes(file)).equals(content)) {
+            DurableFiles.replacePrivately(file, content);
         }
-        Path fresh = directory.resolve(NAME + DurableFiles.TEMPORARY_SUFFIX);
-        Files.deleteIfExists(fresh);
-        DurableFiles.write(Files.createFile(fresh, Directories.permissions("rw-------")), content);
-        DurableFiles.move(fresh, file);
-        Directories.sync(directory);
     }
 }
