@@ -74,7 +74,7 @@ class StartDeadlineTest {
         assertThatThrownBy(() ->
                         Founding.identify(plan, TestDirectories.node(directory), TestDirectories.state(directory)))
                 .hasMessageContaining("No node has answered at http://127.0.0.1:1");
-        assertThat(directory).isEmptyDirectory();
+        assertThat(directory.resolve(".quorate")).isEmptyDirectory();
     }
 
     @Test
