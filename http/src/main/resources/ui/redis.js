@@ -115,7 +115,7 @@ function Row({ worker, stats: { port, connections, blockedClients, subscriptions
 }
 
 /**
- * The Redis port accepts TLS if the HTTP port does. Below feature level 5, its address is not advertised.
+ * The Redis port accepts TLS if the HTTP port does.
  *
  * @param {Worker} worker
  * @param {number} port

@@ -190,7 +190,8 @@ class AccessCommandsTest {
 
     @Test
     void securityIsAClusterSetting() {
-        response = "{\"partitions\":1,\"replicas\":3,\"writeQuorum\":2,\"mapVersion\":1,\"security\":\"required\"}";
+        response = "{\"partitions\":1,\"replicas\":3,\"writeQuorum\":2,\"mapVersion\":1,\"security\":\"required\","
+                + "\"inForce\":[],\"behind\":0,\"waitsFor\":\"\",\"partitioner\":\"sha256\"}";
 
         assertThat(run("config", "set", "security", "Required")).isZero();
         assertThat(requests).containsExactly("POST /admin/settings {\"security\":\"required\"}");

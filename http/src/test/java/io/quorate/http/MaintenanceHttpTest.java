@@ -71,10 +71,15 @@ class MaintenanceHttpTest {
     }
 
     @Test
-    void aDrainAcceptsUnknownMembersAndAQuotedBoolean() throws IOException {
-        String body = "{\"workers\":[\"w1\"],\"leave\":\"false\",\"comment\":null}";
-        assertThat(sendBody(port, "POST", "/admin/drain", body, JSON).text())
-                .isEqualTo("{\"workers\":[\"w1\"],\"leave\":false}");
+    void aDrainRejectsUnknownMembersAndAQuotedBoolean() throws IOException {
+        for (String member : List.of("\"leave\":\"false\"", "\"leave\":null", "\"comment\":\"\"")) {
+            assertThat(sendBody(port, "POST", "/admin/drain", "{\"workers\":[\"w1\"]," + member + "}", JSON)
+                            .text())
+                    .contains("Invalid request body");
+        }
+        assertThat(sendBody(port, "POST", "/admin/drain", "{\"workers\":[\"w1\"]}", JSON)
+                        .text())
+                .isEqualTo("{\"workers\":[\"w1\"],\"leave\":true}");
     }
 
     @Test

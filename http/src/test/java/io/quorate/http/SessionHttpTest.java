@@ -69,17 +69,10 @@ class SessionHttpTest {
     }
 
     @Test
-    void withCrc16ASessionIsOnlyForAClientThatKnowsThePartition() throws IOException {
+    void withCrc16ASessionBelongsToThePartitionOfTheSlot() throws IOException {
         worker.map = worker.map.withPartitioner(Partitioner.CRC16);
 
-        assertThat(send(port, "POST", "/sessions?key=foo").status()).isEqualTo(404);
-        assertThat(send(port, "POST", "/sessions?key=foo", "Quorate-Partition: 4")
-                        .status())
-                .isEqualTo(404);
-        assertThat(worker.commands).isEmpty();
-        assertThat(send(port, "POST", "/sessions?key=foo", "Quorate-Partition: 5")
-                        .status())
-                .isEqualTo(201);
+        assertThat(send(port, "POST", "/sessions?key=foo").text()).contains("\"partition\":5");
     }
 
     @Test

@@ -202,10 +202,9 @@ final class CommandDispatcher {
         boolean mayBeLarge = spec.hasKeys()
                 || spec.family() == CommandFamily.SEARCH
                 || (spec.family() == CommandFamily.PUBSUB && !spec.name().equals("PUBSUB"));
-        if (!mayBeLarge || !gateway.acceptsLargeRequests()) {
-            throw new CommandException(
-                    "ERR " + spec.name() + " has at most " + RedisLimits.SMALL_ARGUMENTS + " arguments and "
-                            + RedisLimits.SMALL_BYTES + " bytes" + (mayBeLarge ? RedisLimits.UNTIL_UPGRADED : ""));
+        if (!mayBeLarge) {
+            throw new CommandException("ERR " + spec.name() + " has at most " + RedisLimits.SMALL_ARGUMENTS
+                    + " arguments and " + RedisLimits.SMALL_BYTES + " bytes");
         }
     }
 

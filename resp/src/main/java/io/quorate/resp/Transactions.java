@@ -17,7 +17,6 @@ import io.quorate.resp.client.Transaction;
 import io.quorate.resp.client.WatchedKeys;
 import io.quorate.resp.execution.Call;
 import io.quorate.resp.execution.PartitionQueues;
-import io.quorate.resp.execution.RedisLimits;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -29,6 +28,9 @@ import java.util.Set;
 final class Transactions {
     private static final String NO_MEMORY =
             "OOM the open transactions and requests of this worker's clients exceed CLIENT_MEMORY; nothing was changed";
+
+    /** The commands of a longer transaction are assigned to partitions over several event loop iterations. */
+    private static final int MAX_UNSLICED_COMMANDS = 16_384;
 
     private final ClientState client;
     private final KeyCalls calls;
@@ -61,7 +63,7 @@ final class Transactions {
             return Errors.failure("ERR WATCH inside MULTI is not allowed");
         }
         Optional<String> error = prepared instanceof Prepared.Immediate || prepared instanceof Prepared.Keyed
-                ? transaction.add(prepared, arguments, client.gateway().acceptsLargeRequests())
+                ? transaction.add(prepared, arguments)
                 : Optional.of("ERR " + spec.name()
                         + " is not possible in a transaction here: it is not about keys of one partition");
         if (error.isEmpty() && (transaction.isAborted() || client.memory().mayKeep())) {
@@ -84,10 +86,7 @@ final class Transactions {
         Set<Integer> partitions = calls.partitions(List.of(command), Set.of());
         AtomicCommand atomicCommand = command.arguments();
         List<Bytes> keys = DeclaredKeys.of(LeaderCommands.ENGINE, atomicCommand, client.database());
-        if (!watched.add(partitions, keys, client.gateway().acceptsLargeRequests())) {
-            throw new CommandException("ERR a connection watches at most " + RedisLimits.MAX_WATCHED + " keys"
-                    + RedisLimits.UNTIL_UPGRADED);
-        }
+        watched.add(partitions, keys);
         if (!client.memory().mayKeep()) {
             watched.fail();
             throw new CommandException(NO_MEMORY);
@@ -112,7 +111,7 @@ final class Transactions {
     /** Whether the work of {@link #exec} will run {@linkplain KeyCalls#inSlices in slices}, or decides the database of later commands. */
     boolean runsAlone() {
         return client.transaction()
-                .filter(open -> open.commands().size() > RedisLimits.MAX_QUEUED || open.selects())
+                .filter(open -> open.commands().size() > MAX_UNSLICED_COMMANDS || open.selects())
                 .isPresent();
     }
 
@@ -152,7 +151,7 @@ final class Transactions {
         if (keyed.isEmpty() && watched.partitions().isEmpty()) {
             return callback -> callback.accept(combine(commands, List.of()));
         }
-        if (commands.size() <= RedisLimits.MAX_QUEUED) {
+        if (commands.size() <= MAX_UNSLICED_COMMANDS) {
             return send(commands, keyed, watched, calls.partitions(keyed, watched.partitions()));
         }
         Set<Integer> found = new LinkedHashSet<>(watched.partitions());

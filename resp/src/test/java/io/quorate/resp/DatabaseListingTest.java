@@ -11,7 +11,6 @@ import io.quorate.core.access.Credentials;
 import io.quorate.core.access.Grant;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.access.Security;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.RedisOutcome;
@@ -133,10 +132,6 @@ class DatabaseListingTest {
         assertThat(maintained.getLast()).contains("db0:keys=4,expires=1", "db1:keys=3,expires=0");
         assertThat(List.of(in(2, "DBSIZE"), in(3, "DBSIZE"))).containsExactly(":1", ":0");
         cluster.knowsCounts = false;
-        assertThat(counts.get()).isEqualTo(maintained);
-        cluster.knowsCounts = true;
-        cluster.level = FeatureLevel.V0_4;
-        cluster.scanned = 0;
         assertThat(counts.get()).isEqualTo(maintained);
         assertThat(cluster.scanned).isPositive();
     }

@@ -2,14 +2,12 @@ package io.quorate.resp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.transaction.TransactionPlan;
 import io.quorate.resp.execution.RedisSettings;
-import io.quorate.resp.peers.ScanPositions;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -183,17 +181,5 @@ class KeyCommandsTest {
         assertThat(connection.call("SCAN 0 COUNT 0")).isEqualTo("-ERR syntax error");
         assertThat(connection.call("SCAN x")).isEqualTo("-ERR invalid cursor");
         assertThat(connection.call("RANDOMKEY")).startsWith("$");
-    }
-
-    @Test
-    void aCursorOfAnotherWorkerIsFetchedFromThatWorker() {
-        cluster.store("{t}a", "v");
-        cluster.store("{t}b", "v");
-        long other = new ScanPositions(System::nanoTime, (_, _, _) -> {})
-                .store("w2", new ScanPositions.Position(0, Bytes.EMPTY, (short) 0));
-        connection.positionElsewhere = java.util.Optional.of(
-                new ScanPositions.Position(cluster.partition("{t}b"), Bytes.utf8("{t}b"), (short) 0).encoded());
-        assertThat(connection.call("SCAN " + other + " MATCH {t}*")).isEqualTo("*2 $1 0 *1 $4 {t}b");
-        assertThat(connection.fetchedCursors).containsExactly("http://127.0.0.1:8002");
     }
 }

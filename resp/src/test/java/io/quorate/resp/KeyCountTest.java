@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Problem;
 import io.quorate.api.ScanOutcome;
 import io.quorate.core.access.Caller;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.resp.execution.GatewayClient;
 import io.quorate.resp.scan.KeyCount;
 import io.quorate.resp.scan.KeyCount.Count;
@@ -75,7 +74,7 @@ class KeyCountTest {
 
     @Test
     void aCountThatNobodyWaitsForRunsATenthOfTheTime() {
-        keyspace.level = FeatureLevel.V0_4;
+        keyspace.knowsCounts = false;
         keyspace.heldScans = Optional.of(scans);
         ask();
         answerAfter(2 * KeyCount.WAIT_NANOS);

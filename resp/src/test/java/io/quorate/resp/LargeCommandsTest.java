@@ -3,7 +3,6 @@ package io.quorate.resp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
 import java.util.ArrayDeque;
@@ -13,10 +12,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a gateway does with commands and transactions beyond the limits of feature level 4. */
+/** What a gateway does with large commands and transactions. */
 class LargeCommandsTest {
     private static final String KEYS =
             IntStream.range(0, 70_000).mapToObj(i -> " k" + i).collect(Collectors.joining());
@@ -64,16 +61,6 @@ class LargeCommandsTest {
     }
 
     @Test
-    void belowLevelFiveNothingLargeIsSent() {
-        cluster.level = FeatureLevel.V0_3;
-
-        assertThat(List.of("DEL" + KEYS, "WATCH" + " w".repeat(5_000), "RPUSH l " + "x".repeat(9 << 20)))
-                .map(connection::call)
-                .allMatch(reply -> reply.endsWith("upgraded to feature level 5"));
-        assertThat(cluster.runs).isEmpty();
-    }
-
-    @Test
     void aCommandOfTheGatewayStaysSmall() {
         assertThat(connection.call("PUBSUB NUMSUB" + KEYS)).startsWith("-ERR PUBSUB has at most 65536 arguments");
     }
@@ -87,16 +74,14 @@ class LargeCommandsTest {
         assertThat(connection.replies()).startsWith("+OK *100001 ");
     }
 
-    @ParameterizedTest
-    @CsvSource({"5, 25000", "6, 25"})
-    void leadersMatchThePatternOfKeysFromLevel6(int level, int transferred) {
-        cluster.level = level;
+    @Test
+    void leadersMatchThePatternOfKeys() {
         IntStream.range(0, 25_000).forEach(i -> cluster.store("{redis:1}" + i, "v"));
         connection.send("SELECT 1", "KEYS *999");
         connection.runTimers();
 
         assertThat(connection.replies()).startsWith("+OK *25 ");
-        assertThat(cluster.scanned).isEqualTo(transferred);
+        assertThat(cluster.scanned).isEqualTo(25);
     }
 
     @Test

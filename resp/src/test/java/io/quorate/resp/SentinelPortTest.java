@@ -3,7 +3,6 @@ package io.quorate.resp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Partitioner;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.resp.discovery.Discovery;
 import io.quorate.resp.discovery.ServerMode;
 import java.util.List;
@@ -92,14 +91,6 @@ class SentinelPortTest {
         workers.call(workers.connect("w1", ServerMode.STANDALONE), "SET a 1");
         assertThat(workers.call(workers.connect("w3", ServerMode.REPLICA), "GET a"))
                 .isEqualTo("1");
-    }
-
-    @Test
-    void duringAnUpgradeTheRedisPortsAreTheReplicas() {
-        workers.peers.level = FeatureLevel.V0_5;
-        elect("w2", 1);
-        assertThat(workers.call(sentinel, "SENTINEL replicas mymaster")).contains("ip h1 port 1", "ip h3 port 1");
-        assertThat(replication("w1", ServerMode.STANDALONE)).contains("role:slave");
     }
 
     @Test

@@ -3,11 +3,9 @@ package io.quorate.resp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Problem;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.resp.client.ClientRegistry;
-import io.quorate.resp.execution.RedisLimits;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -158,22 +156,10 @@ class TransactionsTest {
     }
 
     @Test
-    void belowLevelFiveATransactionHasFixedLimits() {
-        cluster.level = FeatureLevel.V0_3;
-        connection.call("MULTI");
-        IntStream.range(0, RedisLimits.MAX_QUEUED)
-                .forEach(i -> assertThat(connection.call("PING")).isEqualTo("+QUEUED"));
-        assertThat(connection.call("PING")).startsWith("-ERR a transaction has at most");
-        assertThat(connection.call("EXEC")).startsWith("-EXECABORT ");
+    void aTransactionMayHaveManyCommands() {
         connection.call("MULTI");
         IntStream.range(0, 10_000).forEach(i -> connection.call("SET {t}" + i + " v"));
         assertThat(connection.call("EXEC")).startsWith("*10000 +OK ");
-        connection.call("MULTI");
-        IntStream.range(0, 3).forEach(i -> connection.call("SET {t}" + i + " " + "w".repeat(1 << 20)));
-        assertThat(connection.call("EXEC"))
-                .startsWith("-ERR a command, transaction or script can write at most")
-                .endsWith("nothing was changed");
-        assertThat(cluster.text("{t}0")).isEqualTo("v");
         connection.call("MULTI");
         IntStream.range(0, 200).forEach(i -> connection.call("INCR {t}n"));
         assertThat(connection.call("EXEC")).startsWith("*200 :1 :2 ").endsWith(":200");

@@ -175,7 +175,6 @@ class UnstorableKeysTest {
         assertThat(cluster.records).isEmpty();
     }
 
-    /** A coordinator of release 0.4.0 would fail to encode the key for another partition. */
     @Test
     void aRequestAcrossPartitionsNamesOnlyKeysThatCanBeEncoded() {
         FakeKeyspace cluster = new FakeKeyspace();

@@ -45,10 +45,7 @@ final class ClientOperations {
                 QuorateClient.builder().address(arguments[0]).deadline(TIMEOUT).build()) {
             writeAndWatch(client, Bytes.utf8(prefix), keys);
             batchAndList(client, prefix, keys);
-            if (Stream.of(QuorateClient.class.getMethods())
-                    .anyMatch(method -> method.getName().equals("transact"))) {
-                SinceTransactions.run(client, prefix, keys);
-            }
+            transactAndLock(client, prefix, keys);
         }
     }
 
@@ -97,29 +94,25 @@ final class ClientOperations {
                         found -> assertThat(found.value().bytes()).isEqualTo(Bytes.utf8(text)));
     }
 
-    /** The operations that release 0.3.0 added, in a class that earlier ones do not load. */
-    private static final class SinceTransactions {
-        static void run(QuorateClient client, String prefix, List<Bytes> keys) throws InterruptedException {
-            client.commit(keys.stream()
-                            .<Command>map(key -> new Command.Add(key, 1))
-                            .toList())
-                    .orThrow();
-            client.transact(tx -> {
-                        keys.forEach(key -> tx.update(key.toString(), Codec.LONG, old -> old.orElseThrow() + 1));
-                        return true;
-                    })
-                    .orThrow();
-            keys.forEach(key -> assertValue(client.get(key), "4"));
+    private static void transactAndLock(QuorateClient client, String prefix, List<Bytes> keys)
+            throws InterruptedException {
+        client.commit(keys.stream().<Command>map(key -> new Command.Add(key, 1)).toList())
+                .orThrow();
+        client.transact(tx -> {
+                    keys.forEach(key -> tx.update(key.toString(), Codec.LONG, old -> old.orElseThrow() + 1));
+                    return true;
+                })
+                .orThrow();
+        keys.forEach(key -> assertValue(client.get(key), "4"));
 
-            client.bulkWrite(keys.stream()
-                    .<Command>map(key -> new Command.Delete(key, Condition.ALWAYS))
-                    .toList());
-            assertThat(client.count(prefix)).isEqualTo(new CountResult.Counted(0));
+        client.bulkWrite(keys.stream()
+                .<Command>map(key -> new Command.Delete(key, Condition.ALWAYS))
+                .toList());
+        assertThat(client.count(prefix)).isEqualTo(new CountResult.Counted(0));
 
-            try (Lease _ = client.lock(prefix, TIMEOUT).acquire()) {
-                assertThat(client.lock(prefix).tryAcquire(Duration.ZERO)).isEmpty();
-            }
-            client.lock(prefix).tryAcquire(TIMEOUT).orElseThrow().close();
+        try (Lease _ = client.lock(prefix, TIMEOUT).acquire()) {
+            assertThat(client.lock(prefix).tryAcquire(Duration.ZERO)).isEmpty();
         }
+        client.lock(prefix).tryAcquire(TIMEOUT).orElseThrow().close();
     }
 }

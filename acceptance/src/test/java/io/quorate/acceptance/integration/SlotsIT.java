@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import redis.clients.jedis.Jedis;
 
-/** A cluster with the partitioner CRC16, together with backups and with release 0.3.0. */
+/** A cluster with the partitioner CRC16, together with backups and with earlier releases. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("extended")
 class SlotsIT {
@@ -65,7 +65,7 @@ class SlotsIT {
         String classPath = Stream.of(ClientOperations.class, Assertions.class)
                 .map(type ->
                         type.getProtectionDomain().getCodeSource().getLocation().getPath())
-                .collect(Collectors.joining(":", released() + "/lib/*:", ""));
+                .collect(Collectors.joining(":", MixedReleaseCluster.released() + "/lib/*:", ""));
         programs.run(List.of(
                 System.getProperty("java.home") + "/bin/java",
                 "-XX:TieredStopAtLevel=1",

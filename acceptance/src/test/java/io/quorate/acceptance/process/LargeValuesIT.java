@@ -3,7 +3,6 @@ package io.quorate.acceptance.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.cluster.ClusterUnderTest;
-import io.quorate.acceptance.cluster.MixedReleaseCluster;
 import io.quorate.acceptance.cluster.Quorate;
 import io.quorate.api.Bytes;
 import io.quorate.api.CollectionSummary;
@@ -28,7 +27,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -158,33 +156,6 @@ class LargeValuesIT {
         assertThat(redis.del("folder")).isOne();
         quorate("import", "--folder", folder);
         assertHolds("folder", value);
-    }
-
-    @Test
-    @Tag("extended")
-    void aReleasedClientGetsAnErrorInPlaceOfASummary(@TempDir Path directory) throws Exception {
-        Path output = directory.resolve("output");
-        Process program = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        MixedReleaseCluster.released(MixedReleaseCluster.RELEASE_0_3) + "/lib/*:target/test-classes",
-                        ReleasedClient.class.getName(),
-                        cluster.address("c1"),
-                        output.toString())
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("log").toFile())
-                .start();
-        try {
-            int code = program.waitFor();
-            assertThat(code).as(Files.readString(directory.resolve("log"))).isZero();
-        } finally {
-            program.destroyForcibly();
-        }
-
-        assertThat(Files.readAllLines(output))
-                .hasSize(6)
-                .allMatch(line -> line.contains("value-too-large") || line.contains("Upgrade the Java client"));
     }
 
     private void quorate(String... arguments) {

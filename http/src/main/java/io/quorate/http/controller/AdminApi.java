@@ -3,7 +3,6 @@ package io.quorate.http.controller;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.ALWAYS;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.quorate.api.Partitioner;
@@ -25,8 +24,9 @@ import java.util.stream.IntStream;
  * documents the members.
  *
  * <p>Every member is required unless its type is {@link Optional}. In a record marked {@code NON_ABSENT} an empty member
- * is omitted; elsewhere it is {@code null}. The CLI must work with older controllers, so a member added to a response
- * after release 0.1.0 is optional, and with newer ones, so unknown members are ignored and enumerations are strings.
+ * is omitted; elsewhere it is {@code null}. The CLI must work with controllers of the previous release, so a member that this
+ * release adds is optional, and with newer ones, so unknown members are ignored and enumerations are strings. {@link
+ * Health} and {@link Worker} identify a release, so they can be read from any.
  */
 public final class AdminApi {
     private AdminApi() {}
@@ -47,11 +47,11 @@ public final class AdminApi {
 
         int writeQuorum();
 
-        Optional<List<InForce>> inForce();
+        List<InForce> inForce();
 
-        Optional<Integer> behind();
+        int behind();
 
-        Optional<String> waitsFor();
+        String waitsFor();
     }
 
     /** {@code GET /health}. */
@@ -137,19 +137,19 @@ public final class AdminApi {
             int leaderless,
             int moving,
             long mapVersion,
-            Optional<List<InForce>> inForce,
-            Optional<Integer> behind,
-            Optional<String> waitsFor,
-            Optional<List<String>> draining,
-            Optional<List<String>> drained,
-            Optional<List<String>> warnings,
-            Optional<Boolean> awaitsSalvage,
-            Optional<List<PastSalvage>> salvages,
-            Optional<String> partitioner,
+            List<InForce> inForce,
+            int behind,
+            String waitsFor,
+            List<String> draining,
+            List<String> drained,
+            List<String> warnings,
+            boolean awaitsSalvage,
+            List<PastSalvage> salvages,
+            String partitioner,
             Optional<Survival> survival)
             implements Rollout {
         public boolean hasSlots() {
-            return partitioner.equals(Optional.of(Partitioner.CRC16.toString()));
+            return partitioner.equals(Partitioner.CRC16.toString());
         }
 
         public boolean healthy() {
@@ -188,12 +188,12 @@ public final class AdminApi {
             int partitions,
             int replicas,
             int writeQuorum,
-            Optional<String> security,
+            String security,
             long mapVersion,
-            Optional<List<InForce>> inForce,
-            Optional<Integer> behind,
-            Optional<String> waitsFor,
-            Optional<String> partitioner,
+            List<InForce> inForce,
+            int behind,
+            String waitsFor,
+            String partitioner,
             Optional<RedisSettings> redis)
             implements Rollout {}
 
@@ -257,8 +257,7 @@ public final class AdminApi {
             String policy) {}
 
     /** The request of {@code POST /admin/drain}. The response is the {@code AdminRequest.Drain} that was committed. */
-    @JsonIgnoreProperties(ignoreUnknown = true)
-    public record Drain(List<String> workers, Optional<Boolean> leave) implements AdminJson.Lenient {}
+    public record Drain(List<String> workers, Optional<Boolean> leave) {}
 
     /** The response of {@code POST /admin/forget}. */
     public record Forgotten(List<String> forgotten) {}
@@ -344,7 +343,7 @@ public final class AdminApi {
 
     /** The request of {@code POST /admin/tokens}. */
     @JsonInclude(NON_ABSENT)
-    public record CreateToken(String user, Optional<Integer> days) implements AdminJson.Lenient {
+    public record CreateToken(String user, Optional<Integer> days) {
         public static final int MAX_DAYS = 3_650;
     }
 
@@ -352,8 +351,7 @@ public final class AdminApi {
     public record CreatedToken(String id, String token, String user) {}
 
     /** The request of {@code POST /ui/api/sign-in}. */
-    @JsonIgnoreProperties(ignoreUnknown = true)
-    record Login(String name, Optional<String> password) implements AdminJson.Lenient {}
+    record Login(String name, Optional<String> password) {}
 
     /** {@code GET /admin/whoami}. */
     public record Identity(Optional<String> user, List<String> roles, List<String> grants, String security) {}

@@ -66,12 +66,12 @@ final class AdminHandler {
                 map.partitions(),
                 map.replicas(),
                 map.writeQuorum(),
-                Optional.of(AdminJson.name(service.access().security())),
+                AdminJson.name(service.access().security()),
                 map.version(),
-                Optional.of(rollout.inForce()),
-                Optional.of(rollout.behind()),
-                Optional.of(rollout.waitsFor()),
-                Optional.of(map.partitioner().toString()),
+                rollout.inForce(),
+                rollout.behind(),
+                rollout.waitsFor(),
+                map.partitioner().toString(),
                 Optional.of(service.redisConfig())
                         .filter(config -> !config.equals(RedisConfig.NONE))
                         .map(AdminApi.RedisSettings::of));

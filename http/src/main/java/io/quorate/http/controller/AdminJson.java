@@ -19,11 +19,9 @@ import tools.jackson.databind.type.LogicalType;
 
 /** Converts the records of {@link AdminApi} to and from JSON. A missing member is never replaced by a default. */
 public final class AdminJson {
-    private static final JsonMapper LENIENT = JsonMapper.builder()
+    private static final JsonMapper MAPPER = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .withConfigOverride(List.class, list -> list.setNullHandling(JsonSetter.Value.forContentNulls(Nulls.FAIL)))
-            .build();
-    private static final JsonMapper MAPPER = LENIENT.rebuild()
             .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
             .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
             .withCoercionConfig(
@@ -32,9 +30,6 @@ public final class AdminJson {
                             .setCoercion(CoercionInputShape.Float, CoercionAction.Fail)
                             .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail))
             .build();
-
-    /** Marks a request that, as released, accepts {@code null} for an optional member and {@code "30"} for 30. */
-    interface Lenient {}
 
     private AdminJson() {}
 
@@ -62,11 +57,10 @@ public final class AdminJson {
 
     /** Converts a request; empty if it is invalid. Unknown members are invalid, except in an {@link AdminRequest}. */
     static <T> Optional<T> readRequest(JsonNode object, Class<T> type) {
-        boolean lenient = Lenient.class.isAssignableFrom(type);
         boolean open = AdminRequest.class.isAssignableFrom(type);
-        ObjectReader reader = (lenient ? LENIENT : MAPPER).readerFor(type);
+        ObjectReader reader = MAPPER.readerFor(type);
         try {
-            return lenient || open || object.valueStream().noneMatch(JsonNode::isNull)
+            return open || object.valueStream().noneMatch(JsonNode::isNull)
                     ? Optional.of((open ? reader : reader.with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES))
                             .readValue(object))
                     : Optional.empty();

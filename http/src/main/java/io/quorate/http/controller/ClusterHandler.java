@@ -124,17 +124,15 @@ final class ClusterHandler {
                 view.leaderless(),
                 view.moving(),
                 view.mapVersion(),
-                Optional.of(rollout.inForce()),
-                Optional.of(rollout.behind()),
-                Optional.of(rollout.waitsFor()),
-                Optional.of(maintenance.draining()),
-                Optional.of(maintenance.drained()),
-                Optional.of(maintenance.warnings()),
-                Optional.of(maintenance.awaitsSalvage()),
-                Optional.of(maintenance.salvages().stream()
-                        .map(ClusterHandler::salvage)
-                        .toList()),
-                Optional.of(service.map().partitioner().toString()),
+                rollout.inForce(),
+                rollout.behind(),
+                rollout.waitsFor(),
+                maintenance.draining(),
+                maintenance.drained(),
+                maintenance.warnings(),
+                maintenance.awaitsSalvage(),
+                maintenance.salvages().stream().map(ClusterHandler::salvage).toList(),
+                service.map().partitioner().toString(),
                 service.survival(view));
         respond(
                 exchange,

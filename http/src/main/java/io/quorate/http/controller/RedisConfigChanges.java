@@ -1,6 +1,5 @@
 package io.quorate.http.controller;
 
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse;
@@ -48,10 +47,7 @@ final class RedisConfigChanges {
         List<Integer> inUse = service.map().redisDatabases().isEmpty()
                 ? List.of(service.redisConfig().database())
                 : service.map().redisDatabases();
-        // Below the feature level, the controller names the nodes to upgrade.
-        if (mapping == service.redisConfig().database()
-                || inUse.equals(List.of(mapping))
-                || service.status().clusterLevel() < FeatureLevel.V0_5) {
+        if (mapping == service.redisConfig().database() || inUse.equals(List.of(mapping))) {
             submit.run();
             return;
         }

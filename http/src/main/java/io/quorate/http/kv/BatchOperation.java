@@ -40,7 +40,7 @@ sealed interface BatchOperation {
      */
     record Get(Bytes key, Condition condition) implements BatchOperation {}
 
-    static BatchOperation of(JsonNode object, int maxValueBytes, int level) {
+    static BatchOperation of(JsonNode object, int maxValueBytes) {
         String op = object.path("op").isString() ? object.path("op").stringValue() : "";
         Set<String> members = MEMBERS.get(op);
         if (members == null) {
@@ -59,7 +59,7 @@ sealed interface BatchOperation {
                         condition));
             default -> {
                 Lifetime ttl = ttl(object).orElse(Lifetime.FOREVER);
-                Value value = ValueMembers.value(object, maxValueBytes, level);
+                Value value = ValueMembers.value(object, maxValueBytes);
                 yield new Write(new Command.Put(key, value, condition, ttl));
             }
         };

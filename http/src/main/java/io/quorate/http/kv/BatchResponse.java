@@ -52,10 +52,6 @@ final class BatchResponse {
     }
 
     private Consumer<JsonGenerator> found(Bytes key, Record record) {
-        Optional<ProblemException> unreadable = Representations.unreadable(exchange, key, record.value());
-        if (unreadable.isPresent()) {
-            return problem(key, unreadable.get(), Problems.NOT_APPLIED, _ -> {});
-        }
         int length = record.value().bytes().length();
         if (valueBytes + length > MAX_VALUE_BYTES) {
             return problem(
@@ -163,37 +159,11 @@ final class BatchResponse {
             });
             return;
         }
-        if (rejectsUnreadable(exchange, request, applied)) {
-            return;
-        }
         WriteResponses.withOutcomeHeaders(exchange, applied).json(200, json -> {
             json.writeStringProperty("revision", applied.revision().toString());
             WriteResponses.writeAcks(json, applied);
             items(json, request, applied);
         });
-    }
-
-    /** Responds with an error, and returns true, if a result is {@linkplain Representations#unreadable unreadable}. */
-    static boolean rejectsUnreadable(Exchange exchange, WriteRequest request, Outcome.Applied applied) {
-        List<ItemResult> results = ItemResultsV1.of(request, applied);
-        for (int i = 0; i < results.size(); i++) {
-            Bytes key = request.commands().get(i).key();
-            Optional<ProblemException> rejection =
-                    results.get(i).found().flatMap(record -> Representations.unreadable(exchange, key, record.value()));
-            if (rejection.isEmpty()) {
-                continue;
-            }
-            if (request.commands().stream().allMatch(Command.Get.class::isInstance)) {
-                exchange.reject(rejection.get());
-            } else {
-                // Such a client has no other error that does not deny the writes.
-                String detail = "The batch was applied, but its results cannot be returned. "
-                        + rejection.get().getMessage();
-                exchange.reject(ProblemException.of(Problem.DEADLINE, detail), Problems.UNKNOWN, _ -> {});
-            }
-            return true;
-        }
-        return false;
     }
 
     /** Writes the per-command results of an atomic batch. */

@@ -5,7 +5,6 @@ import io.quorate.api.Limits;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.api.ValueForm;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Budget;
@@ -60,23 +59,9 @@ public final class CollectionExecutor {
         return service.map().partitioning();
     }
 
-    int level() {
-        return service.level();
-    }
-
-    boolean isUpgraded() {
-        return service.level() >= FeatureLevel.V0_4;
-    }
-
-    /** The size of the largest value or element that a request can write now. */
+    /** The size of the largest value or element that a request can write. */
     int maxValueBytes() {
-        return service.level() < FeatureLevel.V0_4
-                ? settings.maxSmallValueBytes()
-                : Math.min(
-                        settings.maxValueBytes(),
-                        service.level() < FeatureLevel.V0_6
-                                ? Limits.MAX_LARGE_VALUE_BYTES
-                                : HeapLimits.MAX_ARGUMENT_BYTES);
+        return Math.min(settings.maxValueBytes(), HeapLimits.MAX_ARGUMENT_BYTES);
     }
 
     /** Buffers a body with such a value. In JSON, a large one may take twice its size. */
@@ -173,7 +158,7 @@ public final class CollectionExecutor {
                 partitioning().of(key),
                 service.map().partitions(),
                 database,
-                service.level() < FeatureLevel.V0_4 ? settings.maxSmallValueBytes() : settings.maxValueBytes(),
+                settings.maxValueBytes(),
                 writes,
                 atomicCommands,
                 List.of(),

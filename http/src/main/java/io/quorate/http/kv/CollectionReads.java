@@ -30,7 +30,7 @@ public final class CollectionReads {
 
     static void handle(Exchange exchange, Bytes key, CollectionExecutor executor) {
         Query query = exchange.query(PARAMETERS);
-        Cursors.Snapshot snapshot = Cursors.Snapshot.of(query, executor.level());
+        Cursors.Snapshot snapshot = Cursors.Snapshot.of(query.text("cursor"));
         String cursor = snapshot.position().orElse("0");
         if (!cursor.matches("\\d{1,18}")) {
             throw ProblemException.badRequest("Invalid cursor. Read the collection again without a cursor.");
@@ -60,13 +60,6 @@ public final class CollectionReads {
                         .toList());
     }
 
-    /** Clients of 0.3.0 reject an element that they do not know, and its workers a parameter. So a header asks for TTLs. */
-    private static Element withoutTtl(Element element) {
-        return element.kind() == Element.Kind.EXPIRING_FIELD
-                ? Element.of(Element.Kind.FIELD, element.part("field"), element.part("value"))
-                : element;
-    }
-
     private static void respond(
             Exchange exchange,
             Bytes key,
@@ -74,9 +67,7 @@ public final class CollectionReads {
             Cursors.Snapshot snapshot,
             CollectionExecutor executor) {
         boolean isMinimal = KvHandler.MINIMAL.equals(exchange.header("Prefer"));
-        boolean hasTtls = isMinimal || "field-ttls".equals(exchange.header("Prefer"));
         List<Element> elements = page.elements().stream()
-                .map(element -> hasTtls ? element : withoutTtl(element))
                 .map(element -> isMinimal ? truncated(element) : element)
                 .toList();
         exchange.with(HttpHeaders.ETAG, "\"" + page.revision() + '"')

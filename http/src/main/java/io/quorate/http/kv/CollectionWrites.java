@@ -75,11 +75,10 @@ public final class CollectionWrites {
         Bytes source = part == 0 ? Bytes.EMPTY : stagingKey(key, query, part);
         Bytes target = hasMore ? stagingKey(key, query, part + 1) : key;
         int maxBytes = executor.maxValueBytes();
-        boolean isUpgraded = executor.isUpgraded();
         executor.readBody(exchange, ValueForm.JSON, CollectionExecutor.MAX_ELEMENTS_BYTES, body -> {
             int bodyBytes = body.length();
-            Supplier<AtomicCommand> parse = () -> TransferCommands.write(
-                    key, source, target, expected, ttl, elements(body, part, maxBytes, isUpgraded));
+            Supplier<AtomicCommand> parse =
+                    () -> TransferCommands.write(key, source, target, expected, ttl, elements(body, part, maxBytes));
             executor.convert(exchange, bodyBytes, parse, write -> {
                 List<AtomicCommand> atomicCommands =
                         hasMore ? List.of(write) : List.of(write, TransferCommands.read(key, 0, 0));
@@ -97,12 +96,8 @@ public final class CollectionWrites {
             throw ProblemException.badRequest(
                     "An edit takes no idempotency key, and its only condition is the element.");
         }
-        if (!executor.isUpgraded()) {
-            throw ProblemException.of(
-                    Problem.NOT_READY, "Elements cannot be edited until every node runs release 0.4.0.");
-        }
         exchange.readBody(settings.maxJsonBodyBytes(), body -> {
-            List<Element> elements = elements(body, 0, executor.maxValueBytes(), true);
+            List<Element> elements = elements(body, 0, executor.maxValueBytes());
             if (elements.size() > 2) {
                 throw ProblemException.badRequest(
                         "The body must have one element to remove, or an element and its replacement.");
@@ -151,7 +146,7 @@ public final class CollectionWrites {
         return StagingKeys.of(key, HexFormat.fromHexDigitsToLong(upload), parts, executor.partitioning());
     }
 
-    private List<Element> elements(Bytes body, int part, int max, boolean isUpgraded) {
+    private List<Element> elements(Bytes body, int part, int max) {
         JsonNode document;
         try {
             document = body.length() > settings.maxJsonBodyBytes()
@@ -169,14 +164,11 @@ public final class CollectionWrites {
         }
         List<Element> elements = ElementJson.read(JsonMapper.shared().treeToValue(array, Object.class))
                 .orElseThrow(() -> ProblemException.badRequest(USAGE));
-        // A leader of release 0.3.0 could not even decode the elements of a string.
+        // Only a string above the limit for small values is sent as elements.
         if (elements.stream()
                 .anyMatch(element -> element.parts().stream().anyMatch(bytes -> bytes.length() > max)
                         || (max <= Limits.MAX_VALUE_BYTES && Elements.typeOf(element) == CollectionType.STRING))) {
             throw Representations.tooLarge(max);
-        }
-        if (!isUpgraded && elements.stream().anyMatch(element -> element.kind() == Element.Kind.EXPIRING_FIELD)) {
-            throw ProblemException.badRequest("Fields cannot expire until every node runs release 0.4.0.");
         }
         return elements;
     }

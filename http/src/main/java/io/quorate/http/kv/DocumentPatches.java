@@ -28,7 +28,6 @@ record DocumentPatches(CollectionExecutor executor) {
         }
         boolean mustExist = parameters.condition() instanceof Condition.Exists;
         Optional<Revision> expected = mustExist ? Optional.empty() : CollectionWrites.expected(parameters.condition());
-        Representations.requireDocuments(executor.level());
         // This rejects the headers that no write supports.
         ValueForm form = Representations.bodyFormat(exchange, true).form();
         executor.readBody(

@@ -84,7 +84,7 @@ public final class KvHandler {
             }
         };
         executor.readBody(exchange, bodyFormat.form(), body -> {
-            Supplier<Value> value = () -> Representations.value(bodyFormat, body, maxBytes, executor.level());
+            Supplier<Value> value = () -> Representations.value(bodyFormat, body, maxBytes);
             if (bodyFormat.form() != ValueForm.RAW) {
                 executor.convert(exchange, body.length(), value, store);
             } else if (bodyFormat.contentType().equals(Value.DOCUMENT)) {

@@ -94,7 +94,6 @@ final class KvReads {
                 && (read.path().isPresent()
                         || (bytesToLoad(summarized, read.exchange()) > 0
                                 && !KvHandler.MINIMAL.equals(read.exchange().header("Prefer"))))) {
-            read.path().ifPresent(_ -> Representations.requireDocuments(executor.level()));
             Bytes key = read.request().key();
             executor.run(
                     read.exchange(),

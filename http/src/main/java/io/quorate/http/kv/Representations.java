@@ -7,7 +7,6 @@ import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.redis.CommandException;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.message.KvHeaders;
@@ -24,8 +23,6 @@ import tools.jackson.core.JsonGenerator;
 
 /** The two HTTP representations of a value: a member of a JSON object, or the raw body. */
 public final class Representations {
-    private static final String JDK_AGENT = "Java-http-client/";
-
     private Representations() {}
 
     /** How to interpret the body of a write. */
@@ -57,18 +54,18 @@ public final class Representations {
         return new BodyFormat(ValueForm.RAW, stored);
     }
 
-    public static Value value(BodyFormat bodyFormat, Bytes body, int maxValueBytes, int level) {
+    public static Value value(BodyFormat bodyFormat, Bytes body, int maxValueBytes) {
         Bytes content = bodyFormat.form() == ValueForm.RAW ? body : JsonValue.in(body);
-        return checked(new Value(content, bodyFormat.contentType(), bodyFormat.form()), maxValueBytes, level);
+        return checked(new Value(content, bodyFormat.contentType(), bodyFormat.form()), maxValueBytes);
     }
 
     /** Returns the value as it is stored, or rejects the request. */
-    static Value checked(Value given, int maxValueBytes, int level) {
-        Value value = given.isDocument() ? document(given.bytes(), level) : given;
+    static Value checked(Value given, int maxValueBytes) {
+        Value value = given.isDocument() ? document(given.bytes()) : given;
         if (value.contentType().equals(CollectionSummary.CONTENT_TYPE)) {
             throw ProblemException.badRequest("The content type " + CollectionSummary.CONTENT_TYPE
                     + " marks the summary of a Redis collection, which cannot be stored. To copy collections, use"
-                    + " export, import or mirror of release 0.3.0 or later.");
+                    + " export, import or mirror.");
         }
         if (value.bytes().length() > maxValueBytes) {
             throw tooLarge(maxValueBytes);
@@ -76,8 +73,7 @@ public final class Representations {
         return value;
     }
 
-    private static Value document(Bytes json, int level) {
-        requireDocuments(level);
+    private static Value document(Bytes json) {
         try {
             return Value.raw(
                     Parser.canonical(JsonValue.withoutByteOrderMark(json), new Meter())
@@ -88,13 +84,6 @@ public final class Representations {
         }
     }
 
-    static void requireDocuments(int level) {
-        if (level < FeatureLevel.V0_6) {
-            throw ProblemException.of(
-                    Problem.NOT_READY, "JSON documents cannot be used until every node runs release 0.6.0.");
-        }
-    }
-
     public static ProblemException tooLarge(int maxValueBytes) {
         return ProblemException.of(
                 Problem.VALUE_TOO_LARGE,
@@ -102,9 +91,9 @@ public final class Representations {
                         + switch (maxValueBytes) {
                             case Limits.MAX_STRING_BYTES -> " bytes.";
                             case Limits.MAX_LARGE_VALUE_BYTES ->
-                                " bytes. A larger one needs a heap of twelve times its size (QUORATE_JAVA_OPTS=-Xmx), release 0.6.0 on every node, and a MAX_VALUE_BYTES that allows it.";
+                                " bytes. A larger one needs a heap of twelve times its size (QUORATE_JAVA_OPTS=-Xmx) and a MAX_VALUE_BYTES that allows it.";
                             case Limits.MAX_VALUE_BYTES ->
-                                " bytes (MAX_VALUE_BYTES). If that setting is higher, write the value with PUT /kv/{key} once every node runs release 0.4.0.";
+                                " bytes (MAX_VALUE_BYTES). If that setting is higher, write the value with PUT /kv/{key}.";
                             default ->
                                 maxValueBytes == HeapLimits.MAX_ARGUMENT_BYTES
                                         ? " bytes that this worker's heap allows. Raise it with QUORATE_JAVA_OPTS=-Xmx."
@@ -183,39 +172,18 @@ public final class Representations {
                                         + " bytes in chunks, which this response cannot contain. GET"
                                         + " /kv/{key} returns as much as the worker's heap"
                                         + " (QUORATE_JAVA_OPTS=-Xmx) and the Java client's"
-                                        + " maxResponseBytes allow, but only "
-                                        + Limits.MAX_LARGE_VALUE_BYTES
-                                        + " bytes to a client before release 0.6.0. Read more with GET"
+                                        + " maxResponseBytes allow. Read more with GET"
                                         + " /collections/{key} or GETRANGE."
                                 : summary.type()
                                         + ", not a string. Read it with GET /collections/{key} or with"
                                         + " Redis commands.")));
     }
 
-    /**
-     * Returns the error for a client that would take the summary of a chunked string for its value. Those are the Java clients
-     * before release 0.4.0, which are known only by the JDK's default user agent.
-     */
-    public static Optional<ProblemException> unreadable(Exchange exchange, Bytes key, Value value) {
-        return CollectionSummary.of(value)
-                .filter(summary -> summary.isChunked() && hasAgent(exchange, JDK_AGENT))
-                .map(summary -> ProblemException.badRequest("Key '" + key + "' holds a string of " + summary.length()
-                        + " bytes in chunks, which this client cannot read. Upgrade the Java client to release 0.4.0."
-                        + " Other programs receive a summary if they set their own User-Agent."));
-    }
-
-    private static boolean hasAgent(Exchange exchange, String prefix) {
-        return String.valueOf(exchange.header(HttpHeaders.USER_AGENT)).startsWith(prefix);
-    }
-
-    /** The length of the longest string that a response may contain. A Java client has to say that it accepts a large one. */
+    /** The length of the longest string that a response may contain. */
     static long maxStringBytes(Exchange exchange) {
         String accepted = String.valueOf(exchange.header(KvHeaders.MAX_BYTES));
-        if (accepted.matches("\\d{1,10}")) {
-            return Math.min(Long.parseLong(accepted), HeapLimits.MAX_ARGUMENT_BYTES);
-        }
-        return hasAgent(exchange, JDK_AGENT) || hasAgent(exchange, "quorate-java")
-                ? Limits.MAX_LARGE_VALUE_BYTES
+        return accepted.matches("\\d{1,10}")
+                ? Math.min(Long.parseLong(accepted), HeapLimits.MAX_ARGUMENT_BYTES)
                 : HeapLimits.MAX_ARGUMENT_BYTES;
     }
 

@@ -3,8 +3,6 @@ package io.quorate.http.kv;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Outcome;
-import io.quorate.api.Partitioner;
-import io.quorate.api.Problem;
 import io.quorate.api.Session;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.port.WorkerService;
@@ -19,7 +17,6 @@ import java.util.List;
 /** {@code POST /sessions?key={key}}: opens a write session on the key's partition. */
 public final class SessionHandler {
     private static final String KEY = "key";
-    private static final String PARTITION = "Quorate-Partition";
 
     private final WorkerService service;
     private final HttpSettings settings;
@@ -37,21 +34,10 @@ public final class SessionHandler {
                 .orElseThrow(() ->
                         ProblemException.badRequest("A session belongs to one partition. Specify any of its keys, as in"
                                 + " /sessions?key=mykey."));
-        int partitions = service.map().partitions();
-        if (partitions == 0) {
+        if (service.map().partitions() == 0) {
             throw ProblemException.withoutMap();
         }
         int partition = service.map().partitioning().of(key);
-        // A client that assumes SHA-256 would use the session for keys of other partitions. After this error, the Java
-        // clients up to 0.3.0 use idempotency keys instead.
-        if (service.map().partitioner() != Partitioner.SHA256
-                && !Integer.toString(partition).equals(exchange.header(PARTITION))) {
-            throw ProblemException.of(
-                    Problem.NO_SUCH_PATH,
-                    "This cluster's partitioner is " + service.map().partitioner()
-                            + ", so it has sessions only for clients that know the key's partition. Send the header "
-                            + PARTITION + ": " + partition + ", or use an Idempotency-Key.");
-        }
         service.as(exchange.caller())
                 .write(
                         WriteRequest.of(new Command.OpenSession(key)),

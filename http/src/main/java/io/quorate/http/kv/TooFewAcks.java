@@ -56,9 +56,6 @@ record TooFewAcks(WriteRequest request, Outcome.Applied applied, int requested) 
     }
 
     void respondAtomic(Exchange exchange) {
-        if (BatchResponse.rejectsUnreadable(exchange, request, applied)) {
-            return;
-        }
         WriteResponses.withOutcomeHeaders(exchange, applied);
         exchange.reject(problem(), Problems.APPLIED, json -> {
             writeShared(json);

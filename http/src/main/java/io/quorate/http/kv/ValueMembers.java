@@ -16,7 +16,7 @@ final class ValueMembers {
     private ValueMembers() {}
 
     /** The object must come from {@link io.quorate.platform.text.JsonDocuments}, which makes every value a string. */
-    static Value value(JsonNode object, int maxValueBytes, int level) {
+    static Value value(JsonNode object, int maxValueBytes) {
         JsonNode text = object.path("value");
         JsonNode base64 = object.path("valueBase64");
         if (text.isMissingNode() == base64.isMissingNode()) {
@@ -25,7 +25,7 @@ final class ValueMembers {
         Value value = base64.isMissingNode()
                 ? textValue(object, text("The value", text))
                 : Value.raw(bytes("valueBase64", base64), contentType(object));
-        return Representations.checked(value, maxValueBytes, level);
+        return Representations.checked(value, maxValueBytes);
     }
 
     private static Value textValue(JsonNode object, String text) {

@@ -8,7 +8,6 @@ import io.quorate.api.ReadOutcome;
 import io.quorate.api.Revision;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Arguments;
@@ -82,14 +81,6 @@ public final class Cursors {
         public static final long COLLECTION_IDLE_MILLIS = 15_000;
 
         private static final Pattern NAMED = Pattern.compile("([0-9a-f]{16})\\.(.+)?");
-
-        public static Snapshot of(Query query, int level) {
-            Snapshot cursor = of(query.text("cursor"));
-            if (cursor.isNew() && level < FeatureLevel.V0_5) {
-                throw ProblemException.badRequest("A snapshot requires release 0.5.0 on every node.");
-            }
-            return cursor;
-        }
 
         public static Snapshot of(Optional<String> text) {
             Matcher named = NAMED.matcher(text.orElse(""));

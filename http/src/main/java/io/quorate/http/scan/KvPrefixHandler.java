@@ -8,7 +8,6 @@ import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import io.quorate.api.Value;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.redis.Databases;
@@ -93,7 +92,7 @@ public final class KvPrefixHandler {
 
     private void page(Exchange exchange, Query query, boolean withValues) {
         Bytes prefix = RequestKeys.prefix(query);
-        Cursors.Snapshot cursor = Cursors.Snapshot.of(query, service.level());
+        Cursors.Snapshot cursor = Cursors.Snapshot.of(query.text("cursor"));
         Supplier<MergedScan> scans = scans(
                 query, cursor.position(), withValues ? ScanDetail.VALUES : ScanDetail.KEYS, query.flag(ONE_DATABASE));
         if (!cursor.id().isEmpty()) {
@@ -160,7 +159,6 @@ public final class KvPrefixHandler {
             scannedCount(exchange, new CountScan(admitScan(), prefix, ScanDetail.KEYS, new DatabaseFilter(prefix)));
         } else if (String.valueOf(exchange.header("Prefer")).contains(APPROXIMATE)
                 && prefix.equals(Databases.prefix(Databases.of(prefix)))
-                && service.level() >= FeatureLevel.V0_5
                 && service.map().partitions() > 0) {
             maintainedCount(exchange, prefix);
         } else {
@@ -225,14 +223,6 @@ public final class KvPrefixHandler {
         scan.records()
                 .forEach(each ->
                         delimiters.group(prefix, each.key()).ifPresentOrElse(groups::add, () -> items.add(each)));
-        if (withValues) {
-            for (KeyedRecord each : items) {
-                Representations.unreadable(exchange, each.key(), each.record().value())
-                        .ifPresent(rejection -> {
-                            throw rejection;
-                        });
-            }
-        }
         exchange.with(KvHeaders.CONSISTENCY, LINEARIZABLE).json(200, json -> {
             ResponseJson.objects(json, "items", items, each -> write(json, each, withValues));
             if (!delimiters.equals(Delimiters.NONE)) {

@@ -2,7 +2,6 @@ package io.quorate.http.search;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.redis.Arguments;
@@ -83,9 +82,6 @@ public final class SearchHandler {
         int number = exchange.query(PARAMETERS).number("db", 0, Databases.COUNT - 1, 0);
         if (service.map().partitions() == 0) {
             throw ProblemException.withoutMap();
-        }
-        if (service.level() < FeatureLevel.V0_6) {
-            throw ProblemException.of(Problem.NOT_READY, "Indexes cannot be used until every node runs release 0.6.0.");
         }
         int first = service.map().redisDatabases().stream().reduce(0, Math::max);
         if (number == first) {

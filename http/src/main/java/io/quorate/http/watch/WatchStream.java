@@ -1,7 +1,6 @@
 package io.quorate.http.watch;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.KeyChange;
 import io.quorate.api.Problem;
 import io.quorate.api.WatchOutcome;
 import io.quorate.api.WatchRequest;
@@ -12,7 +11,6 @@ import io.quorate.core.port.WorkerService;
 import io.quorate.core.watch.ClusterWatch;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.ResponseStream;
-import io.quorate.http.kv.Representations;
 import io.quorate.http.message.ProblemException;
 import io.vertx.core.http.HttpHeaders;
 import java.io.ByteArrayOutputStream;
@@ -120,22 +118,13 @@ final class WatchStream {
         long bufferedBefore = watch.bufferedBytes();
         int changes = 0;
         Optional<ClusterWatch.Delivery> next = watch.next();
-        while (next.isPresent() && unreadable(next.get()).isEmpty()) {
+        while (next.isPresent()) {
             chunk.writeBytes(
                     options.format().change(next.get(), options.withValues()).toArray());
             changes++;
             next = chunk.size() < CHUNK_BYTES ? watch.next() : Optional.empty();
         }
         scheduler.addBufferedBytes(watch.bufferedBytes() - bufferedBefore);
-        if (next.isPresent()) {
-            chunk.writeBytes(options.format()
-                    .problem(unreadable(next.get()).orElseThrow())
-                    .toArray());
-            to.write(Bytes.wrap(chunk.toByteArray()));
-            to.end();
-            end();
-            return 0;
-        }
         if (changes == 0) {
             watch.failure().ifPresent(failure -> endWith(to, failure));
             return 0;
@@ -145,12 +134,6 @@ final class WatchStream {
         to.write(Bytes.wrap(chunk.toByteArray()));
         advance();
         return chunk.size();
-    }
-
-    private Optional<ProblemException> unreadable(ClusterWatch.Delivery delivery) {
-        return options.withValues() && delivery.change() instanceof KeyChange.Put put
-                ? Representations.unreadable(exchange, put.key(), put.record().value())
-                : Optional.empty();
     }
 
     private void endWith(WatchOutcome.NotServed failure) {

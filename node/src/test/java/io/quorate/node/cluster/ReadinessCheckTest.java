@@ -20,7 +20,8 @@ class ReadinessCheckTest {
          "workers":[{"id":"w1","address":"","status":"up","lastHeartbeatMillisAgo":0,"peer":"","zone":"","disk":"",
                      "incarnation":1,"phi":0,"clockSkewMillis":0,"leads":1,"holds":1}],
          "summary":{"partitions":1,"replicas":1,"writeQuorum":1,"underReplicated":0,"leaderless":0,"moving":0,
-                    "mapVersion":1},
+                    "mapVersion":1,"inForce":[],"behind":0,"waitsFor":"","draining":[],"drained":[],"warnings":[],
+                    "awaitsSalvage":false,"salvages":[],"partitioner":"sha256"},
          "partitions":[]}
         """.getBytes(StandardCharsets.UTF_8);
 

@@ -3,7 +3,6 @@ package io.quorate.resp.client;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
 import io.quorate.platform.heap.ClientMemory;
-import io.quorate.resp.execution.RedisLimits;
 import io.quorate.resp.protocol.CommandDecoder;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +14,6 @@ public final class Transaction {
     static final int ENTRY_BYTES = 128;
 
     private final List<Prepared> commands = new ArrayList<>();
-    private long bytes;
     private long replyBytes;
     long memoryBytes;
     private boolean aborted;
@@ -50,7 +48,7 @@ public final class Transaction {
     }
 
     /** Queues a command, or returns the error for the limit that it exceeds. */
-    public Optional<String> add(Prepared command, Arguments arguments, boolean mayBeLarge) {
+    public Optional<String> add(Prepared command, Arguments arguments) {
         if (aborted) {
             return Optional.empty();
         }
@@ -59,20 +57,12 @@ public final class Transaction {
         commands.add(command);
         selects |=
                 command instanceof Prepared.Keyed keyed && keyed.spec().name().equals("SELECT");
-        bytes += commandBytes;
         replyBytes += knownBytes;
         memoryBytes +=
                 commandBytes + knownBytes + ENTRY_BYTES + (long) arguments.count() * CommandDecoder.ARGUMENT_BYTES;
         if (memoryBytes > ClientMemory.MAX_REQUEST_BYTES) {
             return Optional.of(
                     "ERR a transaction takes at most " + ClientMemory.MAX_REQUEST_BYTES + " bytes of memory");
-        }
-        if (!mayBeLarge
-                && (commands.size() > RedisLimits.MAX_QUEUED
-                        || bytes > RedisLimits.MAX_QUEUED_BYTES
-                        || memoryBytes > RedisLimits.MAX_QUEUED_MEMORY_BYTES)) {
-            return Optional.of("ERR a transaction has at most " + RedisLimits.MAX_QUEUED + " commands and "
-                    + RedisLimits.MAX_QUEUED_BYTES + " bytes" + RedisLimits.UNTIL_UPGRADED);
         }
         return replyBytes > Budget.MAX_READ_BYTES
                 ? Optional.of("ERR the replies of a transaction have at most " + Budget.MAX_READ_BYTES + " bytes")

@@ -2,7 +2,6 @@ package io.quorate.resp.client;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
-import io.quorate.resp.execution.RedisLimits;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,7 +12,6 @@ import java.util.Set;
 public final class WatchedKeys {
     private final Map<Bytes, Revision> revisions = new LinkedHashMap<>();
     private final Set<Integer> partitions = new LinkedHashSet<>();
-    private int requested;
     long memoryBytes;
     private boolean failed;
 
@@ -21,17 +19,12 @@ public final class WatchedKeys {
         return partitions;
     }
 
-    /** Counts keys whose revisions have been requested; returns false if there are too many. */
-    public boolean add(Set<Integer> inPartitions, List<Bytes> keys, boolean mayBeLarge) {
-        if (!mayBeLarge && requested + keys.size() > RedisLimits.MAX_WATCHED) {
-            return false;
-        }
+    /** Counts keys whose revisions have been requested. */
+    public void add(Set<Integer> inPartitions, List<Bytes> keys) {
         partitions.addAll(inPartitions);
-        requested += keys.size();
         memoryBytes += keys.stream()
                 .mapToLong(key -> key.length() + Transaction.ENTRY_BYTES)
                 .sum();
-        return true;
     }
 
     /** Records that a watched key could not be read, so the transaction must abort. */

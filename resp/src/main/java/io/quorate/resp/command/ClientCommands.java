@@ -116,7 +116,7 @@ public final class ClientCommands {
     /** Closes connections at all workers. The caller's own is closed after its reply. */
     private static Prepared kill(Arguments arguments, ClientState client) throws CommandException {
         client.require(client.permissions().admin(), "CLIENT KILL");
-        client.gateway().requireUpgrade("CLIENT KILL");
+        client.gateway().requirePartitioning();
         boolean isByAddress = arguments.count() == 3;
         List<Bytes> words = isByAddress ? List.of(Bytes.utf8("ADDR"), arguments.at(2)) : arguments.from(2);
         ClientFilter filter = new ClientFilter(new Arguments(words));

@@ -1,6 +1,5 @@
 package io.quorate.resp.command;
 
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
@@ -167,9 +166,6 @@ final class ConfigChanges {
             obstacle = "the selected database is sharded, so it cannot have a limit; select another";
         } else if (client.settings().config().get().hasOwnLimit(client.database())) {
             obstacle = "the selected database has a limit of its own; use 'quorate database limit'";
-        } else if (client.gateway().service().level() < FeatureLevel.V0_6) {
-            obstacle =
-                    "use 'quorate database limit' until every node is upgraded to feature level " + FeatureLevel.V0_6;
         }
         if (!obstacle.isEmpty() && !isCurrent) {
             throw failed(name, obstacle);

@@ -67,7 +67,7 @@ final class FunctionCommands {
     }
 
     private static Prepared call(Arguments arguments, ClientState client) throws CommandException {
-        client.gateway().requireUpgrade("FCALL");
+        client.gateway().requirePartitioning();
         return withLibraries(client, libraries -> {
             Libraries.Callable found =
                     libraries.find(arguments.at(1)).orElseThrow(() -> new CommandException("ERR Function not found"));
@@ -91,7 +91,7 @@ final class FunctionCommands {
     }
 
     private static Prepared function(Arguments arguments, ClientState client) throws CommandException {
-        client.gateway().requireUpgrade("FUNCTION");
+        client.gateway().requirePartitioning();
         String subcommand = arguments.keyword(1);
         boolean hasArity = switch (subcommand) {
             case "LOAD" -> arguments.count() >= 3;

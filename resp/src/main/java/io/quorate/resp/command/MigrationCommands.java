@@ -2,7 +2,6 @@ package io.quorate.resp.command;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.activity.MigrationState;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Databases;
@@ -60,11 +59,8 @@ final class MigrationCommands {
             for (int at = 1; at < arguments.count(); at++) {
                 words.add(at == 2 ? arguments.at(at) : storedKey(arguments, at, client, spec.mayWrite()));
             }
-            boolean isUpgraded = client.gateway().service().level() >= FeatureLevel.V0_6;
-            List<String> modes = isUpgraded ? List.of("ON", "OFF", CopyCommandsV1.NO_WAIT) : List.of("ON", "OFF");
-            if (spec.mayWrite()
-                    && (!modes.contains(arguments.keyword(2))
-                            || arguments.count() > 2 + (isUpgraded ? Databases.COUNT : 1))) {
+            List<String> modes = List.of("ON", "OFF", CopyCommandsV1.NO_WAIT);
+            if (spec.mayWrite() && (!modes.contains(arguments.keyword(2)) || arguments.count() > 2 + Databases.COUNT)) {
                 throw Errors.syntax();
             }
             return new Prepared.Keyed(spec, new Arguments(words), Optional.empty());
@@ -105,9 +101,8 @@ final class MigrationCommands {
             throw new CommandException(
                     Errors.of(client.deny(arguments.keyword(0))).text());
         }
-        if (!client.gateway().leadersCountAndMatch() || client.transaction().isPresent()) {
-            throw new CommandException("ERR " + arguments.keyword(0)
-                    + " requires release 0.5.0 on every node, and cannot be part of a transaction");
+        if (client.transaction().isPresent()) {
+            throw new CommandException("ERR " + arguments.keyword(0) + " cannot be part of a transaction");
         }
     }
 }

@@ -69,9 +69,6 @@ final class ScriptCommands {
             throw new CommandException("ERR Unknown lua shebang option: name="
                     + program.library().get().name());
         }
-        if (program.isLarge() && client.gateway().service().level() < FeatureLevel.V0_6) {
-            throw CommandException.limit("ERR the script is too large until every node runs release 0.6.0");
-        }
         return program;
     }
 

@@ -124,7 +124,7 @@ final class ServerCommands {
     private static Prepared monitor(Arguments arguments, ClientState client) throws CommandException {
         client.require(client.permissions().monitor(), "MONITOR");
         client.requireKeys(Monitors.isAllowed(client.permissions()), "MONITOR");
-        client.gateway().requireUpgrade("MONITOR");
+        client.gateway().requirePartitioning();
         return new Prepared.Exclusive(callback -> client.shared().monitors().add(client.subscriber(), () -> {
             client.subscriber().push(Reply.OK);
             callback.accept(Subscriptions.CONFIRMED);

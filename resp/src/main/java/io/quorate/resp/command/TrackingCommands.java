@@ -97,7 +97,7 @@ final class TrackingCommands {
         if (!arguments.keyword(2).equals("ON")) {
             throw Errors.syntax();
         }
-        client.gateway().requireUpgrade("CLIENT TRACKING");
+        client.gateway().requirePartitioning();
         Tracker current = client.tracker();
         Mode mode = mode(options, current);
         Set<Bytes> prefixes = mode == Mode.BCAST ? prefixes(options.prefixes(), current) : Set.of();

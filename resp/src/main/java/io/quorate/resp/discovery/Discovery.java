@@ -190,7 +190,7 @@ public final class Discovery {
 
     /** Returns a master if Sentinel lists this port as a replica. Clients check that the port has the role that they asked for. */
     public Optional<Node> replicaOf(ServerMode mode) {
-        boolean hasReplicaPort = replicaPorts.isEnabled() && settings.ports().containsKey(ServerMode.REPLICA);
+        boolean hasReplicaPort = settings.ports().containsKey(ServerMode.REPLICA);
         return mode == ServerMode.REPLICA || (mode == ServerMode.STANDALONE && !hasReplicaPort)
                 ? otherMaster()
                 : Optional.empty();

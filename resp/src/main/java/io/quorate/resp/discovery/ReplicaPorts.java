@@ -1,6 +1,5 @@
 package io.quorate.resp.discovery;
 
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.ProcessId;
 import io.quorate.core.message.PeerQuery;
@@ -42,14 +41,9 @@ final class ReplicaPorts {
         peers.serve(PeerQuery.Kind.REPLICA_PORT, (_, _) -> new Reply.Int(port));
     }
 
-    /** Whether all Sentinels know these ports. */
-    boolean isEnabled() {
-        return peers.level() >= FeatureLevel.V0_6;
-    }
-
     /** Returns the worker's replica port if it has one, and otherwise the given Redis port. */
     Node asReplica(Node node) {
-        int port = isEnabled() ? ports.getOrDefault(node.process(), 0) : 0;
+        int port = ports.getOrDefault(node.process(), 0);
         return port == 0 ? node : new Node(node.process(), node.id(), node.host(), port);
     }
 
@@ -57,7 +51,6 @@ final class ReplicaPorts {
         ports.keySet().removeIf(worker -> !worker.equals(self) && !workers.contains(worker));
         current.retainAll(ports.keySet());
         if (isAsking
-                || !isEnabled()
                 || workers.stream().allMatch(worker -> current.contains(worker) || !peers.isConnected(worker.id()))) {
             return;
         }

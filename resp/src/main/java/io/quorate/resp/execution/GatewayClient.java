@@ -1,6 +1,5 @@
 package io.quorate.resp.execution;
 
-import io.quorate.api.Limits;
 import io.quorate.api.Outcome;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
@@ -8,7 +7,6 @@ import io.quorate.api.ScanOutcome;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Caller;
 import io.quorate.core.cluster.ClusterMap;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.log.Publication;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
@@ -38,8 +36,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection's client of the worker's gateway. It adds the caller and the timeout to every request, repeats those that
- * had no effect, and knows what the cluster's feature level allows. Confined to the event loop.
+ * One connection's client of the worker's gateway. It adds the caller and the timeout to every request, and repeats
+ * those that had no effect. Confined to the event loop.
  */
 public final class GatewayClient {
     private static final Reply.ErrorReply NOT_READY =
@@ -100,27 +98,15 @@ public final class GatewayClient {
     }
 
     public boolean acceptsLargeRequests() {
-        return service.level() >= FeatureLevel.V0_4;
+        return true;
     }
 
-    /** Whether every leader knows {@link ClientRequest.Count}, and scans with a pattern. */
-    public boolean leadersCountAndMatch() {
-        return service.level() >= FeatureLevel.V0_5;
-    }
-
-    /** Rejects what needs messages that release 0.3.0 does not know. */
     public void requireUpgrade(String subject) throws CommandException {
         requirePartitioning();
-        if (!acceptsLargeRequests()) {
-            throw new CommandException("ERR " + subject + " is not available" + RedisLimits.UNTIL_UPGRADED);
-        }
     }
 
-    /** A leader of release 0.3.0 would store a longer string as one record. */
     public int maxValueBytes() {
-        return acceptsLargeRequests()
-                ? settings.maxValueBytes()
-                : Math.min(settings.maxValueBytes(), Limits.MAX_VALUE_BYTES);
+        return settings.maxValueBytes();
     }
 
     public ClusterMap map() {
@@ -166,7 +152,7 @@ public final class GatewayClient {
                 first.partition,
                 map().partitions(),
                 first.mode.database(),
-                maxValueBytes(),
+                settings.maxValueBytes(),
                 mayWrite,
                 commands,
                 scripts,

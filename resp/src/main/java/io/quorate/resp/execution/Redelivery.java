@@ -2,7 +2,6 @@ package io.quorate.resp.execution;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
@@ -82,9 +81,7 @@ public final class Redelivery {
     }
 
     private boolean isOn() {
-        return !trackers.isEmpty()
-                && service.level() >= FeatureLevel.V0_4
-                && service.map().partitions() > 0;
+        return !trackers.isEmpty() && service.map().partitions() > 0;
     }
 
     /** Returns the latest period in which this worker was paused. It may last until now. */

@@ -1,6 +1,5 @@
 package io.quorate.resp.execution;
 
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.platform.heap.ClientMemory;
 
 /**
@@ -23,24 +22,13 @@ public record RedisLimits(
         int runningCommands,
         long replyBytes,
         long stalledMillis) {
-    /** The limits of a command that the gateway executes itself, and of any command below feature level 5. */
+    /** The limits of a command that the gateway executes itself. */
     public static final int SMALL_ARGUMENTS = 65_536;
 
     public static final int SMALL_BYTES = 8 << 20;
 
-    /** Limits on the commands between MULTI and EXEC below feature level 5. */
-    public static final int MAX_QUEUED = 16_384;
-
+    /** The total size of the different scripts in one transaction. */
     public static final int MAX_QUEUED_BYTES = 4 << 20;
-
-    /** Bounds such a transaction if its arguments are nearly all empty. */
-    public static final int MAX_QUEUED_MEMORY_BYTES = 128 << 20;
-
-    /** The maximum number of watched keys per connection below feature level 5. */
-    public static final int MAX_WATCHED = 4_096;
-
-    /** Ends the error for a limit that feature level 5 removes. */
-    public static final String UNTIL_UPGRADED = " until every node is upgraded to feature level " + FeatureLevel.V0_4;
 
     public static final RedisLimits DEFAULT =
             new RedisLimits(ClientMemory.MAX_REQUEST_BYTES, 4_096, 1_024, 8L << 20, 32, 1L << 20, 60_000);

@@ -1,6 +1,6 @@
 /**
- * Queries between the Redis servers of a cluster's workers. They share scripts, subscription counts and client lists
- * through {@code PeerQueries}. Below feature level 7, SCAN cursors are kept in {@code ScanPositions}.
+ * Queries between the Redis servers of a cluster's workers. They share scripts, cursors, subscription counts and client lists
+ * through {@code PeerQueries}.
  */
 @NullMarked
 package io.quorate.resp.peers;

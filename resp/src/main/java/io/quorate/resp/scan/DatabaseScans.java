@@ -135,7 +135,7 @@ public final class DatabaseScans implements AtomicPage.Host {
         OptionalInt only = partitionOf(prefix);
         if (only.isPresent()) {
             // The prefix of a database has no special characters. In database 0, the markers must stay visible.
-            pattern = database > 0 && gateway.leadersCountAndMatch() && isPossible(glob.pattern())
+            pattern = database > 0 && isPossible(glob.pattern())
                     ? Databases.stored(database, glob.pattern())
                     : Bytes.EMPTY;
             int limit = ScanRequest.MAX_LIMIT;

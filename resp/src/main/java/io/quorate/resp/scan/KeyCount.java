@@ -112,10 +112,10 @@ public final class KeyCount {
                                         .ifPresentOrElse(onCounted, scan)));
     }
 
-    /** Returns empty below feature level 6, and if the port shows only some slots of a partition. */
+    /** Returns empty without a map, and if the port shows only some slots of a partition. */
     private static Optional<List<ClientRequest.Count>> requests(
             GatewayClient gateway, List<Integer> databases, boolean awaitsLocks) {
-        if (!gateway.leadersCountAndMatch() || gateway.partitioning().isEmpty()) {
+        if (gateway.partitioning().isEmpty()) {
             return Optional.empty();
         }
         Partitioning partitioning = gateway.partitioning().get();

@@ -2,7 +2,6 @@ package io.quorate.cli.command.admin;
 
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.Output;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.http.controller.AdminApi;
 import io.quorate.platform.failure.CommandFailedException;
@@ -53,9 +52,9 @@ public final class CompactCommand extends AdminCommand {
             }
         }
         for (AdminApi.Worker worker : workers) {
-            if (!worker.up() || worker.level().orElse(FeatureLevel.FIRST) < FeatureLevel.V0_6) {
+            if (!worker.up()) {
                 throw new CommandFailedException("Worker " + worker.id()
-                        + (worker.up() ? " runs a release before 0.6.0" : " is " + worker.status())
+                        + " is " + worker.status()
                         + ". Nothing was compacted; name the other workers to compact those.");
             }
         }

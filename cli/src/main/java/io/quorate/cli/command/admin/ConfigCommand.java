@@ -33,8 +33,8 @@ public final class ConfigCommand extends AdminCommand {
                                 settings.partitions(),
                                 settings.replicas(),
                                 settings.writeQuorum(),
-                                settings.security().orElse("off"),
-                                settings.partitioner().orElse("sha256"),
+                                settings.security(),
+                                settings.partitioner(),
                                 settings.redis().map(ConfigCommand::lines).orElse("")),
                 settings);
         if (!out.isJson()) {

@@ -4,8 +4,6 @@ import io.quorate.api.Problem;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.Table;
-import io.quorate.core.cluster.FeatureLevel;
-import io.quorate.http.controller.AdminApi;
 import io.quorate.http.controller.AdminApi.Group;
 import io.quorate.http.controller.AdminApi.GroupUpdate;
 import io.quorate.platform.failure.CommandFailedException;
@@ -64,7 +62,7 @@ public final class ControllerGroupCommands {
         }
     }
 
-    /** Adds before it removes, so that the log never has fewer replicas, unless the old member blocks the addition. */
+    /** Adds before it removes, so that the log never has fewer replicas. */
     @Command(name = "replace", description = "Adds a controller to the group, then removes another.")
     public static final class Replace extends AdminCommand {
         @Parameters(index = "0", paramLabel = "ID", description = "The controller to remove.")
@@ -77,16 +75,6 @@ public final class ControllerGroupCommands {
         protected void run(AdminClient admin, Output out) throws RequestFailedException, CommandFailedException {
             int sizeBefore = requireMember(admin, id);
             requireAddress(address);
-            if (blocksFeatureLevel(retry(admin::health, ELECTION_TIMEOUT))) {
-                remove(admin, id);
-                try {
-                    print(add(admin, address), out);
-                    return;
-                } catch (RequestFailedException failed) {
-                    throw failed.withAdvice(
-                            "Controller " + id + " was removed; finish with 'quorate controller add " + address + "'.");
-                }
-            }
             String advice = "finish with 'quorate controller remove " + id + "'.";
             Group grown = add(admin, address);
             admin.addFallbacks(grown);
@@ -99,13 +87,6 @@ public final class ControllerGroupCommands {
             } catch (RequestFailedException failed) {
                 throw failed.withAdvice("The new controller was added; " + advice);
             }
-        }
-
-        /** Up to release 0.3.0, no controller can be added while a member has never reported its version. */
-        private boolean blocksFeatureLevel(AdminApi.Health health) {
-            return health.clusterLevel().orElse(FeatureLevel.FIRST) < FeatureLevel.V0_2
-                    && health.controllers().orElse(List.of()).stream()
-                            .anyMatch(member -> member.id().equals(id) && StatusCommand.isUnreachable(member));
         }
     }
 

@@ -93,8 +93,8 @@ public final class DrainCommand extends AdminCommand {
         AdminApi.Summary summary = admin.partitions().summary();
         List<String> needed = new ArrayList<>(workers);
         needed.retainAll(admin.workers().stream().map(AdminApi.Worker::id).toList());
-        summary.drained().ifPresent(needed::removeAll);
-        if (!summary.draining().orElse(needed).containsAll(needed)) {
+        needed.removeAll(summary.drained());
+        if (!summary.draining().containsAll(needed)) {
             throw new CommandFailedException("The drain was cancelled.");
         }
         return needed;

@@ -28,7 +28,7 @@ final class RegionLossReport {
             for (String region : regions.size() > 1 ? regions : List.<String>of()) {
                 plans.put(region, admin.plan("lostZone", region));
             }
-        } catch (RequestFailedException olderRelease) {
+        } catch (RequestFailedException unavailable) {
             plans.clear();
         }
         return plans;

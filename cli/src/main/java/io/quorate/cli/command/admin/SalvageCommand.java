@@ -88,14 +88,14 @@ public final class SalvageCommand extends AdminCommand {
     /** Returns the lines of {@code quorate status} about past and pending salvages. */
     static List<String> statusLines(AdminApi.Summary summary) {
         List<String> lines = new ArrayList<>();
-        for (AdminApi.PastSalvage salvage : summary.salvages().orElse(List.of())) {
+        for (AdminApi.PastSalvage salvage : summary.salvages()) {
             lines.add("salvaged at " + salvage.time() + " after a loss of " + salvage.lost()
                     + (salvage.gone().isEmpty() ? "" : ", without " + String.join(", ", salvage.gone()))
                     + (salvage.partitions().isEmpty()
                             ? ": no write was lost"
                             : ": writes may be lost in " + PlanText.partitions(salvage.partitions())));
         }
-        if (summary.awaitsSalvage().orElse(false)) {
+        if (summary.awaitsSalvage()) {
             lines.add(
                     "the controller was recovered or restored from a stale snapshot and makes no changes: run 'quorate salvage'");
         }

@@ -85,11 +85,11 @@ public final class StatusCommand extends AdminCommand {
                 optional(admin::backup),
                 RegionLossReport.plans(admin, workers),
                 UnhealthyPartitions.group(partitions.partitions()),
-                admin.settings().security().orElse("off"),
+                admin.settings().security(),
                 ClockWarnings.of(workers, optional(admin::events).orElse(List.of()), Instant.now()));
     }
 
-    /** A 0.1.0 controller has no backups or events, and the rest of the status is useful without them. */
+    /** The rest of the status is useful without the backup and the events. */
     private static <T> Optional<T> optional(AdminClient.Call<T> call) {
         try {
             return Optional.of(call.run());
@@ -207,11 +207,11 @@ public final class StatusCommand extends AdminCommand {
 
     private static List<String> maintenance(AdminApi.Summary summary) {
         List<String> lines = new ArrayList<>(SalvageCommand.statusLines(summary));
-        summary.warnings().ifPresent(lines::addAll);
-        for (String id : summary.draining().orElse(List.of())) {
+        lines.addAll(summary.warnings());
+        for (String id : summary.draining()) {
             lines.add(id + " is being drained: 'quorate drain " + id + "' shows the progress");
         }
-        for (String id : summary.drained().orElse(List.of())) {
+        for (String id : summary.drained()) {
             lines.add(id + " is drained: stop it, or use it again with 'quorate drain " + id + " --cancel'");
         }
         return lines;

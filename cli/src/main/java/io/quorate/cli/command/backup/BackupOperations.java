@@ -2,7 +2,6 @@ package io.quorate.cli.command.backup;
 
 import io.quorate.cli.command.BackupText;
 import io.quorate.core.backup.RestorePoint;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.controller.backup.BackupScheduler;
 import io.quorate.http.controller.AdminApi;
 import io.quorate.http.controller.AdminApi.Backup;
@@ -119,12 +118,7 @@ public final class BackupOperations {
         post("/admin/restore", new StartRestore(target, Optional.empty(), Optional.empty(), Optional.of(true)));
     }
 
-    /** A cluster that an older release has created needs a few seconds to raise its feature level. */
     private BackupStatus post(String path, Object request) throws RequestFailedException {
-        poll(
-                admin::health,
-                SHORT_WAIT_POLLS,
-                health -> health.clusterLevel().orElse(FeatureLevel.V0_2) >= FeatureLevel.V0_2);
         return admin.post(path, request, BackupStatus.class);
     }
 

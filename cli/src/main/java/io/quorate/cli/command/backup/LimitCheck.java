@@ -26,7 +26,7 @@ final class LimitCheck {
     private final Map<Integer, AdminApi.Database> byStoredNumber = new TreeMap<>();
     private final Consumer<String> notes;
 
-    /** Knows no limits if the user may not see them, or if the cluster's release has none. */
+    /** Knows no limits if the user may not see them. */
     LimitCheck(AdminClient admin, Consumer<String> notes) {
         this.notes = notes;
         try {

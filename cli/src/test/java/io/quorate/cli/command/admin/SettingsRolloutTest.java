@@ -20,12 +20,6 @@ class SettingsRolloutTest {
     }
 
     @Test
-    void release010ReportsNoRollout() {
-        assertThat(SettingsRollout.describe(settings(""))).isEmpty();
-        assertThat(SettingsRollout.isInProgress(settings(""))).isFalse();
-    }
-
-    @Test
     void partitionsWithOldSettingsAreCounted() {
         AdminApi.Settings half = settings(",\"inForce\":[{\"replicas\":3,\"writeQuorum\":2,\"partitions\":32},"
                 + "{\"replicas\":3,\"writeQuorum\":3,\"partitions\":32}],\"behind\":32,\"waitsFor\":\"\"");
