@@ -1,10 +1,12 @@
-package io.quorate.node.logging;
+package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.LoggerContext;
+import io.quorate.node.logging.LogSetup;
 import org.junit.jupiter.api.Test;
 
+/** In this module, because the test fixtures of the others have a configuration that takes precedence. */
 class LogSetupTest {
     @Test
     void duplicateRatisWarningsAreSuppressed() {
