@@ -60,7 +60,7 @@ public final class Main extends CommandGroup {
                     + " changed. Use 'quorate batch' for binary keys and values.");
             return ExitCode.USAGE;
         }
-        int code = commandLine(Subcommand.neededFor(arguments))
+        int code = commandLineFor(arguments)
                 .setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8))
                 .execute(arguments);
         System.out.flush();
@@ -90,6 +90,11 @@ public final class Main extends CommandGroup {
     /** Returns the command line with all commands. */
     public static CommandLine commandLine() {
         return commandLine(List.of(Subcommand.values()));
+    }
+
+    /** Returns the command line with only the commands that these arguments need. */
+    static CommandLine commandLineFor(String... arguments) {
+        return commandLine(Subcommand.neededFor(arguments));
     }
 
     private static CommandLine commandLine(List<Subcommand> commands) {

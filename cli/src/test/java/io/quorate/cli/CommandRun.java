@@ -11,9 +11,10 @@ final class CommandRun {
 
     /** Returns the exit code. */
     int run(String[] words, String... more) {
-        return Main.commandLine()
+        String[] arguments = Stream.concat(Stream.of(words), Stream.of(more)).toArray(String[]::new);
+        return Main.commandLineFor(arguments)
                 .setErr(new PrintWriter(errors, true))
                 .setOut(new PrintWriter(printed, true))
-                .execute(Stream.concat(Stream.of(words), Stream.of(more)).toArray(String[]::new));
+                .execute(arguments);
     }
 }

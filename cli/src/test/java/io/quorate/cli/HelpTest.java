@@ -19,6 +19,9 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** Help, examples and usage errors. */
 class HelpTest {
+    /** Shared, because it takes a tenth of a second to build. */
+    private static final CommandLine ALL_COMMANDS = Main.commandLine();
+
 
     @ParameterizedTest
     @CsvSource({"up, CLUSTER", "controller, CONTROLLER", "worker, WORKER"})
@@ -72,7 +75,7 @@ class HelpTest {
     }
 
     static Stream<String> visibleCommands() {
-        return withDescendants(Main.commandLine().getCommandSpec()).map(CommandSpec::qualifiedName);
+        return withDescendants(ALL_COMMANDS.getCommandSpec()).map(CommandSpec::qualifiedName);
     }
 
     private static Stream<CommandSpec> withDescendants(CommandSpec command) {
@@ -104,7 +107,10 @@ class HelpTest {
     @ParameterizedTest
     @MethodSource("visibleCommands")
     void everyCommandShowsExamplesThatParse(String name) {
-        String help = run(ExitCode.OK, name.replaceFirst("quorate", "help"));
+        StringWriter printed = new StringWriter();
+        String[] request = name.replaceFirst("quorate", "help").split(" ");
+        assertThat(ALL_COMMANDS.setOut(new PrintWriter(printed, true)).execute(request)).isZero();
+        String help = printed.toString();
         List<String> examples = help.replaceAll("\\\\\n +", "")
                 .lines()
                 .filter(line -> line.startsWith("  $ "))
@@ -116,7 +122,7 @@ class HelpTest {
         for (String example : examples) {
             // A space between single quotes belongs to its argument.
             String[] arguments = example.substring("quorate ".length()).split(" (?=[^']*('[^']*'[^']*)*$)");
-            Main.commandLine().parseArgs(arguments);
+            Main.commandLineFor(arguments).parseArgs(arguments);
         }
     }
 
@@ -155,8 +161,8 @@ class HelpTest {
 
     private static String help(String command) {
         StringWriter text = new StringWriter();
-        CommandLine all = Main.commandLine().setOut(new PrintWriter(text)).setUsageHelpWidth(200);
-        assertThat(all.execute(command, "--help")).isZero();
+        CommandLine line = Main.commandLineFor(command).setOut(new PrintWriter(text)).setUsageHelpWidth(200);
+        assertThat(line.execute(command, "--help")).isZero();
         return text.toString();
     }
 }

@@ -115,7 +115,7 @@ class UsageErrorTest {
     }
 
     private int run(String line) {
-        return Main.commandLine()
+        return Main.commandLineFor(line.split(" "))
                 .setErr(new PrintWriter(errors, true))
                 .setOut(new PrintWriter(printed, true))
                 .execute(line.split(" "));

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -198,7 +199,14 @@ class UiWatchHttpTest {
             assertThat(connection.response().status()).isEqualTo(200);
             assertThat(fixture.openWatches()).isEqualTo(1);
         }
-        Waiting.until(() -> fixture.openWatches() == 0);
+        // Each hop notices the closed connection when it writes. Changes make it write sooner than heartbeats do.
+        AtomicLong index = new AtomicLong(10);
+        Waiting.until(() -> {
+            if (waits(first, 0).isPresent()) {
+                response(first, 0, changes(index.incrementAndGet(), put("k", "v", index.get())));
+            }
+            return fixture.openWatches() == 0;
+        });
     }
 
     @Test

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,7 +28,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
 
 class AuthenticatorTest {
-    private static final String HASH = Secrets.hash("right");
+    /** Has bcrypt's lowest cost, which is quick to verify. */
+    private static final String HASH = OpenBSDBCrypt.generate("right".toCharArray(), new byte[16], 4);
+
     private static final AccessRules RULES = AccessRules.NONE
             .withUser("ann", new User(HASH, List.of(AccessRules.ADMIN)))
             .withUser("bob", new User(HASH, List.of()))

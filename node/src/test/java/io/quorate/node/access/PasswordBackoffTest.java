@@ -20,6 +20,9 @@ class PasswordBackoffTest {
     private static final long MINUTE_MILLIS = 60_000;
     private static final String PROXY = "10.0.0.1";
 
+    /** More than may wait at one address. */
+    private static final int CONNECTIONS = PasswordVerifier.MAX_WAITING + 20;
+
     private record Event(long atMillis, long order, Runnable task) {}
 
     private final PriorityQueue<Event> events =
@@ -72,7 +75,7 @@ class PasswordBackoffTest {
 
     @Test
     void clientsThatRetryTheOldPasswordDoNotDelayTheNewOne() {
-        for (int client = 0; client < 1_000; client++) {
+        for (int client = 0; client < CONNECTIONS; client++) {
             retry(_ -> new Credentials("app", "old"), PROXY, 0);
         }
         run(MINUTE_MILLIS);
@@ -94,7 +97,7 @@ class PasswordBackoffTest {
 
     @Test
     void guessingIsSlowOnAnyNumberOfConnections() {
-        for (int client = 0; client < 1_000; client++) {
+        for (int client = 0; client < CONNECTIONS; client++) {
             String prefix = client + "-";
             retry(number -> new Credentials("app", prefix + number), PROXY, 0);
         }

@@ -100,6 +100,8 @@ class NodeTlsTest {
         KeyPairGenerator generator = KeyPairGenerator.getInstance(kind.startsWith("secp") ? "EC" : kind);
         if (kind.startsWith("secp")) {
             generator.initialize(new ECGenParameterSpec(kind));
+        } else if (kind.equals("RSA")) {
+            generator.initialize(2_048);
         }
         KeyPair keys = generator.generateKeyPair();
         X509Certificate usual = issued("localhost", "127.0.0.1").certificate();

@@ -66,7 +66,9 @@ class PemFilesTest {
 
     @Test
     void anRsaKeyIsReadFromPkcs1() throws Exception {
-        PrivateKey rsa = KeyPairGenerator.getInstance("RSA").generateKeyPair().getPrivate();
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+        generator.initialize(2_048);
+        PrivateKey rsa = generator.generateKeyPair().getPrivate();
         StringWriter text = new StringWriter();
         try (JcaPEMWriter writer = new JcaPEMWriter(text)) {
             writer.writeObject(rsa);
