@@ -29,4 +29,14 @@
       <artifactId>quorate-lua</artifactId>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- The C2 compiler pays off only after about twenty seeds. -->
+      <id>quick-tests</id>
+      <properties>
+        <quorate.test.flags>-XX:TieredStopAtLevel=1</quorate.test.flags>
+      </properties>
+    </profile>
+  </profiles>
 </project>

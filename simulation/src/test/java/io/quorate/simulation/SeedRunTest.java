@@ -30,15 +30,6 @@ class SeedRunTest {
     }
 
     @Test
-    void seedsDiffer() {
-        assertThat(LongStream.range(0, 5)
-                        .mapToObj(seed -> new SeedRun(seed, FAULTY_MILLIS, Optional.empty())
-                                .run()
-                                .traceHash()))
-                .doesNotHaveDuplicates();
-    }
-
-    @Test
     void aViolationIsReportedWithThePrecedingEvents() {
         SeedRun found = LongStream.range(0, 1_000)
                 .mapToObj(seed -> new SeedRun(seed, 2 * FAULTY_MILLIS, Optional.of(InjectedBug.COMMIT_WITHOUT_QUORUM)))

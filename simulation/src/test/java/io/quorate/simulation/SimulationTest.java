@@ -27,7 +27,9 @@ import org.junit.jupiter.api.Test;
 class SimulationTest {
     private static final int SEEDS = BugSearch.CONTROLLED_SEEDS;
 
-    private static final int QUICK_SEEDS = 14;
+    /** A few of {@link #SEEDS}, which together have every feature. */
+    private static final List<Long> QUICK_SEEDS = List.of(10L, 5L, 3L, 14L);
+
     private static final int GROWTH_SEEDS = 40;
 
     @Test
@@ -35,14 +37,18 @@ class SimulationTest {
         run(QUICK_SEEDS, false);
     }
 
-    /** Asserts that the first seeds violate no invariant, and returns their coverage. */
-    private static Coverage run(int seeds, boolean growth) throws InterruptedException, ExecutionException {
+    private static List<Long> firstSeeds(int count) {
+        return LongStream.rangeClosed(1, count).boxed().toList();
+    }
+
+    /** Asserts that the seeds violate no invariant, and returns their coverage. */
+    private static Coverage run(List<Long> seeds, boolean growth) throws InterruptedException, ExecutionException {
         List<Future<SeedRun.Report>> runs = new ArrayList<>();
         Coverage covered = new Coverage();
         SoftAssertions softly = new SoftAssertions();
         try (ExecutorService pool =
                 Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
-            for (long seed = 1; seed <= seeds; seed++) {
+            for (long seed : seeds) {
                 SeedRun run = new SeedRun(
                         seed,
                         growth ? BugSearch.GROWTH_MILLIS : BugSearch.FAULTY_MILLIS,
@@ -51,19 +57,20 @@ class SimulationTest {
                         growth);
                 runs.add(pool.submit(() -> run.run()));
             }
-            for (int i = 0; i < seeds; i++) {
+            for (int i = 0; i < seeds.size(); i++) {
+                long seed = seeds.get(i);
                 SeedRun.Report report = runs.get(i).get();
                 covered.add(report.coverage());
                 softly.assertThat(report.failure())
                         .as(
                                 "seed %d: repeat it with 'quorate simulate --seed %d%s'",
-                                i + 1, i + 1, growth ? " --growth" : "")
+                                seed, seed, growth ? " --growth" : "")
                         .isEmpty();
                 softly.assertThat(report.operations())
-                        .as("operations of seed %d", i + 1)
+                        .as("operations of seed %d", seed)
                         .isGreaterThanOrEqualTo(growth ? 300 : 500);
                 softly.assertThat(report.faults())
-                        .as("faults of seed %d", i + 1)
+                        .as("faults of seed %d", seed)
                         .isGreaterThanOrEqualTo(growth ? 0 : 20);
             }
         }
@@ -74,7 +81,7 @@ class SimulationTest {
     @Test
     @Tag("background")
     void everyInvariantHoldsAndEveryStepIsHit() throws InterruptedException, ExecutionException {
-        Coverage covered = run(SEEDS, false);
+        Coverage covered = run(firstSeeds(SEEDS), false);
         assertThat(FaultKind.values()).allMatch(kind -> covered.injected(kind) > 0);
         assertThat(Arrays.stream(Step.values()).filter(step -> covered.hits(step) == 0))
                 .as("protocol steps that no fault hit")
@@ -93,7 +100,7 @@ class SimulationTest {
     @Test
     @Tag("background")
     void aClusterGrowsThroughCrashesAtEveryStep() throws InterruptedException, ExecutionException {
-        GrowthCoverage covered = run(GROWTH_SEEDS, true).growth();
+        GrowthCoverage covered = run(firstSeeds(GROWTH_SEEDS), true).growth();
 
         assertThat(GrowthCoverage.Step.values())
                 .allMatch(step -> covered.crashes(step, true) > 0, "a crash of the active node")
@@ -103,7 +110,7 @@ class SimulationTest {
 
     @Test
     void theQuickSeedsHaveEveryFeature() {
-        assertThat(LongStream.rangeClosed(1, QUICK_SEEDS).mapToObj(Feature::of).flatMap(List::stream))
+        assertThat(QUICK_SEEDS.stream().map(Feature::of).flatMap(List::stream))
                 .contains(Feature.values());
     }
 
@@ -115,10 +122,14 @@ class SimulationTest {
     }
 
     @Test
-    void aSeedAlwaysGivesTheSameRun() {
+    @Tag("background")
+    void aSeedAlwaysGivesTheSameRunAndSeedsDiffer() {
+        List<String> hashes = new ArrayList<>();
         for (long seed = 0; seed < 6; seed++) {
             SeedRun run = new SeedRun(seed, 20_000, Optional.empty());
-            assertThat(run.run().traceHash()).isEqualTo(run.run().traceHash());
+            hashes.add(run.run().traceHash());
+            assertThat(run.run().traceHash()).isEqualTo(hashes.getLast());
         }
+        assertThat(hashes).doesNotHaveDuplicates();
     }
 }
