@@ -2,11 +2,16 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.simulation.SeedRun;
+import io.quorate.simulation.cluster.InjectedBug;
+import java.util.Optional;
+import java.util.stream.LongStream;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +25,7 @@ class SimulateTest {
         String[] all = new String[words.length + 1];
         all[0] = "simulate";
         System.arraycopy(words, 0, all, 1, words.length);
-        return Main.commandLine()
+        return Main.commandLineFor(all)
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err))
                 .execute(all);
@@ -36,8 +41,17 @@ class SimulateTest {
     }
 
     @Test
+    @Tag("slow")
     void aDetectedBugExitsWith3AndPrintsHowToReproduceIt() {
-        assertThat(simulate("--seeds=1..1000", "--minutes=0.2", "--plant=commit-without-quorum"))
+        // A longer range would keep the processors busy with later seeds while the failure is shrunk.
+        long seed = LongStream.rangeClosed(1, 1_000)
+                .filter(each -> new SeedRun(each, 12_000, Optional.of(InjectedBug.COMMIT_WITHOUT_QUORUM))
+                        .run()
+                        .failure()
+                        .isPresent())
+                .findFirst()
+                .orElseThrow();
+        assertThat(simulate("--seeds=" + seed + ".." + (seed + 1), "--minutes=0.2", "--plant=commit-without-quorum"))
                 .isEqualTo(3);
 
         assertThat(out.toString()).contains("VIOLATION");

@@ -11,7 +11,6 @@ import java.util.stream.IntStream;
 import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
@@ -20,7 +19,6 @@ import redis.clients.jedis.Pipeline;
  * The bytes that all threads of a cluster allocate for a pipelined command. One client and a compiler without escape
  * analysis make them repeatable, but higher than those of {@code ./quorate bench costs}.
  */
-@Tag("quick")
 class AllocationIT {
     private static final int GET_BYTES = 650;
     private static final int SET_BYTES = 2_350;

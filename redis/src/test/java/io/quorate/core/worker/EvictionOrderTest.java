@@ -12,6 +12,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -100,6 +101,7 @@ class EvictionOrderTest extends RedisScenario {
 
     @ParameterizedTest
     @MethodSource("cases")
+    @Tag("background")
     void theKeysThatDeserveItGo(Policy policy, Layout layout, int count) {
         long limit = count * 115L;
         limit(limit, policy);
