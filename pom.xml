@@ -57,7 +57,7 @@
     <excludedGroups>long</excludedGroups>
     <!-- The unit tests of the slow tier. A module that the quick tier omits selects all its tests. -->
     <quorate.slow.tests>slow</quorate.slow.tests>
-    <!-- The JVMs of the quick tier. Each module waits for the tests of the previous one, so the large ones use two. -->
+    <!-- The JVMs of the quick tier. A module waits for the tests of its dependencies, so the large ones use two. -->
     <quorate.quick.forks>1</quorate.quick.forks>
     <!-- Set by ./quorate: a tag expression for further tests that the slow tier leaves out, and the commit. -->
     <quorate.omitted>long</quorate.omitted>
@@ -827,6 +827,7 @@
       <properties>
         <excludedGroups>long,slow,background,alone</excludedGroups>
         <maven.javadoc.skip>true</maven.javadoc.skip>
+        <maven.source.skip>true</maven.source.skip>
         <forkCount>${quorate.quick.forks}</forkCount>
       </properties>
       <build>

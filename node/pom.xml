@@ -11,6 +11,10 @@
   <artifactId>quorate-node</artifactId>
   <name>Quorate node</name>
 
+  <properties>
+    <quorate.quick.forks>2</quorate.quick.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

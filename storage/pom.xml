@@ -11,6 +11,10 @@
   <artifactId>quorate-storage</artifactId>
   <name>Quorate storage</name>
 
+  <properties>
+    <quorate.quick.forks>2</quorate.quick.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

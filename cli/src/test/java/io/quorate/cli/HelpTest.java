@@ -22,7 +22,6 @@ class HelpTest {
     /** Shared, because it takes a tenth of a second to build. */
     private static final CommandLine ALL_COMMANDS = Main.commandLine();
 
-
     @ParameterizedTest
     @CsvSource({"up, CLUSTER", "controller, CONTROLLER", "worker, WORKER"})
     void helpListsEverySettingWithItsVariableAndItsDefault(String command, Role role) {
@@ -109,7 +108,8 @@ class HelpTest {
     void everyCommandShowsExamplesThatParse(String name) {
         StringWriter printed = new StringWriter();
         String[] request = name.replaceFirst("quorate", "help").split(" ");
-        assertThat(ALL_COMMANDS.setOut(new PrintWriter(printed, true)).execute(request)).isZero();
+        assertThat(ALL_COMMANDS.setOut(new PrintWriter(printed, true)).execute(request))
+                .isZero();
         String help = printed.toString();
         List<String> examples = help.replaceAll("\\\\\n +", "")
                 .lines()
@@ -161,7 +161,8 @@ class HelpTest {
 
     private static String help(String command) {
         StringWriter text = new StringWriter();
-        CommandLine line = Main.commandLineFor(command).setOut(new PrintWriter(text)).setUsageHelpWidth(200);
+        CommandLine line =
+                Main.commandLineFor(command).setOut(new PrintWriter(text)).setUsageHelpWidth(200);
         assertThat(line.execute(command, "--help")).isZero();
         return text.toString();
     }

@@ -110,8 +110,7 @@ class SimulationTest {
 
     @Test
     void theQuickSeedsHaveEveryFeature() {
-        assertThat(QUICK_SEEDS.stream().map(Feature::of).flatMap(List::stream))
-                .contains(Feature.values());
+        assertThat(QUICK_SEEDS.stream().map(Feature::of).flatMap(List::stream)).contains(Feature.values());
     }
 
     @Test

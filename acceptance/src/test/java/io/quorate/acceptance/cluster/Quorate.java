@@ -35,6 +35,7 @@ public final class Quorate {
                         DIST.resolveSibling("rehearsal.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 var _ = shared.lock()) {
             if (!wasRehearsed() && Boolean.parseBoolean(System.getProperty("quorate.aot", "true"))) {
+                unpackNativeLibraries();
                 run("rehearse", Map.of(), List.of());
             }
         } catch (IOException e) {
@@ -43,6 +44,14 @@ public final class Quorate {
     }
 
     private Quorate() {}
+
+    /** Prepares the jars as {@code ./quorate} and the packages do, which saves each node half a second of CPU time. */
+    private static void unpackNativeLibraries() {
+        ProcessBuilder builder =
+                new ProcessBuilder("../deploy/native", DIST.resolve("lib").toString());
+        Ended ended = finish(new ChildProcess("native", builder, outputFile()), builder.command());
+        assertThat(ended.exitCode()).as(ended.output()).isZero();
+    }
 
     /** Whether the AOT caches exist. */
     public static boolean wasRehearsed() {
@@ -87,8 +96,14 @@ public final class Quorate {
     }
 
     private static Ended run(String program, Map<String, String> environment, List<String> arguments) {
-        Path output = freshDirectory("run").resolve("output.txt");
-        ChildProcess child = start(program, output, environment, arguments);
+        return finish(start(program, outputFile(), environment, arguments), arguments);
+    }
+
+    private static Path outputFile() {
+        return freshDirectory("run").resolve("output.txt");
+    }
+
+    private static Ended finish(ChildProcess child, List<String> arguments) {
         boolean ended = child.awaitExit(Duration.ofSeconds(TIMEOUT_SECONDS));
         if (!ended) {
             child.process().destroyForcibly();
