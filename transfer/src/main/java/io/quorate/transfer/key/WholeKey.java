@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.StreamSupport;
 
 /**
@@ -69,6 +70,25 @@ public record WholeKey(Bytes key, Record record, Optional<ElementSpool> elements
 
     public WholeKey with(Value value) {
         return new WholeKey(key, record.withValue(value), Optional.empty());
+    }
+
+    public boolean hasExpiringField() {
+        return elements.filter(ElementSpool::hasExpiringField).isPresent();
+    }
+
+    /**
+     * Returns a key with elements, with other expiry times for its fields.
+     *
+     * @param copy an empty spool, which receives the elements
+     */
+    public WholeKey withFieldTimes(LongUnaryOperator times, ElementSpool copy) {
+        for (Element element : elements.orElseThrow()) {
+            List<Bytes> parts = element.parts();
+            copy.add(element.kind() == Element.Kind.EXPIRING_FIELD
+                    ? new Element(element.kind(), Resp.command(parts.subList(0, 2), times.applyAsLong(Resp.number(parts.getLast()))))
+                    : element);
+        }
+        return with(copy);
     }
 
     public WholeKey named(Bytes name) {

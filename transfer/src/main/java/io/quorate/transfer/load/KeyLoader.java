@@ -35,14 +35,11 @@ record KeyLoader(
                 if (expiresMillis > clockMillis.getAsLong()) {
                     write(database, whole, expiresMillis);
                 }
-            } else if (whole.elements().filter(ElementSpool::hasExpiringField).isEmpty()) {
+            } else if (!whole.hasExpiringField()) {
                 write(database, whole, expiry.get().ofKey(expiresMillis));
             } else {
                 try (ElementSpool postponed = new ElementSpool(spoolDirectory)) {
-                    whole.elements()
-                            .orElseThrow()
-                            .forEach(field -> postponed.add(expiry.get().ofField(field)));
-                    write(database, whole.with(postponed), expiry.get().ofKey(expiresMillis));
+                    write(database, whole.withFieldTimes(expiry.get()::ofField, postponed), expiry.get().ofKey(expiresMillis));
                 }
             }
         }

@@ -6,7 +6,6 @@ import static io.quorate.transfer.redis.Resp.list;
 import static io.quorate.transfer.redis.Resp.number;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Element;
 import io.quorate.api.Record;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
@@ -60,14 +59,11 @@ final class PostponedExpiry {
         return postponed(expiresMillis);
     }
 
-    Element ofField(Element field) {
-        if (field.kind() != Element.Kind.EXPIRING_FIELD) {
-            return field;
-        }
+    long ofField(long expiresMillis) {
         hasFields = true;
-        long millis = postponed(Resp.number(field.parts().getLast()));
-        return new Element(field.kind(), Resp.command(field.parts().subList(0, 2), millis));
+        return postponed(expiresMillis);
     }
+
 
     /** Returns a command of {@code CommandEffect} with its time postponed. As in Redis, a relative TTL starts now. */
     Arguments ofCommand(String name, Arguments command) {

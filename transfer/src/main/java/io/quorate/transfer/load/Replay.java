@@ -6,6 +6,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
+import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.redis.LeaderCommands;
 import io.quorate.redis.json.Dialect;
 import io.quorate.redis.json.JsonCommands;
@@ -116,8 +117,19 @@ final class Replay {
     private void loadSnapshot() throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             RdbReader reader = new RdbReader(in, LaterWrites.IGNORED, spoolDirectory);
-            for (Optional<Item> next = reader.next(); next.isPresent(); next = reader.next()) {
-                switch (next.get()) {
+            reader.copyTo(item -> {
+load(item);
+progress.loaded(earlierBytes + reader.position(), keys, commands);
+});
+jsonDialect = reader.jsonDialect();
+        } catch (CommandFailedException impossible) { throw new IllegalStateException(impossible); } catch (IOException failure) { throw failure.getCause() instanceof RdbException || failure.getCause() == null
+                    ? ReplayPlan.corruptSnapshot(file, failure)
+                    : failure;
+        }
+    }
+
+    private void load(Item item) throws IOException {
+switch (item) {
                     case Item.Libraries(List<Bytes> sources) -> {
                         for (Bytes source : sources) {
                             pipeline.add(0, arguments("FUNCTION", "LOAD", source));
@@ -138,17 +150,9 @@ final class Replay {
                         keys++;
                     }
                 }
-                progress.loaded(earlierBytes + reader.position(), keys, commands);
-            }
-            jsonDialect = reader.jsonDialect();
-        } catch (IOException failure) {
-            throw failure.getCause() instanceof RdbException || failure.getCause() == null
-                    ? ReplayPlan.corruptSnapshot(file, failure)
-                    : failure;
-        }
-    }
+}
 
-    private int loadedAs(Object database) throws LoadException {
+private int loadedAs(Object database) throws LoadException {
         return databases.get(ReplayPlan.database(file, database));
     }
 

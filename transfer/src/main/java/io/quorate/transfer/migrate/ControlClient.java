@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Sends requests to the {@link ControlSocket} of a running migration.
@@ -35,7 +36,7 @@ public record ControlClient(Path directory, long timeoutMillis) {
 
     /** Returns the response; empty if no migration is running, or if it has ended without one. */
     <T> Optional<T> ask(ControlSocket.Request request, Class<T> type) throws CommandFailedException {
-        byte[] message = ControlSocket.JSON.writeValueAsBytes(request);
+        byte[] message = JsonMapper.shared().writeValueAsBytes(request);
         CompletableFuture<Boolean> isLate = new CompletableFuture<Boolean>()
                 .completeOnTimeout(true, timeoutMillis + RESPONSE_MILLIS, TimeUnit.MILLISECONDS);
         try (SocketChannel connection = SocketChannel.open(StandardProtocolFamily.UNIX)) {
@@ -43,13 +44,13 @@ public record ControlClient(Path directory, long timeoutMillis) {
             connection.connect(ControlSocket.address(directory));
             Channels.newOutputStream(connection).write(message);
             connection.shutdownOutput();
-            JsonNode response = ControlSocket.JSON.readValue(
+            JsonNode response = JsonMapper.shared().readValue(
                     Channels.newInputStream(connection).readAllBytes(), JsonNode.class);
             if (response.path(0).asInt() != ExitCode.OK) {
                 throw new CommandFailedException(
                         response.path(0).asInt(), response.path(1).asString());
             }
-            return Optional.of(ControlSocket.JSON.treeToValue(response.path(1), type));
+            return Optional.of(JsonMapper.shared().treeToValue(response.path(1), type));
         } catch (IOException | JacksonException failed) {
             if (isLate.getNow(false) && !(request instanceof ControlSocket.Cutover)) {
                 throw canceled(
@@ -109,6 +110,10 @@ public record ControlClient(Path directory, long timeoutMillis) {
 
     public static boolean isReverse(Path directory) throws IOException {
         return new MigrationStateV1(directory).has("cluster");
+    }
+
+    public static boolean isForward(Path directory) throws IOException {
+        return new MigrationStateV1(directory).has("id") && !isReverse(directory);
     }
 
     /** Returns how many keys the target had evicted when the cutover was complete. */

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -26,11 +25,6 @@ import tools.jackson.databind.json.JsonMapper;
  * carries one request and its response, in JSON.
  */
 final class ControlSocket implements AutoCloseable {
-    /** A migration of an earlier release omits the newer numbers. */
-    static final JsonMapper JSON = JsonMapper.builder()
-            .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-            .build();
-
     private static final int MAX_CONNECTIONS = 8;
     private static final int MAX_REQUEST_BYTES = 16 << 20;
     private static final long CLOSE_SECONDS = 60;
@@ -77,7 +71,7 @@ final class ControlSocket implements AutoCloseable {
     private void serve(SocketChannel connection, Handler handler) {
         try (connection) {
             Request request =
-                    JSON.readValue(Channels.newInputStream(connection).readNBytes(MAX_REQUEST_BYTES), Request.class);
+                    JsonMapper.shared().readValue(Channels.newInputStream(connection).readNBytes(MAX_REQUEST_BYTES), Request.class);
             List<Object> response;
             try {
                 response = List.of(ExitCode.OK, handler.handle(request));
@@ -86,7 +80,7 @@ final class ControlSocket implements AutoCloseable {
             } catch (IOException e) {
                 response = List.of(ExitCode.UNREACHABLE, "Nothing was changed: " + e.getMessage() + ".");
             }
-            Channels.newOutputStream(connection).write(JSON.writeValueAsBytes(response));
+            Channels.newOutputStream(connection).write(JsonMapper.shared().writeValueAsBytes(response));
         } catch (IOException | JacksonException gone) {
             // The other command was interrupted.
         } finally {

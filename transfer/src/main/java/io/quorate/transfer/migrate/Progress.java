@@ -1,6 +1,7 @@
 package io.quorate.transfer.migrate;
 
 import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.threads.Pause;
 import io.quorate.transfer.key.KeyDump;
 import io.quorate.transfer.migrate.translate.DatabaseKey;
 import io.quorate.transfer.redis.Servers;
@@ -25,7 +26,10 @@ public final class Progress {
     /** The different failures that are announced while the migration makes no progress. */
     private static final int MAX_ANNOUNCED = 32;
 
-    /** What a migration is doing. */
+    private static final long POLL_MILLIS = 200;
+private static final int POLLS_PER_REPORT = 25;
+
+/** What a migration is doing. */
     public enum Phase {
         RECEIVING,
         CLEARING,
@@ -173,7 +177,19 @@ public final class Progress {
         return System.nanoTime() - troubleNanos < shownNanos && !hasEnded ? trouble : "";
     }
 
-    public synchronized Status status() {
+    /** Passes on the status regularly and at each new phase, until the thread is interrupted. */
+    public void watch(Consumer<Status> report) {
+        Status shown = status();
+        for (long polls = 1; Pause.millis(POLL_MILLIS); polls++) {
+            Status now = status();
+            if (polls % POLLS_PER_REPORT == 0 || now.phase() != shown.phase() || (now.inSync() && !shown.inSync())) {
+                report.accept(now);
+                shown = now;
+            }
+        }
+    }
+
+    synchronized Status status() {
         long lagMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - reachedNanos);
         boolean inSync = hasReached && lagMillis <= MAX_SYNCED_LAG_MILLIS && staleKeys <= MAX_READ_KEYS;
         return new Status(

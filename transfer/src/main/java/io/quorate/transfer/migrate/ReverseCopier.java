@@ -45,7 +45,7 @@ final class ReverseCopier {
     /** The copies of a larger key are paced. */
     private static final int LARGE_BYTES = 64 << 10;
 
-    private static final int MAX_WARNINGS = 1_000;
+    
     private static final long CHECKPOINT_MILLIS = 1_000;
 
     private final Route route;
@@ -61,7 +61,7 @@ final class ReverseCopier {
     private final SequencedSet<Integer> uncopied = new LinkedHashSet<>();
     private final Set<Bytes> large = new HashSet<>();
     private final CollectionSchedule schedule = new CollectionSchedule();
-    private final Set<String> warnings = new HashSet<>();
+    private final Warnings warnings;
     private final List<Bytes> parts;
     private IndexCopier indexes;
     private RespClient worker;
@@ -80,7 +80,8 @@ final class ReverseCopier {
         this.history = history;
         this.overwrites = overwrites;
         this.progress = progress;
-        indexes = new IndexCopier(new Warnings(progress.notes));
+        warnings = new Warnings(progress.notes);
+indexes = new IndexCopier(warnings);
         worker = route.quorate().connect();
         redis = new Primaries(route);
         writer = new ReverseWriter(route, worker, redis, history, overwrites);
@@ -223,7 +224,7 @@ final class ReverseCopier {
                         "Copying all keys again, because Redis has restarted, failed over, flushed or reset its statistics.");
             }
             uncopied.addAll(route.databases().values());
-            indexes = new IndexCopier(new Warnings(progress.notes));
+            indexes = new IndexCopier(warnings);
             checkpoint = "";
             state.put(state.current("positions"), "");
             state.put("losses", losses.signs());
@@ -262,7 +263,7 @@ final class ReverseCopier {
     private void copyIndexes() throws IOException, CommandFailedException {
         for (int stored : route.databases().values()) {
             worker.select(stored);
-            IndexCatalog wanted = ServerIndexes.read(worker, this::warnOnce);
+            IndexCatalog wanted = ServerIndexes.read(worker, warnings::warn);
             if (!indexes.hasChanged(stored, wanted)) {
                 continue;
             }
@@ -271,17 +272,13 @@ final class ReverseCopier {
                     primaries.getFirst(), route.redisOf(stored).orElseThrow())) {
                 indexes.follow(stored, wanted, primaries);
             } else {
-                warnOnce("Warning: the search indexes " + StoredIndexes.names(wanted)
+                warnings.warn("Warning: the search indexes " + StoredIndexes.names(wanted)
                         + " are not copied, because Redis has indexes only in database 0.");
             }
         }
     }
 
-    private void warnOnce(String warning) {
-        if (warnings.size() < MAX_WARNINGS && warnings.add(warning)) {
-            progress.notes.accept(warning);
-        }
-    }
+
 
     /** A key that has changed since its last copy is copied first, as it would be before a cutover. */
     private void recheck() throws IOException, CommandFailedException {

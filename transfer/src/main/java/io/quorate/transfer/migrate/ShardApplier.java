@@ -97,14 +97,12 @@ final class ShardApplier implements AutoCloseable {
             try (InputStream in = Files.newInputStream(link.snapshot())) {
                 RdbReader snapshot = new RdbReader(in);
                 AtomicLong position = new AtomicLong(FIRST_POSITION);
-                for (Optional<Item> next = snapshot.next(); next.isPresent(); next = snapshot.next()) {
-                    replication.check();
-                    load(
-                            next.get(),
-                            operation -> target.add(link.name(), position.incrementAndGet(), List.of(operation)));
-                    progress.update(Progress.Phase.LOADING, pendingBytes - snapshot.position());
-                }
-            } catch (RdbException e) {
+                snapshot.copyTo(item -> {
+replication.check();
+load(item, operation -> target.add(link.name(), position.incrementAndGet(), List.of(operation)));
+progress.update(Progress.Phase.LOADING, pendingBytes - snapshot.position());
+});
+} catch (RdbException e) {
                 throw CommandTranslator.cannotApply(link.snapshot().toString(), text(e.getMessage()));
             }
             checkpoint();

@@ -2,8 +2,6 @@ package io.quorate.transfer.migrate;
 
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.platform.failure.CommandFailedException;
-import io.quorate.transfer.key.Item;
-import io.quorate.transfer.key.WholeKey;
 import io.quorate.transfer.rdb.RdbReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /** Compares the snapshots of a migration with the size limits of the target, before any key is written (ADR 128). */
@@ -24,7 +21,9 @@ final class SnapshotSizes {
                 snapshots.isEmpty() ? Map.of() : route.limits(route.databases().keySet());
         Map<Integer, Long> sizes = new TreeMap<>();
         for (Path snapshot : limits.isEmpty() ? List.<Path>of() : snapshots) {
-            measure(snapshot, sizes);
+            try (InputStream in = Files.newInputStream(snapshot)) {
+new RdbReader(in).compactBytesByDatabase().forEach((database, bytes) -> sizes.merge(database, bytes, Long::sum));
+}
         }
         for (Map.Entry<Integer, Long> size : sizes.entrySet()) {
             SizeLimit limit = limits.get(size.getKey());
@@ -43,16 +42,5 @@ final class SnapshotSizes {
         }
     }
 
-    private static void measure(Path snapshot, Map<Integer, Long> sizes) throws IOException {
-        try (InputStream in = Files.newInputStream(snapshot)) {
-            RdbReader reader = new RdbReader(in);
-            for (Optional<Item> next = reader.next(); next.isPresent(); next = reader.next()) {
-                if (next.get() instanceof Item.Key(int database, WholeKey whole)) {
-                    try (whole) {
-                        sizes.merge(database, whole.compactBytes(), Long::sum);
-                    }
-                }
-            }
-        }
-    }
+
 }

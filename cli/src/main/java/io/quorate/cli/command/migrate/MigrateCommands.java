@@ -12,7 +12,6 @@ import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.platform.failure.FileFailure;
 import io.quorate.platform.text.Printable;
-import io.quorate.platform.threads.Pause;
 import io.quorate.transfer.migrate.Comparison;
 import io.quorate.transfer.migrate.ControlClient;
 import io.quorate.transfer.migrate.DryRun;
@@ -119,8 +118,7 @@ public final class MigrateCommands extends CommandGroup {
                 "After an interruption, the same command resumes."
             })
     static final class Follow extends StatefulStep {
-        private static final long POLL_MILLIS = 200;
-        private static final int POLLS_PER_LINE = 25;
+        
 
         @Mixin
         private RouteOptions sides = new RouteOptions();
@@ -146,7 +144,7 @@ public final class MigrateCommands extends CommandGroup {
             }
             Route route = sides.route(isReverse);
             Progress progress = new Progress(isReverse, acceptsLoss, out::note);
-            Thread reporter = Thread.ofPlatform().daemon().name("progress").start(() -> report(progress));
+            Thread reporter = Thread.ofPlatform().daemon().name("progress").start(() -> progress.watch(now -> out.print(now.line(), now)));
             ShutdownHook signal = ShutdownHook.beforeExit(
                     () -> out.note("Interrupted. Run the command again, without --resync, to resume."));
             try {
@@ -159,17 +157,7 @@ public final class MigrateCommands extends CommandGroup {
             return ExitCode.OK;
         }
 
-        private void report(Progress progress) {
-            Progress.Status shown = progress.status();
-            for (long polls = 1; Pause.millis(POLL_MILLIS); polls++) {
-                Progress.Status now = progress.status();
-                if (polls % POLLS_PER_LINE == 0 || now.phase() != shown.phase() || (now.inSync() && !shown.inSync())) {
-                    out.print(now.line(), now);
-                    shown = now;
-                }
-            }
         }
-    }
 
     @Command(
             name = "compare",
@@ -243,7 +231,7 @@ public final class MigrateCommands extends CommandGroup {
         @Override
         int run() throws IOException, CommandFailedException {
             boolean isBack = ControlClient.isReverse(state());
-            if (isReverse && !isBack && Files.exists(state().resolve("state"))) {
+            if (isReverse && ControlClient.isForward(state())) {
                 throw CommandFailedException.usage(state() + " does not belong to a reverse migration.");
             }
             String given = Objects.requireNonNullElse(timeout, isBack ? "9s" : "4s");

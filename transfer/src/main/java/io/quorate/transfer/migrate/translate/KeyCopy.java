@@ -3,7 +3,6 @@ package io.quorate.transfer.migrate.translate;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.platform.failure.CommandFailedException;
-import io.quorate.transfer.key.ElementSpool;
 import io.quorate.transfer.key.KeyCommands;
 import io.quorate.transfer.key.WholeKey;
 import io.quorate.transfer.migrate.translate.KeyHistory.Fact;
@@ -21,7 +20,7 @@ public record KeyCopy(DatabaseKey key, KeyHistory history, RespClient.Sink<Opera
     public void write(WholeKey whole) throws IOException, CommandFailedException {
         long expiresMillis = whole.record().expiresMillis();
         boolean hasExpiringField =
-                whole.elements().filter(ElementSpool::hasExpiringField).isPresent();
+                whole.hasExpiringField();
         if (hasExpiringField || expiresMillis != Record.NEVER) {
             history.add(Fact.MAY_EXPIRE, key);
         }
