@@ -279,12 +279,12 @@ class MultiKeyCommandsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "{\"op\":\"get\",\"key\":\"a\"} {\"op\":\"fly\"}| Item 1 (counted from 0) has an unknown op",
-                "{\"op\":\"get\",\"key\":\"a\",\"ttl\":\"1s\"}| has a member",
-                "{\"op\":\"put\",\"key\":\"a\"}| requires exactly one of value",
-                "{\"op\":\"put\",\"key\":\"a\",\"value\":1,\"ttl\":\"soon\"}| has an invalid ttl",
-                "{\"op\":\"add\",\"key\":\"a\",\"add\":1.5}| requires a 64-bit integer in add",
-                "{\"op\":\"delete\",\"key\":\"a\",\"ifMatch\":\"*\",\"ifNoneMatch\":\"*\"}| has both",
+                "{\"op\":\"get\",\"key\":\"a\"} {\"op\":\"fly\"}| Item 1 (counted from 0) is invalid: op must be one of",
+                "{\"op\":\"get\",\"key\":\"a\",\"ttl\":\"1s\"}| Unknown member 'ttl' in get",
+                "{\"op\":\"put\",\"key\":\"a\"}| Exactly one of value",
+                "{\"op\":\"put\",\"key\":\"a\",\"value\":1,\"ttl\":\"soon\"}| A TTL",
+                "{\"op\":\"add\",\"key\":\"a\",\"add\":1.5}| add must be a 64-bit integer",
+                "{\"op\":\"delete\",\"key\":\"a\",\"ifMatch\":\"*\",\"ifNoneMatch\":\"*\"}| mutually exclusive",
                 "{\"op\":\"get\",\"key\":\"a\",\"ifMatch\":\"*\"}| A get can have a condition only in an atomic batch",
                 "{\"items\":[],\"atomic\":true}| 1 to 128 items",
                 "{\"items\":[],\"more\":1}| A batch must have the form",
@@ -302,10 +302,10 @@ class MultiKeyCommandsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "\"key\":\"\",\"value\":1| has a key of 0 bytes",
-                "\"key\":\"KEY\",\"value\":1| has a key of 4097 bytes",
-                "\"key\":\"a\",\"value\":1,\"contentType\":\"KEY\"| has a contentType",
-                "\"key\":\"a\",\"valueBase64\":\"/w==\",\"contentType\":\"a/b\\nc: d\"| has a contentType",
+                "\"key\":\"\",\"value\":1| is invalid: The key is empty",
+                "\"key\":\"KEY\",\"value\":1| is invalid: The key has 4097 bytes",
+                "\"key\":\"a\",\"value\":1,\"contentType\":\"KEY\"| is invalid: contentType must be",
+                "\"key\":\"a\",\"valueBase64\":\"/w==\",\"contentType\":\"a/b\\nc: d\"| is invalid: contentType must be",
                 "\"key\":\"a\",\"value\":1,\"ifNoneMatch\":\"W/\\\"5-3\\\"\"| has an invalid ifNoneMatch",
                 "\"key\":\"a\",\"value\":1,\"ifNoneMatch\":\"7-41,\"| has an invalid ifNoneMatch",
                 "\"key\":\"a\",\"value\":1,\"ifNoneMatch\":\"\"| has an invalid ifNoneMatch",

@@ -10,10 +10,11 @@ import io.quorate.http.message.ProblemException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import tools.jackson.databind.JsonNode;
 
 /** One item of a batch: a write or a read. */
-sealed interface BatchOperation {
+public sealed interface BatchOperation {
     /** The members that each operation accepts in addition to {@link #ALWAYS}. */
     Map<String, Set<String>> MEMBERS = Map.of(
             "put", Set.of("value", "valueBase64", "contentType", "ttl", "expiresMillis", "ifMatch", "ifNoneMatch"),
@@ -40,7 +41,11 @@ sealed interface BatchOperation {
      */
     record Get(Bytes key, Condition condition) implements BatchOperation {}
 
-    static BatchOperation of(JsonNode object, int maxValueBytes) {
+    /**
+     * @param check may reject or normalize the value of a put
+     * @throws ProblemException if the item is invalid
+     */
+    static BatchOperation of(JsonNode object, UnaryOperator<Value> check) {
         String op = object.path("op").isString() ? object.path("op").stringValue() : "";
         Set<String> members = MEMBERS.get(op);
         if (members == null) {
@@ -59,7 +64,7 @@ sealed interface BatchOperation {
                         condition));
             default -> {
                 Lifetime ttl = ttl(object).orElse(Lifetime.FOREVER);
-                Value value = ValueMembers.value(object, maxValueBytes);
+                Value value = check.apply(ValueMembers.value(object));
                 yield new Write(new Command.Put(key, value, condition, ttl));
             }
         };

@@ -59,7 +59,7 @@ public final class ReplicateHandler {
         if (!document.isObject() || !MEMBERS.containsAll(document.propertyNames())) {
             throw ProblemException.badRequest(USAGE);
         }
-        Value value = ValueMembers.value(document, settings.maxSmallValueBytes());
+        Value value = Representations.checked(ValueMembers.value(document), settings.maxSmallValueBytes());
         String origin = origin(document.path("origin"));
         return new Command.Replicate(key, value, timeMillis(document.path("originTimeMillis")), origin);
     }

@@ -16,16 +16,15 @@ final class ValueMembers {
     private ValueMembers() {}
 
     /** The object must come from {@link io.quorate.platform.text.JsonDocuments}, which makes every value a string. */
-    static Value value(JsonNode object, int maxValueBytes) {
+    static Value value(JsonNode object) {
         JsonNode text = object.path("value");
         JsonNode base64 = object.path("valueBase64");
         if (text.isMissingNode() == base64.isMissingNode()) {
             throw ProblemException.badRequest("Exactly one of value and valueBase64 is required.");
         }
-        Value value = base64.isMissingNode()
+        return base64.isMissingNode()
                 ? textValue(object, text("The value", text))
                 : Value.raw(bytes("valueBase64", base64), contentType(object));
-        return Representations.checked(value, maxValueBytes);
     }
 
     private static Value textValue(JsonNode object, String text) {

@@ -2,10 +2,14 @@ package io.quorate.cli.command.key;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
+import io.quorate.api.Condition;
 import io.quorate.api.Limits;
+import io.quorate.api.Revision;
 import io.quorate.api.WriteRequest;
 import io.quorate.client.BatchItem;
 import io.quorate.client.protocol.BatchRequests;
+import io.quorate.http.kv.BatchOperation;
+import io.quorate.http.message.ProblemException;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.FileFailure;
 import io.quorate.platform.text.JsonDocuments;
@@ -20,7 +24,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads the input of {@code quorate batch}: a sequence of JSON objects, each either an item or a complete batch. Only
@@ -174,15 +180,44 @@ final class BatchInput implements AutoCloseable {
         return commands;
     }
 
+    /** The item is parsed as the server parses it. Limits on its value are left to the server. */
     private BatchItem item(JsonNode object) throws CommandFailedException {
+        if (!(object instanceof ObjectNode members)) {
+            throw invalidItem("is not a JSON object");
+        }
+        members.remove(Stream.of("contentType", "ttl").filter(name -> members.path(name).isNull()).toList());
+        for (String name : List.of("ifMatch", "ifNoneMatch")) {
+            if (members.path(name).isString()) {
+                members.put(name, entityTags(name, members.path(name).stringValue().strip()));
+            }
+        }
         try {
-            BatchItem item = ItemReader.read(object);
+            BatchItem item = switch (BatchOperation.of(members, value -> value)) {
+                case BatchOperation.Write(Command command) -> new BatchItem.Write(command);
+                case BatchOperation.Get(Bytes key, Condition condition) -> condition.equals(Condition.ALWAYS)
+                        ? new BatchItem.Read(key)
+                        : new BatchItem.Write(new Command.Get(key, condition));
+            };
             items++;
             return item;
-        } catch (ItemReader.InvalidItemException invalid) {
-            throw invalidItem(String.valueOf(invalid.getMessage()));
+        } catch (ProblemException invalid) {
+            throw invalidItem("is invalid: " + invalid.detail().replaceFirst("\\.$", ""));
         }
     }
+
+    /** Quotes a list of revisions. HTTP would ignore a malformed one, and so change the condition. */
+    private String entityTags(String name, String revisions) throws CommandFailedException {
+        List<String> tags = Stream.of(revisions.split(",", -1))
+                .map(tag -> tag.strip().replaceFirst("^\"(.*)\"$", "$1"))
+                .toList();
+        if (revisions.equals("*")) {
+            return revisions;
+        } else if (tags.stream().anyMatch(tag -> Revision.parse(tag).isEmpty())) {
+            throw invalidItem("has an invalid " + name + "; use a revision such as 7-41, a comma-separated list of revisions, or *");
+        }
+        return '"' + String.join("\",\"", tags) + '"';
+    }
+
 
     private CommandFailedException invalidItem(String reason) {
         return CommandFailedException.usage("Item " + items + " (counted from 0) " + Printable.of(reason)
