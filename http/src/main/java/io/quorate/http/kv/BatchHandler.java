@@ -82,7 +82,8 @@ public final class BatchHandler {
         List<BatchOperation> items = new ArrayList<>();
         for (JsonNode item : array) {
             try {
-                items.add(BatchOperation.of(item, value -> Representations.checked(value, settings.maxSmallValueBytes())));
+                items.add(BatchOperation.of(
+                        item, value -> Representations.checked(value, settings.maxSmallValueBytes())));
             } catch (ProblemException rejection) {
                 throw rejection.withDetail(
                         "Item " + items.size() + ": " + rejection.detail() + " Nothing was written.");

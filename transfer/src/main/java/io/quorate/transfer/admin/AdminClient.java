@@ -5,6 +5,7 @@ import io.quorate.client.http.ConnectionSecurity;
 import io.quorate.http.controller.AdminApi;
 import io.quorate.http.controller.AdminJson;
 import io.quorate.platform.text.Urls;
+import io.quorate.platform.threads.Pause;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.function.Predicate;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
@@ -37,6 +39,17 @@ public final class AdminClient implements AutoCloseable {
         this.http = new Http(security);
         this.controllers = new CopyOnWriteArraySet<>(controllers);
         this.timeout = timeout;
+    }
+
+    /** Repeats a request until its response meets the condition, or the timeout has passed. Returns the last response. */
+    public static <T> T poll(Call<T> call, Predicate<T> isDone, long intervalMillis, Duration timeout)
+            throws RequestFailedException {
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
+        T response = call.run();
+        while (!isDone.test(response) && System.nanoTime() - deadlineNanos < 0 && Pause.millis(intervalMillis)) {
+            response = call.run();
+        }
+        return response;
     }
 
     public AdminApi.Health health() throws RequestFailedException {

@@ -84,9 +84,12 @@ public record WholeKey(Bytes key, Record record, Optional<ElementSpool> elements
     public WholeKey withFieldTimes(LongUnaryOperator times, ElementSpool copy) {
         for (Element element : elements.orElseThrow()) {
             List<Bytes> parts = element.parts();
-            copy.add(element.kind() == Element.Kind.EXPIRING_FIELD
-                    ? new Element(element.kind(), Resp.command(parts.subList(0, 2), times.applyAsLong(Resp.number(parts.getLast()))))
-                    : element);
+            copy.add(
+                    element.kind() == Element.Kind.EXPIRING_FIELD
+                            ? new Element(
+                                    element.kind(),
+                                    Resp.command(parts.subList(0, 2), times.applyAsLong(Resp.number(parts.getLast()))))
+                            : element);
         }
         return with(copy);
     }

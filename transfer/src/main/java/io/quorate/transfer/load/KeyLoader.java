@@ -39,7 +39,10 @@ record KeyLoader(
                 write(database, whole, expiry.get().ofKey(expiresMillis));
             } else {
                 try (ElementSpool postponed = new ElementSpool(spoolDirectory)) {
-                    write(database, whole.withFieldTimes(expiry.get()::ofField, postponed), expiry.get().ofKey(expiresMillis));
+                    write(
+                            database,
+                            whole.withFieldTimes(expiry.get()::ofField, postponed),
+                            expiry.get().ofKey(expiresMillis));
                 }
             }
         }

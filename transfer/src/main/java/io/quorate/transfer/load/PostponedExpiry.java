@@ -64,7 +64,6 @@ final class PostponedExpiry {
         return postponed(expiresMillis);
     }
 
-
     /** Returns a command of {@code CommandEffect} with its time postponed. As in Redis, a relative TTL starts now. */
     Arguments ofCommand(String name, Arguments command) {
         return switch (name) {

@@ -118,41 +118,43 @@ final class Replay {
         try (InputStream in = Files.newInputStream(file)) {
             RdbReader reader = new RdbReader(in, LaterWrites.IGNORED, spoolDirectory);
             reader.copyTo(item -> {
-load(item);
-progress.loaded(earlierBytes + reader.position(), keys, commands);
-});
-jsonDialect = reader.jsonDialect();
-        } catch (CommandFailedException impossible) { throw new IllegalStateException(impossible); } catch (IOException failure) { throw failure.getCause() instanceof RdbException || failure.getCause() == null
+                load(item);
+                progress.loaded(earlierBytes + reader.position(), keys, commands);
+            });
+            jsonDialect = reader.jsonDialect();
+        } catch (CommandFailedException impossible) {
+            throw new IllegalStateException(impossible);
+        } catch (IOException failure) {
+            throw failure.getCause() instanceof RdbException || failure.getCause() == null
                     ? ReplayPlan.corruptSnapshot(file, failure)
                     : failure;
         }
     }
 
     private void load(Item item) throws IOException {
-switch (item) {
-                    case Item.Libraries(List<Bytes> sources) -> {
-                        for (Bytes source : sources) {
-                            pipeline.add(0, arguments("FUNCTION", "LOAD", source));
-                        }
-                    }
-                    case Item.Indexes(int database, IndexCatalog catalog, List<String> warnings) -> {
-                        int target = loadedAs(database);
-                        warnings.forEach(warning -> lost.add(target, warning));
-                        for (Arguments command : catalog.commands()) {
-                            lost.define(target, command);
-                        }
-                    }
-                    case Item.Rejected(int database, Bytes key, String reason, Item.Cause _) ->
-                        throw KeyLoader.unsupported(
-                                file, new DatabaseKey(database, key) + " of database " + database, reason);
-                    case Item.Key(int database, WholeKey whole) -> {
-                        loader.load(loadedAs(database), whole);
-                        keys++;
-                    }
+        switch (item) {
+            case Item.Libraries(List<Bytes> sources) -> {
+                for (Bytes source : sources) {
+                    pipeline.add(0, arguments("FUNCTION", "LOAD", source));
                 }
-}
+            }
+            case Item.Indexes(int database, IndexCatalog catalog, List<String> warnings) -> {
+                int target = loadedAs(database);
+                warnings.forEach(warning -> lost.add(target, warning));
+                for (Arguments command : catalog.commands()) {
+                    lost.define(target, command);
+                }
+            }
+            case Item.Rejected(int database, Bytes key, String reason, Item.Cause _) ->
+                throw KeyLoader.unsupported(file, new DatabaseKey(database, key) + " of database " + database, reason);
+            case Item.Key(int database, WholeKey whole) -> {
+                loader.load(loadedAs(database), whole);
+                keys++;
+            }
+        }
+    }
 
-private int loadedAs(Object database) throws LoadException {
+    private int loadedAs(Object database) throws LoadException {
         return databases.get(ReplayPlan.database(file, database));
     }
 

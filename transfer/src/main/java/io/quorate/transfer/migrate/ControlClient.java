@@ -44,8 +44,8 @@ public record ControlClient(Path directory, long timeoutMillis) {
             connection.connect(ControlSocket.address(directory));
             Channels.newOutputStream(connection).write(message);
             connection.shutdownOutput();
-            JsonNode response = JsonMapper.shared().readValue(
-                    Channels.newInputStream(connection).readAllBytes(), JsonNode.class);
+            JsonNode response = JsonMapper.shared()
+                    .readValue(Channels.newInputStream(connection).readAllBytes(), JsonNode.class);
             if (response.path(0).asInt() != ExitCode.OK) {
                 throw new CommandFailedException(
                         response.path(0).asInt(), response.path(1).asString());

@@ -70,8 +70,8 @@ final class ControlSocket implements AutoCloseable {
 
     private void serve(SocketChannel connection, Handler handler) {
         try (connection) {
-            Request request =
-                    JsonMapper.shared().readValue(Channels.newInputStream(connection).readNBytes(MAX_REQUEST_BYTES), Request.class);
+            Request request = JsonMapper.shared()
+                    .readValue(Channels.newInputStream(connection).readNBytes(MAX_REQUEST_BYTES), Request.class);
             List<Object> response;
             try {
                 response = List.of(ExitCode.OK, handler.handle(request));

@@ -17,13 +17,17 @@ import java.util.stream.IntStream;
  */
 final class MigrationStateV1 {
     private final StateFile file;
-private final SortedMap<String, String> values = new TreeMap<>();
+    private final SortedMap<String, String> values = new TreeMap<>();
 
     MigrationStateV1(Path directory) throws IOException {
-        file = new StateFile(directory.resolve("state"), "quorate-migration ", 1, "%08x", "Restore it, or start over in a new directory.");
+        file = new StateFile(
+                directory.resolve("state"),
+                "quorate-migration ",
+                1,
+                "%08x",
+                "Restore it, or start over in a new directory.");
         file.read().ifPresent(content -> values.putAll(content.fields()));
     }
-
 
     /** Returns a value, or an empty string. */
     synchronized String value(String name) {
@@ -44,7 +48,7 @@ private final SortedMap<String, String> values = new TreeMap<>();
     synchronized void put(String name, Object value) throws IOException {
         if (!value.toString().equals(values.put(name, value.toString()))) {
             file.write(1, values);
-}
+        }
     }
 
     /** Returns the name that a value has in the current generation. */
@@ -69,6 +73,4 @@ private final SortedMap<String, String> values = new TreeMap<>();
     boolean isCutOver() {
         return has("cutover");
     }
-
-
 }

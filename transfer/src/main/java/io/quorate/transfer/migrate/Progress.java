@@ -27,9 +27,9 @@ public final class Progress {
     private static final int MAX_ANNOUNCED = 32;
 
     private static final long POLL_MILLIS = 200;
-private static final int POLLS_PER_REPORT = 25;
+    private static final int POLLS_PER_REPORT = 25;
 
-/** What a migration is doing. */
+    /** What a migration is doing. */
     public enum Phase {
         RECEIVING,
         CLEARING,

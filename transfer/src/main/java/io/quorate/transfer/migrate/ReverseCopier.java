@@ -45,7 +45,6 @@ final class ReverseCopier {
     /** The copies of a larger key are paced. */
     private static final int LARGE_BYTES = 64 << 10;
 
-    
     private static final long CHECKPOINT_MILLIS = 1_000;
 
     private final Route route;
@@ -81,7 +80,7 @@ final class ReverseCopier {
         this.overwrites = overwrites;
         this.progress = progress;
         warnings = new Warnings(progress.notes);
-indexes = new IndexCopier(warnings);
+        indexes = new IndexCopier(warnings);
         worker = route.quorate().connect();
         redis = new Primaries(route);
         writer = new ReverseWriter(route, worker, redis, history, overwrites);
@@ -277,8 +276,6 @@ indexes = new IndexCopier(warnings);
             }
         }
     }
-
-
 
     /** A key that has changed since its last copy is copied first, as it would be before a cutover. */
     private void recheck() throws IOException, CommandFailedException {

@@ -98,11 +98,11 @@ final class ShardApplier implements AutoCloseable {
                 RdbReader snapshot = new RdbReader(in);
                 AtomicLong position = new AtomicLong(FIRST_POSITION);
                 snapshot.copyTo(item -> {
-replication.check();
-load(item, operation -> target.add(link.name(), position.incrementAndGet(), List.of(operation)));
-progress.update(Progress.Phase.LOADING, pendingBytes - snapshot.position());
-});
-} catch (RdbException e) {
+                    replication.check();
+                    load(item, operation -> target.add(link.name(), position.incrementAndGet(), List.of(operation)));
+                    progress.update(Progress.Phase.LOADING, pendingBytes - snapshot.position());
+                });
+            } catch (RdbException e) {
                 throw CommandTranslator.cannotApply(link.snapshot().toString(), text(e.getMessage()));
             }
             checkpoint();

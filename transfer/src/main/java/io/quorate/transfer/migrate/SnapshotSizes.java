@@ -22,8 +22,10 @@ final class SnapshotSizes {
         Map<Integer, Long> sizes = new TreeMap<>();
         for (Path snapshot : limits.isEmpty() ? List.<Path>of() : snapshots) {
             try (InputStream in = Files.newInputStream(snapshot)) {
-new RdbReader(in).compactBytesByDatabase().forEach((database, bytes) -> sizes.merge(database, bytes, Long::sum));
-}
+                new RdbReader(in)
+                        .compactBytesByDatabase()
+                        .forEach((database, bytes) -> sizes.merge(database, bytes, Long::sum));
+            }
         }
         for (Map.Entry<Integer, Long> size : sizes.entrySet()) {
             SizeLimit limit = limits.get(size.getKey());
@@ -41,6 +43,4 @@ new RdbReader(in).compactBytesByDatabase().forEach((database, bytes) -> sizes.me
             }
         }
     }
-
-
 }

@@ -40,7 +40,8 @@ class StateFilesTest {
             byte[] corrupted = bytes.clone();
             corrupted[at]++;
             Files.write(file, corrupted);
-            assertThatThrownBy(() -> new MigrationStateV1(directory)).hasMessageMatching(".* (is corrupt|has format version 2).*");
+            assertThatThrownBy(() -> new MigrationStateV1(directory))
+                    .hasMessageMatching(".* (is corrupt|has format version 2).*");
         }
     }
 

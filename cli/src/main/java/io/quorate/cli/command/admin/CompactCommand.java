@@ -5,7 +5,6 @@ import io.quorate.cli.command.Output;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.http.controller.AdminApi;
 import io.quorate.platform.failure.CommandFailedException;
-import io.quorate.platform.threads.Pause;
 import io.quorate.transfer.admin.AdminClient;
 import io.quorate.transfer.admin.Http;
 import io.quorate.transfer.admin.RequestFailedException;
@@ -24,7 +23,7 @@ import picocli.CommandLine.Parameters;
             "Ctrl-C stops waiting; the current worker continues."
         })
 public final class CompactCommand extends AdminCommand {
-    private static final Duration POLL = Duration.ofMillis(250);
+    private static final long POLL_MILLIS = 250;
     private static final Duration MAX_WAIT = Duration.ofHours(12);
 
     @Parameters(paramLabel = "ID", description = "The workers. Default: all.")
@@ -35,7 +34,11 @@ public final class CompactCommand extends AdminCommand {
         List<AdminApi.Worker> workers = selected(admin.workers(), ids);
         for (AdminApi.Worker worker : workers) {
             out.note("compacting " + worker.id() + "…");
-            compact(admin, worker);
+            if (isRunning(admin, worker, "POST")
+                    && AdminClient.poll(
+                            () -> isRunning(admin, worker, "GET"), running -> !running, POLL_MILLIS, MAX_WAIT)) {
+                throw new CommandFailedException("Worker " + worker.id() + " is still compacting. See its log.");
+            }
         }
         List<String> compacted = workers.stream().map(AdminApi.Worker::id).toList();
         out.print("compacted: " + String.join(", ", compacted), Map.of("workers", compacted));
@@ -61,18 +64,12 @@ public final class CompactCommand extends AdminCommand {
         return workers;
     }
 
-    private static void compact(AdminClient admin, AdminApi.Worker worker)
-            throws RequestFailedException, CommandFailedException {
-        for (long polls = 0; polls < MAX_WAIT.dividedBy(POLL); polls++) {
-            Http.Request request = new Http.Request(polls == 0 ? "POST" : "GET", "/compact", Optional.empty());
-            if (!admin.worker(List.of(worker.address()), request)
-                    .json()
-                    .path("running")
-                    .asBoolean()) {
-                return;
-            }
-            Pause.millis(POLL.toMillis());
-        }
-        throw new CommandFailedException("Worker " + worker.id() + " is still compacting. See its log.");
+    private static boolean isRunning(AdminClient admin, AdminApi.Worker worker, String method)
+            throws RequestFailedException {
+        Http.Request request = new Http.Request(method, "/compact", Optional.empty());
+        return admin.worker(List.of(worker.address()), request)
+                .json()
+                .path("running")
+                .asBoolean();
     }
 }

@@ -7,7 +7,6 @@ import io.quorate.http.controller.AdminApi.SettingsUpdate;
 import io.quorate.node.config.Setting;
 import io.quorate.node.config.SettingType;
 import io.quorate.platform.failure.CommandFailedException;
-import io.quorate.platform.threads.Pause;
 import io.quorate.transfer.admin.AdminClient;
 import io.quorate.transfer.admin.RequestFailedException;
 import java.time.Duration;
@@ -96,10 +95,9 @@ public final class ConfigCommand extends AdminCommand {
                 return;
             }
             AdminApi.Settings settings = admin.post("/admin/settings", update, AdminApi.Settings.class);
-            long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
-            while (SettingsRollout.isInProgress(settings) && System.nanoTime() < deadlineNanos) {
-                Pause.millis(POLL_MILLIS);
-                settings = admin.settings();
+            if (SettingsRollout.isInProgress(settings)) {
+                settings = AdminClient.poll(
+                        admin::settings, now -> !SettingsRollout.isInProgress(now), POLL_MILLIS, TIMEOUT);
             }
             print(settings, out);
         }

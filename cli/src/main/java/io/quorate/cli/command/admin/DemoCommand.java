@@ -7,7 +7,6 @@ import io.quorate.http.controller.AdminApi.KeyRoute;
 import io.quorate.http.controller.AdminJson;
 import io.quorate.node.cluster.ClusterControl;
 import io.quorate.platform.failure.CommandFailedException;
-import io.quorate.platform.threads.Pause;
 import io.quorate.transfer.admin.AdminClient;
 import io.quorate.transfer.admin.Http;
 import io.quorate.transfer.admin.RequestFailedException;
@@ -59,7 +58,7 @@ public final class DemoCommand extends AdminCommand {
         }
         out.event("start", "8. Start " + victim + " again");
         out.event("started", "   " + cluster.start(victim));
-        steps.awaitUp(victim);
+        steps.await(victim, "up");
         steps.readFromEveryReplica(9, admin.route(KEY), NEXT_VALUE);
         out.event("done", "Done: no write was lost, and the failover needed no operator.");
     }
@@ -97,12 +96,8 @@ public final class DemoCommand extends AdminCommand {
         void readFromEveryReplica(int step, KeyRoute map, String value) throws RequestFailedException {
             List<String> lines = new ArrayList<>();
             for (String replica : replicaAddresses(map)) {
-                String read = readLocal(replica);
-                long deadlineNanos = System.nanoTime() + REPLICATION_TIMEOUT.toNanos();
-                while (!read.equals(value) && System.nanoTime() < deadlineNanos) {
-                    Pause.millis(POLL_MILLIS);
-                    read = readLocal(replica);
-                }
+                String read =
+                        AdminClient.poll(() -> readLocal(replica), value::equals, POLL_MILLIS, REPLICATION_TIMEOUT);
                 lines.add("   " + replica + "  " + read);
             }
             out.print(
@@ -134,23 +129,16 @@ public final class DemoCommand extends AdminCommand {
 
         void awaitDown(String worker) throws RequestFailedException {
             out.event("waiting", "7. The controller waits for heartbeats of " + worker + "…");
-            await(worker, "down", STATUS_TIMEOUT);
+            await(worker, "down");
         }
 
-        void awaitUp(String worker) throws RequestFailedException {
-            await(worker, "up", STATUS_TIMEOUT);
-        }
-
-        private void await(String worker, String status, Duration limit) throws RequestFailedException {
-            long deadlineNanos = System.nanoTime() + limit.toNanos();
-            while (!statusOf(worker).equals(status)) {
-                if (System.nanoTime() > deadlineNanos) {
-                    out.event("late", "   " + worker + " is still " + statusOf(worker) + "; continuing");
-                    return;
-                }
-                Pause.millis(POLL_MILLIS);
+        void await(String worker, String status) throws RequestFailedException {
+            String last = AdminClient.poll(() -> statusOf(worker), status::equals, POLL_MILLIS, STATUS_TIMEOUT);
+            if (last.equals(status)) {
+                out.event("worker", "   " + worker + " is " + status);
+            } else {
+                out.event("late", "   " + worker + " is still " + last + "; continuing");
             }
-            out.event("worker", "   " + worker + " is " + status);
         }
 
         private String statusOf(String worker) throws RequestFailedException {

@@ -2,7 +2,6 @@ package io.quorate.cli.command.admin;
 
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.Terminal;
-import io.quorate.platform.threads.Pause;
 import io.quorate.transfer.admin.AdminClient;
 import io.quorate.transfer.admin.RequestFailedException;
 import java.time.Duration;
@@ -25,14 +24,7 @@ final class RepairProgress {
 
     /** Returns once no partition is under-replicated, or on timeout. */
     void watch(Duration limit) throws RequestFailedException {
-        long deadlineNanos = System.nanoTime() + limit.toNanos();
-        int remaining = underReplicated();
-        show(remaining);
-        while (remaining > 0 && System.nanoTime() < deadlineNanos) {
-            Pause.millis(POLL_MILLIS);
-            remaining = underReplicated();
-            show(remaining);
-        }
+        int remaining = AdminClient.poll(this::underReplicated, count -> count == 0, POLL_MILLIS, limit);
         if (Terminal.isStdout() && !out.isJson()) {
             out.line("");
         }
@@ -45,7 +37,9 @@ final class RepairProgress {
     }
 
     private int underReplicated() throws RequestFailedException {
-        return admin.partitions().summary().underReplicated();
+        int remaining = admin.partitions().summary().underReplicated();
+        show(remaining);
+        return remaining;
     }
 
     private void show(int remaining) {

@@ -28,8 +28,11 @@ public final class BackupOperations {
     /** How long a problem may persist without progress before it is reported. */
     private static final int SHORT_WAIT_POLLS = 80;
 
-    /** How long the controllers may be unavailable, or partitions without leaders. */
+    /** How long the controllers may be unavailable. */
     private static final int LONG_WAIT_POLLS = 600;
+
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(8);
+    private static final Duration ELECTION_TIMEOUT = Duration.ofMinutes(1);
 
     /** An older restore point is already in the target, even if the clocks differ by minutes. */
     private static final Duration DEFERRAL_WINDOW = Duration.ofMinutes(5);
@@ -45,7 +48,8 @@ public final class BackupOperations {
 
     /** Starts a backup, and returns its status once it has a restore point later than its start. */
     public BackupStatus start(AdminApi.StartBackup request) throws RequestFailedException, CommandFailedException {
-        Instant started = time(post(BACKUP, request).backup().map(Backup::started));
+        Instant started =
+                time(admin.post(BACKUP, request, BackupStatus.class).backup().map(Backup::started));
         return await(
                 status -> copiesDue(status) == 0 && covers(status, started),
                 status -> copiesDue(status) + " partitions to copy",
@@ -57,7 +61,8 @@ public final class BackupOperations {
         Optional<Backup> first = admin.backup().backup();
         Instant now = time(first.flatMap(Backup::newest))
                 .plusMillis(first.map(Backup::lagMillis).orElse(0L) + BackupScheduler.ROUND_MILLIS);
-        BackupStatus last = poll(admin::backup, SHORT_WAIT_POLLS, status -> covers(status, now));
+        BackupStatus last = AdminClient.poll(
+                () -> retrying(admin::backup), status -> covers(status, now), POLL_MILLIS, CATCH_UP_TIMEOUT);
         admin.delete(BACKUP);
         if (!covers(last, now)) {
             messages.accept("The backup had not caught up. It does not include writes after its last restore point.");
@@ -96,7 +101,9 @@ public final class BackupOperations {
             throws RequestFailedException, CommandFailedException {
         StartRestore request =
                 new StartRestore(target, Optional.of(point.page()), Optional.of(point.number()), Optional.empty());
-        Optional<Long> term = post("/admin/restore", request).restore().map(AdminApi.Restore::term);
+        Optional<Long> term = admin.post("/admin/restore", request, BackupStatus.class)
+                .restore()
+                .map(AdminApi.Restore::term);
         AdminApi.Restore restore = await(
                         status -> status.restore()
                                 .filter(AdminApi.Restore::finished)
@@ -111,24 +118,18 @@ public final class BackupOperations {
         if (!restore.refusal().isEmpty()) {
             throw new CommandFailedException("Not restored: " + Sentence.terminated(restore.refusal()));
         }
-        poll(admin::partitions, LONG_WAIT_POLLS, all -> all.summary().leaderless() == 0);
+        AdminClient.poll(
+                () -> retrying(admin::partitions),
+                all -> all.summary().leaderless() == 0,
+                POLL_MILLIS,
+                ELECTION_TIMEOUT);
     }
 
     void restoreUsers(String target) throws RequestFailedException {
-        post("/admin/restore", new StartRestore(target, Optional.empty(), Optional.empty(), Optional.of(true)));
-    }
-
-    private BackupStatus post(String path, Object request) throws RequestFailedException {
-        return admin.post(path, request, BackupStatus.class);
-    }
-
-    /** Returns the first response that meets the condition, or else the last one. */
-    private <T> T poll(AdminClient.Call<T> call, int maxPolls, Predicate<T> condition) throws RequestFailedException {
-        T response = call.run();
-        for (int poll = 0; poll < maxPolls && !condition.test(response) && Pause.millis(POLL_MILLIS); poll++) {
-            response = retrying(call);
-        }
-        return response;
+        admin.post(
+                "/admin/restore",
+                new StartRestore(target, Optional.empty(), Optional.empty(), Optional.of(true)),
+                BackupStatus.class);
     }
 
     private BackupStatus await(Predicate<BackupStatus> done, Function<BackupStatus, String> progress, String advice)

@@ -27,6 +27,7 @@ import io.quorate.node.config.Role;
 import io.quorate.node.config.Setting;
 import io.quorate.node.config.Settings;
 import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.files.DurableFiles;
 import io.quorate.redis.transfer.Elements;
 import io.quorate.storage.backup.BackupSecrets;
 import io.quorate.storage.backup.Catalog;
@@ -50,7 +51,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -291,10 +291,8 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
 
     private void remove() {
         Optional.ofNullable(cluster).ifPresent(RunningCluster::stopAll);
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.toList().reversed()) {
-                Files.delete(file);
-            }
+        try {
+            DurableFiles.deleteTree(directory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

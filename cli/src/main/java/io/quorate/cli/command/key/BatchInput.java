@@ -185,18 +185,22 @@ final class BatchInput implements AutoCloseable {
         if (!(object instanceof ObjectNode members)) {
             throw invalidItem("is not a JSON object");
         }
-        members.remove(Stream.of("contentType", "ttl").filter(name -> members.path(name).isNull()).toList());
+        members.remove(Stream.of("contentType", "ttl")
+                .filter(name -> members.path(name).isNull())
+                .toList());
         for (String name : List.of("ifMatch", "ifNoneMatch")) {
             if (members.path(name).isString()) {
-                members.put(name, entityTags(name, members.path(name).stringValue().strip()));
+                members.put(
+                        name, entityTags(name, members.path(name).stringValue().strip()));
             }
         }
         try {
             BatchItem item = switch (BatchOperation.of(members, value -> value)) {
                 case BatchOperation.Write(Command command) -> new BatchItem.Write(command);
-                case BatchOperation.Get(Bytes key, Condition condition) -> condition.equals(Condition.ALWAYS)
-                        ? new BatchItem.Read(key)
-                        : new BatchItem.Write(new Command.Get(key, condition));
+                case BatchOperation.Get(Bytes key, Condition condition) ->
+                    condition.equals(Condition.ALWAYS)
+                            ? new BatchItem.Read(key)
+                            : new BatchItem.Write(new Command.Get(key, condition));
             };
             items++;
             return item;
@@ -213,11 +217,11 @@ final class BatchInput implements AutoCloseable {
         if (revisions.equals("*")) {
             return revisions;
         } else if (tags.stream().anyMatch(tag -> Revision.parse(tag).isEmpty())) {
-            throw invalidItem("has an invalid " + name + "; use a revision such as 7-41, a comma-separated list of revisions, or *");
+            throw invalidItem("has an invalid " + name
+                    + "; use a revision such as 7-41, a comma-separated list of revisions, or *");
         }
         return '"' + String.join("\",\"", tags) + '"';
     }
-
 
     private CommandFailedException invalidItem(String reason) {
         return CommandFailedException.usage("Item " + items + " (counted from 0) " + Printable.of(reason)

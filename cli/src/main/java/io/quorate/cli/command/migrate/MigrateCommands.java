@@ -118,7 +118,6 @@ public final class MigrateCommands extends CommandGroup {
                 "After an interruption, the same command resumes."
             })
     static final class Follow extends StatefulStep {
-        
 
         @Mixin
         private RouteOptions sides = new RouteOptions();
@@ -144,7 +143,10 @@ public final class MigrateCommands extends CommandGroup {
             }
             Route route = sides.route(isReverse);
             Progress progress = new Progress(isReverse, acceptsLoss, out::note);
-            Thread reporter = Thread.ofPlatform().daemon().name("progress").start(() -> progress.watch(now -> out.print(now.line(), now)));
+            Thread reporter = Thread.ofPlatform()
+                    .daemon()
+                    .name("progress")
+                    .start(() -> progress.watch(now -> out.print(now.line(), now)));
             ShutdownHook signal = ShutdownHook.beforeExit(
                     () -> out.note("Interrupted. Run the command again, without --resync, to resume."));
             try {
@@ -156,8 +158,7 @@ public final class MigrateCommands extends CommandGroup {
             out.event("cutover", "The cutover is complete.");
             return ExitCode.OK;
         }
-
-        }
+    }
 
     @Command(
             name = "compare",

@@ -19,8 +19,7 @@ import java.util.List;
 public record KeyCopy(DatabaseKey key, KeyHistory history, RespClient.Sink<Operation> sink) {
     public void write(WholeKey whole) throws IOException, CommandFailedException {
         long expiresMillis = whole.record().expiresMillis();
-        boolean hasExpiringField =
-                whole.hasExpiringField();
+        boolean hasExpiringField = whole.hasExpiringField();
         if (hasExpiringField || expiresMillis != Record.NEVER) {
             history.add(Fact.MAY_EXPIRE, key);
         }
