@@ -18,14 +18,17 @@ public final class ServedNode implements AutoCloseable {
     private final Path directory;
     private final List<String> arguments;
     private final Map<String, String> environment;
+    private String program;
     private ChildProcess process;
 
     /** Starts any command line. The port and the directory must be those that it uses. */
     public ServedNode(int port, Path directory, List<String> arguments) {
-        this(port, directory, arguments, Map.of());
+        this("quorate", port, directory, arguments, Map.of());
     }
 
-    private ServedNode(int port, Path directory, List<String> arguments, Map<String, String> environment) {
+    private ServedNode(
+            String program, int port, Path directory, List<String> arguments, Map<String, String> environment) {
+        this.program = program;
         this.environment = environment;
         this.port = port;
         this.directory = directory;
@@ -39,15 +42,28 @@ public final class ServedNode implements AutoCloseable {
     }
 
     public static ServedNode serve(Map<String, String> environment, String... flags) {
+        return serve("quorate", environment, flags);
+    }
+
+    /** Runs another distribution. */
+    public static ServedNode serve(Path dist, String... flags) {
+        return serve(launcher(dist), Map.of(), flags);
+    }
+
+    private static String launcher(Path dist) {
+        return dist.resolve("bin/quorate").toAbsolutePath().toString();
+    }
+
+    private static ServedNode serve(String program, Map<String, String> environment, String[] flags) {
         int port = PortBlock.free();
         Path directory = Quorate.freshDirectory("serve");
         List<String> arguments = new ArrayList<>(List.of("serve", "--port=" + port, "--data-dir=" + directory));
         arguments.addAll(List.of(flags));
-        return new ServedNode(port, directory, arguments, environment);
+        return new ServedNode(program, port, directory, arguments, environment);
     }
 
     private ChildProcess launch() {
-        return Quorate.start("quorate", Quorate.freshDirectory("output").resolve("log.txt"), environment, arguments);
+        return Quorate.start(program, Quorate.freshDirectory("output").resolve("log.txt"), environment, arguments);
     }
 
     public ServedNode awaitReady() {
@@ -60,6 +76,12 @@ public final class ServedNode implements AutoCloseable {
         close();
         process = launch();
         return this;
+    }
+
+    /** Like {@link #restart()}, with this distribution from now on. */
+    public ServedNode restart(Path dist) {
+        program = launcher(dist);
+        return restart();
     }
 
     public void kill() {
