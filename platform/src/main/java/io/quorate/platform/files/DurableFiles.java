@@ -115,16 +115,6 @@ public final class DurableFiles {
         }
     }
 
-    /** Deletes a directory and its files, if it exists. Not recursive. */
-    public static void deleteDirectory(Path directory) throws IOException {
-        if (Files.exists(directory)) {
-            for (Path file : list(directory)) {
-                Files.delete(file);
-            }
-            Files.delete(directory);
-        }
-    }
-
     /** Deletes a file or a directory with all that it has, if it exists. Links are not followed. */
     public static void deleteTree(Path root) throws IOException {
         if (Files.isDirectory(root, LinkOption.NOFOLLOW_LINKS)) {

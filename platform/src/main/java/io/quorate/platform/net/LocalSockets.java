@@ -1,13 +1,12 @@
 package io.quorate.platform.net;
 
 import io.quorate.platform.files.Directories;
+import io.quorate.platform.files.DurableFiles;
 import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,11 +29,7 @@ public final class LocalSockets {
         Directories.createPrivate(sockets);
         // A restore may have widened the permissions.
         Files.setAttribute(sockets, "unix:mode", 0700);
-        List<Path> stale;
-        try (Stream<Path> files = Files.list(sockets)) {
-            stale = files.toList();
-        }
-        for (Path file : stale) {
+        for (Path file : DurableFiles.list(sockets)) {
             Files.delete(file);
         }
         directory = SocketFile.addressable(sockets.resolve(LAST_PORT)).getParent();

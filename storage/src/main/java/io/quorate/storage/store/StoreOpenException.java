@@ -14,13 +14,6 @@ public class StoreOpenException extends Exception {
         super(message, cause);
     }
 
-    public static StoreOpenException alreadyOpen(Path directory, @Nullable Throwable cause) {
-        return new StoreOpenException(
-                "The store in " + directory + " is already open in this or another process."
-                        + " Stop that process, or use a different DATA_DIR.",
-                cause);
-    }
-
     public static StoreOpenException unusable(Path directory, IOException cause) {
         return new StoreOpenException("Cannot use directory " + directory + ": " + cause, cause);
     }

@@ -42,8 +42,7 @@ final class JsonInstall {
     /** Commits the staged directory, whose files must be durable, as the replica's state. */
     static JsonInstall commit(JsonLayout layout, Path staged, ReplicaMeta meta) throws IOException {
         JsonInstall install = new JsonInstall(layout, meta.partition());
-        DurableFiles.replace(staged.resolve(META), ReplicaStateV3.encode(new ReplicaState(meta, 0)));
-        Directories.sync(staged);
+        DurableFiles.replaceDurably(staged.resolve(META), ReplicaStateV3.encode(new ReplicaState(meta, 0)));
         DurableFiles.move(staged, install.directory);
         Directories.sync(layout.installing());
         return install;
@@ -61,7 +60,7 @@ final class JsonInstall {
         finishKeys();
         finishIdempotency();
         writeMeta(layout, meta);
-        DurableFiles.deleteDirectory(directory);
+        DurableFiles.deleteTree(directory);
         Directories.sync(layout.installing());
         return meta;
     }
@@ -97,7 +96,7 @@ final class JsonInstall {
                 new JsonInstall(layout, each.getKey()).finish();
             } else {
                 // The meta file is deleted only after the install is complete.
-                DurableFiles.deleteDirectory(each.getValue());
+                DurableFiles.deleteTree(each.getValue());
             }
         }
     }
@@ -113,7 +112,6 @@ final class JsonInstall {
     }
 
     static void writeMeta(JsonLayout layout, ReplicaMeta meta) throws IOException {
-        DurableFiles.replace(layout.replica(meta.partition()), ReplicaStateV3.encode(new ReplicaState(meta, 0)));
-        Directories.sync(layout.replicas());
+        DurableFiles.replaceDurably(layout.replica(meta.partition()), ReplicaStateV3.encode(new ReplicaState(meta, 0)));
     }
 }

@@ -49,10 +49,6 @@ record JsonLayout(
                 metadata.resolve("views"));
     }
 
-    Path lock() {
-        return metadata.resolve("store.lock");
-    }
-
     Path format() {
         return metadata.resolve("store.format");
     }
@@ -100,13 +96,10 @@ record JsonLayout(
 
     /** Deletes the temporary files of a previous run. */
     void clean() throws IOException {
-        for (Path directory : List.of(staged, views)) {
+        for (Path directory : List.of(staged, views, temporary)) {
             for (Path each : DurableFiles.list(directory)) {
-                DurableFiles.deleteDirectory(each);
+                DurableFiles.deleteTree(each);
             }
-        }
-        for (Path file : DurableFiles.list(temporary)) {
-            Files.delete(file);
         }
         for (Path directory : List.of(metadata, replicas, journals, idempotency)) {
             for (Path file : DurableFiles.list(directory)) {

@@ -243,9 +243,9 @@ final class JsonReplica {
     }
 
     /** Hard-links the current files into the directory, where later writes do not affect them. */
-    JsonView view(Path directory) throws IOException {
+    JsonView view(Path directory, CloseGuard store) throws IOException {
         try (var _ = acquire(lock.readLock())) {
-            return JsonView.of(partition, files.keys(), journaled.all(), layout, directory);
+            return new JsonView(partition, files.keys(), journaled.all(), layout.root(), directory, store);
         }
     }
 

@@ -91,7 +91,7 @@ final class JsonSnapshotSink implements SnapshotSink {
         if (!finished) {
             finished = true;
             store.guarded("abandoning a snapshot", () -> {
-                DurableFiles.deleteDirectory(directory);
+                DurableFiles.deleteTree(directory);
                 return directory;
             });
         }

@@ -13,9 +13,7 @@ import io.quorate.core.port.SnapshotSource;
 import io.quorate.core.port.StoreView;
 import io.quorate.core.port.StoredChange;
 import io.quorate.core.wire.MalformedException;
-import io.quorate.platform.files.Closing;
 import io.quorate.platform.files.Directories;
-import io.quorate.platform.files.LockFile;
 import io.quorate.storage.store.CloseGuard;
 import io.quorate.storage.store.GenerationRule;
 import io.quorate.storage.store.StoreOpenException;
@@ -43,26 +41,24 @@ public final class JsonStore implements KeyValueStore {
     }
 
     private final JsonLayout layout;
-    private final LockFile lockFile;
     private final CloseGuard guard;
     private final Map<Integer, JsonReplica> replicas = new ConcurrentHashMap<>();
     private final AtomicInteger lastDirectory = new AtomicInteger();
     private final Object syncing = new Object();
 
-    private JsonStore(JsonLayout layout, LockFile lockFile) {
+    private JsonStore(JsonLayout layout) {
         this.layout = layout;
-        this.lockFile = lockFile;
         this.guard = new CloseGuard("the store in " + layout.root());
     }
 
     /**
      * Opens or creates the store and completes operations that a crash interrupted. Unrelated files in the directory
-     * are untouched unless a key of the same name is written. Fails if the store is already open, has a newer format,
-     * or has corrupt metadata.
+     * are untouched unless a key of the same name is written. Fails if the store has a newer format or corrupt metadata. The
+     * caller has locked the data directory.
      */
     public static JsonStore open(Path root) throws StoreOpenException {
         JsonLayout layout = JsonLayout.in(root);
-        JsonStore store = new JsonStore(layout, JsonStoreRecovery.lock(layout));
+        JsonStore store = new JsonStore(layout);
         try {
             JsonStoreRecovery.prepare(layout);
             for (int partition : JsonStoreRecovery.partitions(layout)) {
@@ -71,11 +67,7 @@ public final class JsonStore implements KeyValueStore {
             }
             return store;
         } catch (IOException e) {
-            store.close();
             throw new StoreOpenException("Cannot open the store in " + root + ": " + e, e);
-        } catch (StoreOpenException | RuntimeException e) {
-            store.close();
-            throw e;
         }
     }
 
@@ -136,18 +128,18 @@ public final class JsonStore implements KeyValueStore {
 
     @Override
     public SnapshotSource openSnapshot(int partition) {
-        return link(partition).source(guard);
+        return link(partition).source();
     }
 
     @Override
     public StoreView openView(int partition) {
-        return new JsonStoreView(link(partition), guard);
+        return link(partition);
     }
 
     private JsonView link(int partition) {
         return guarded("linking a snapshot", () -> {
             Path directory = layout.views().resolve(Integer.toString(lastDirectory.incrementAndGet()));
-            return replica(partition).view(directory);
+            return replica(partition).view(directory, guard);
         });
     }
 
@@ -171,15 +163,14 @@ public final class JsonStore implements KeyValueStore {
                 return meta;
             });
         } catch (UncheckedIOException | MalformedException e) {
-            guard.close(
-                    "a snapshot install was interrupted; a restart will complete it", () -> Closing.quietly(lockFile));
+            guard.close("a snapshot install was interrupted; a restart will complete it", () -> {});
             throw e;
         }
     }
 
     @Override
     public void close() {
-        guard.close(() -> Closing.quietly(lockFile));
+        guard.close(() -> {});
     }
 
     /** Runs the call under the close guard, and adds context to an I/O error. */

@@ -2,9 +2,7 @@ package io.quorate.storage.store.json;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.wire.MalformedException;
-import io.quorate.platform.files.Directories;
 import io.quorate.platform.files.DurableFiles;
-import io.quorate.platform.files.LockFile;
 import io.quorate.storage.store.StoreFormat;
 import io.quorate.storage.store.StoreOpenException;
 import java.io.IOException;
@@ -12,22 +10,12 @@ import java.nio.file.Files;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Startup of a JSON store: locks it, checks its format and completes operations that a crash interrupted. */
+/** Startup of a JSON store: checks its format, and completes operations that a crash interrupted. */
 final class JsonStoreRecovery {
     private JsonStoreRecovery() {}
 
-    /** Creates the directories and locks the store; fails if it is already open. */
-    static LockFile lock(JsonLayout layout) throws StoreOpenException {
-        try {
-            layout.create();
-            return LockFile.tryLock(layout.lock())
-                    .orElseThrow(() -> StoreOpenException.alreadyOpen(layout.root(), null));
-        } catch (IOException e) {
-            throw StoreOpenException.unusable(layout.root(), e);
-        }
-    }
-
     static void prepare(JsonLayout layout) throws IOException, StoreOpenException {
+        layout.create();
         checkFormat(layout);
         checkCaseSensitive(layout);
         layout.clean();
@@ -44,14 +32,13 @@ final class JsonStoreRecovery {
         } else if (!DurableFiles.list(layout.replicas()).isEmpty()) {
             throw StoreFormat.corrupted(layout.root(), "the format record is missing", null);
         } else {
-            DurableFiles.replace(layout.format(), StoreFormat.encode(StoreFormat.CURRENT));
-            Directories.sync(layout.metadata());
+            DurableFiles.replaceDurably(layout.format(), StoreFormat.encode(StoreFormat.CURRENT));
         }
     }
 
     /** Rejects a case-insensitive file system, on which one key would overwrite another. */
     private static void checkCaseSensitive(JsonLayout layout) throws StoreOpenException {
-        if (Files.exists(layout.metadata().resolve("STORE.LOCK"))) {
+        if (Files.exists(layout.metadata().resolve("STORE.FORMAT"))) {
             throw new StoreOpenException("STORAGE=json requires a case-sensitive file system, but " + layout.root()
                     + " is case-insensitive. Use a different DATA_DIR, or STORAGE=rocksdb.");
         }

@@ -1,9 +1,11 @@
 package io.quorate.storage.store.json;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.SnapshotSource;
+import io.quorate.core.port.StoreView;
 import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.platform.files.DurableFiles;
@@ -17,35 +19,49 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/**
- * A point-in-time view of a replica: hard links to its key files, and a copy of its {@link JournaledRecords}.
- *
- * @param root the store directory, for error messages
- */
-record JsonView(int partition, Path root, Path directory, List<Bytes> keys, List<KeyRecord> journaled, long sizeBytes) {
-    static JsonView of(
-            int partition, Collection<Bytes> keys, List<KeyRecord> journaled, JsonLayout layout, Path directory)
+/** A point-in-time view of a replica: hard links to its key files, and a copy of its {@link JournaledRecords}. */
+final class JsonView implements StoreView {
+    private final int partition;
+    private final Path root;
+    private final Path directory;
+    private final CloseGuard store;
+    private final CloseGuard guard;
+    private final NavigableSet<Bytes> keys;
+    private final NavigableMap<SpaceKey, Record> journaled = new TreeMap<>();
+    private long sizeBytes;
+
+    /** @param root the store's directory */
+    JsonView(int partition, SortedSet<Bytes> keys, List<KeyRecord> records, Path root, Path directory, CloseGuard store)
             throws IOException {
-        Files.createDirectory(directory);
-        long sizeBytes = 0;
+        this.partition = partition;
+        this.root = root;
+        this.directory = Files.createDirectory(directory);
+        this.store = store;
+        this.guard = new CloseGuard("the view of partition " + partition);
+        this.keys = new TreeSet<>(keys);
         for (Bytes key : keys) {
             Path copy = directory.resolve(JsonNames.of(key));
             try {
-                link(copy, layout.root().resolve(JsonNames.of(key)));
+                link(copy, root.resolve(JsonNames.of(key)));
                 sizeBytes += Files.size(copy);
             } catch (NoSuchFileException missing) {
-                DurableFiles.deleteDirectory(directory);
-                throw new SpaceKey(Space.KEYS, key).corrupted(layout.root(), partition, missing);
+                DurableFiles.deleteTree(directory);
+                throw new SpaceKey(Space.KEYS, key).corrupted(root, partition, missing);
             }
         }
-        for (KeyRecord each : journaled) {
+        for (KeyRecord each : records) {
+            journaled.put(new SpaceKey(each.space(), each.key()), each.record());
             sizeBytes += each.key().length() + each.record().value().bytes().length();
         }
-        return new JsonView(partition, layout.root(), directory, List.copyOf(keys), journaled, sizeBytes);
     }
 
     private static void link(Path copy, Path file) throws IOException {
@@ -58,20 +74,34 @@ record JsonView(int partition, Path root, Path directory, List<Bytes> keys, List
         }
     }
 
-    /** Returns the records, client keys first. Closing the source deletes the view's directory. */
-    SnapshotSource source(CloseGuard guard) {
-        Stream<KeyRecord> inFiles = keys.stream().map(key -> pair(guard, key));
-        Stream<KeyRecord> inMemory = journaled.stream().map(pair -> checkOpen(guard, pair));
-        return new ChunkedSnapshotSource(Stream.concat(inFiles, inMemory).iterator(), sizeBytes, this::delete);
+    /** Returns the records, client keys first. Closing the source closes the view. */
+    SnapshotSource source() {
+        Stream<KeyRecord> records = Stream.concat(
+                        keys.stream().map(key -> new SpaceKey(Space.KEYS, key)), journaled.keySet().stream())
+                .map(at -> new KeyRecord(
+                        at.space(), at.key(), read(at.space(), at.key()).orElseThrow()));
+        return new ChunkedSnapshotSource(records.iterator(), sizeBytes, this::close);
     }
 
-    private KeyRecord pair(CloseGuard guard, Bytes key) {
-        try (var _ = guard.enter()) {
-            return new KeyRecord(Space.KEYS, key, readFile(key));
+    @Override
+    public Optional<Record> read(Space space, Bytes key) {
+        try (var _ = guard.enter();
+                var _ = store.enter()) {
+            return space == Space.KEYS && keys.contains(key)
+                    ? Optional.of(readFile(key))
+                    : Optional.ofNullable(journaled.get(new SpaceKey(space, key)));
         }
     }
 
-    Record readFile(Bytes key) {
+    @Override
+    public List<KeyedRecord> recordsFrom(Bytes from, int limit) {
+        try (var _ = guard.enter();
+                var _ = store.enter()) {
+            return JsonReplica.records(keys.tailSet(from, true), limit, this::readFile);
+        }
+    }
+
+    private Record readFile(Bytes key) {
         try {
             return KeyFiles.read(directory.resolve(JsonNames.of(key)), key);
         } catch (IOException | MalformedException e) {
@@ -79,15 +109,14 @@ record JsonView(int partition, Path root, Path directory, List<Bytes> keys, List
         }
     }
 
-    private static KeyRecord checkOpen(CloseGuard guard, KeyRecord pair) {
-        try (var _ = guard.enter()) {
-            return pair;
-        }
+    @Override
+    public void close() {
+        guard.close(this::delete);
     }
 
-    void delete() {
+    private void delete() {
         try {
-            DurableFiles.deleteDirectory(directory);
+            DurableFiles.deleteTree(directory);
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot delete the snapshot view " + directory, e);
         }

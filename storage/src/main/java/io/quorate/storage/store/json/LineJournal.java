@@ -103,8 +103,7 @@ abstract class LineJournal {
     private void rewrite(Collection<String> all) throws IOException {
         StringBuilder text = new StringBuilder(header);
         all.forEach(line -> text.append(withChecksum(line)));
-        DurableFiles.replace(file, ascii(text));
-        Directories.sync(directory);
+        DurableFiles.replaceDurably(file, ascii(text));
         lines = all.size() + 1;
         torn = false;
     }

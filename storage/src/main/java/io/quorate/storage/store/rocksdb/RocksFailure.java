@@ -35,7 +35,10 @@ final class RocksFailure {
     static StoreOpenException openFailure(Path directory, RocksDBException cause) {
         String message = String.valueOf(cause.getMessage());
         if (message.contains("While lock file") || message.contains("lock hold by")) {
-            return StoreOpenException.alreadyOpen(directory, cause);
+            return new StoreOpenException(
+                    "The store in " + directory
+                            + " is already open in this or another process. Stop that process, or use a different DATA_DIR.",
+                    cause);
         }
         if (reportsCorruption(cause)) {
             return StoreFormat.corrupted(directory, "RocksDB cannot read its files", cause);

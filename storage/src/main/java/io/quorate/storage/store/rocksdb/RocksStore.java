@@ -91,7 +91,7 @@ public final class RocksStore implements KeyValueStore {
         if (Files.exists(nextDirectory) && !Files.exists(directory)) {
             DurableFiles.move(nextDirectory, directory);
         }
-        DurableFiles.deleteDirectory(replaced);
+        DurableFiles.deleteTree(replaced);
         this.first = openFirst();
         if (Files.exists(nextDirectory)) {
             startMigration();
@@ -225,7 +225,7 @@ public final class RocksStore implements KeyValueStore {
             first = DatabaseStore.open(directory, memory);
             second = null;
             unreadable.clear();
-            DurableFiles.deleteDirectory(replaced);
+            DurableFiles.deleteTree(replaced);
         } catch (IOException | StoreOpenException e) {
             throw new UncheckedIOException(new IOException("Cannot replace the store in " + directory + ": " + e, e));
         } finally {

@@ -197,13 +197,6 @@ class JsonStoreTest {
     }
 
     @Test
-    void aSecondStoreOnTheDirectoryIsRejected() {
-        assertThatExceptionOfType(StoreOpenException.class)
-                .isThrownBy(() -> JsonStore.open(root))
-                .withMessageContaining("already open in this or another process");
-    }
-
-    @Test
     void aNewerFormatAndCorruptMetadataAreRejected() throws Exception {
         store.write(meta(5, 0, 1), List.of(put("a", record(1, "one"))));
         store.sync();

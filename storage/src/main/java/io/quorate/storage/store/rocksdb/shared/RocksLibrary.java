@@ -51,7 +51,7 @@ public final class RocksLibrary {
             NativeLibraryLoader.getInstance().loadLibrary(copy.toString());
         } finally {
             // The library stays mapped. RocksDB's own cleanup would leak the copy if the process is killed.
-            DurableFiles.deleteDirectory(copy);
+            DurableFiles.deleteTree(copy);
         }
     }
 }
