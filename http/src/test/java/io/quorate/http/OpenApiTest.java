@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,9 +18,8 @@ import tools.jackson.databind.JsonNode;
 class OpenApiTest {
     private static final Path SOURCES = Path.of("src/main/java/io/quorate/http");
     private static final Path FILES_OF_THE_PAGE = Path.of("src/main/resources/ui/files.txt");
-    private static final Pattern CASE =
-            Pattern.compile("(?:case \"(?=[^\"]*\" ->)|\\b(?:get|getWithoutHead|post|put|delete)\\(\\s*\")(/[^\"]*)\"");
-    private static final Pattern PREFIX = Pattern.compile("path\\.startsWith\\((\\w+)\\.(\\w*PREFIX)\\)");
+    private static final Pattern ROW =
+            Pattern.compile("\\b(?:get|getWithoutHead|post|put|patch|delete)\\(\\s*\"(/[^\"]*)\"");
     private static final Pattern LISTED = Pattern.compile("Available paths: (.*?)(?:;|\\.$)");
 
     private final HttpFixture fixture = new HttpFixture();
@@ -52,7 +50,7 @@ class OpenApiTest {
     @Test
     void everyPathOfAControllerIsDocumentedAndNoOther() throws IOException {
         Set<String> routed = routed("ControllerHttp.java");
-        // The page and its files are the fallback when no other path matches.
+        // StaticFiles adds the page and its files.
         routed.addAll(Set.of("/", "/ui/{file}"));
         assertThat(documented(controller)).isEqualTo(routed);
     }
@@ -111,20 +109,12 @@ class OpenApiTest {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Returns the paths in a server's source: its switch cases and the prefixes that it tests. */
+    /** Returns the paths in the table of a server's source. */
     private static Set<String> routed(String file) throws IOException {
-        String source = source(file);
-        Set<String> paths =
-                CASE.matcher(source).results().map(hit -> hit.group(1)).collect(Collectors.toCollection(TreeSet::new));
-        for (MatchResult prefix : PREFIX.matcher(source).results().toList()) {
-            String declaring = source(prefix.group(1) + ".java");
-            Pattern constant = Pattern.compile(prefix.group(2) + " = \"([^\"]*)\"");
-            constant.matcher(declaring)
-                    .results()
-                    .forEach(
-                            hit -> paths.add(hit.group(1) + (hit.group(1).startsWith("/admin/") ? "{name}" : "{key}")));
-        }
-        return paths;
+        return ROW.matcher(source(file))
+                .results()
+                .map(hit -> hit.group(1))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static String source(String file) throws IOException {

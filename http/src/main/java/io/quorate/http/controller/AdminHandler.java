@@ -21,14 +21,13 @@ import io.quorate.http.controller.AdminApi.SettingsUpdate;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.Query;
+import io.quorate.platform.text.Sentence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Handles settings, drains, plans, salvages, and every route whose body is an {@link AdminRequest}. */
+/** Handles settings, drains, plans, salvages and the removal of workers. */
 final class AdminHandler {
     private static final List<String> PLAN_PARAMETERS = List.of("drain", "replicas", "writeQuorum", "lostZone");
     private static final JsonBody<SettingsUpdate> SETTINGS = new JsonBody<>(
@@ -38,6 +37,8 @@ final class AdminHandler {
                     + Limits.MAX_REPLICAS + " and security off, optional or required");
     private static final JsonBody<AdminApi.Drain> DRAIN = new JsonBody<>(
             AdminApi.Drain.class, JsonBody.LARGE, "{\"workers\": [\"w5\"]}, with one or more worker IDs");
+    private static final JsonBody<AdminRequest.Forget> FORGET =
+            new JsonBody<>(AdminRequest.Forget.class, JsonBody.LARGE, "{\"workers\": [\"w5\"]}");
     private static final JsonBody<AdminRequest.Salvage> SALVAGE = new JsonBody<>(
             AdminRequest.Salvage.class,
             JsonBody.LARGE,
@@ -49,13 +50,11 @@ final class AdminHandler {
         this.service = service;
     }
 
-    /** Returns a handler that parses the body as a request, submits it, and responds once it is committed. */
-    <R extends AdminRequest> Consumer<Exchange> submit(
-            Class<R> type, String expected, Function<R, ?> auditDetail, Function<R, ?> response) {
-        JsonBody<R> body = new JsonBody<>(type, JsonBody.LARGE, expected);
-        return exchange -> body.read(exchange, (request, _) -> {
-            exchange.auditDetail(auditDetail.apply(request));
-            service.submit(request, onSuccess(exchange, () -> respond(exchange, response.apply(request))));
+    void forget(Exchange exchange) {
+        FORGET.read(exchange, (request, _) -> {
+            exchange.auditDetail(request.workers());
+            service.submit(
+                    request, onSuccess(exchange, () -> respond(exchange, new AdminApi.Forgotten(request.workers()))));
         });
     }
 
@@ -116,7 +115,7 @@ final class AdminHandler {
     void plan(Exchange exchange) {
         ChangePlan plan = service.plan(change(exchange.query(PLAN_PARAMETERS)));
         if (plan.problem().isPresent()) {
-            throw ProblemException.badRequest(JsonBody.sentence(plan.problem().get()));
+            throw ProblemException.badRequest(Sentence.terminated(plan.problem().get()));
         }
         List<Plan.Step> steps = plan.steps().stream()
                 .map(step -> new Plan.Step(

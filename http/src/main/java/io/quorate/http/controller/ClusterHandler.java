@@ -5,7 +5,6 @@ import static io.quorate.http.controller.JsonBody.respond;
 import io.quorate.core.cluster.Incarnation;
 import io.quorate.core.cluster.SalvageRecord;
 import io.quorate.core.cluster.Software;
-import io.quorate.core.port.AccessService;
 import io.quorate.core.port.ClusterEvent;
 import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.ControllerService.ClusterView;
@@ -15,7 +14,6 @@ import io.quorate.core.port.ControllerService.PartitionView;
 import io.quorate.core.port.ControllerService.SettingsProgress;
 import io.quorate.core.port.ControllerService.WorkerView;
 import io.quorate.http.controller.AdminApi.Health;
-import io.quorate.http.exchange.ClientAddresses;
 import io.quorate.http.exchange.Exchange;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -25,7 +23,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.UnaryOperator;
 
 /** Handles the read-only views of the cluster: health, workers, partitions and events. */
 final class ClusterHandler {
@@ -34,10 +31,8 @@ final class ClusterHandler {
 
     private final ControllerService service;
     private final GroupService group;
-    private final ClientAddresses addresses;
 
-    ClusterHandler(ControllerService service, GroupService group, AccessService access) {
-        this.addresses = new ClientAddresses(access);
+    ClusterHandler(ControllerService service, GroupService group) {
         this.service = service;
         this.group = group;
     }
@@ -74,18 +69,17 @@ final class ClusterHandler {
     }
 
     void workers(Exchange exchange) {
-        UnaryOperator<String> forClient = addresses.of(exchange);
         respond(
                 exchange,
                 new AdminApi.Workers(service.workers().stream()
-                        .map(view -> worker(view, forClient))
+                        .map(view -> worker(view, exchange))
                         .toList()));
     }
 
-    private static AdminApi.Worker worker(WorkerView view, UnaryOperator<String> forClient) {
+    private static AdminApi.Worker worker(WorkerView view, Exchange exchange) {
         return new AdminApi.Worker(
                 view.worker(),
-                forClient.apply(view.address().http()),
+                exchange.forClient(view.address().http()),
                 AdminJson.name(view.status()),
                 view.lastHeartbeatMillisAgo(),
                 view.address().peer(),

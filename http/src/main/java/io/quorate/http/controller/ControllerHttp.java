@@ -1,25 +1,22 @@
 package io.quorate.http.controller;
 
-import static io.quorate.http.controller.Dispatcher.Route.delete;
-import static io.quorate.http.controller.Dispatcher.Route.get;
-import static io.quorate.http.controller.Dispatcher.Route.getWithoutHead;
-import static io.quorate.http.controller.Dispatcher.Route.post;
-import static io.quorate.http.controller.Dispatcher.Route.put;
 import static io.quorate.http.exchange.Permission.ADMIN;
 import static io.quorate.http.exchange.Permission.AUTHENTICATED;
 import static io.quorate.http.exchange.Permission.MONITOR;
 import static io.quorate.http.exchange.Permission.NODE;
 import static io.quorate.http.exchange.Permission.NONE;
+import static io.quorate.http.exchange.Route.delete;
+import static io.quorate.http.exchange.Route.get;
+import static io.quorate.http.exchange.Route.getWithoutHead;
+import static io.quorate.http.exchange.Route.post;
+import static io.quorate.http.exchange.Route.put;
 
 import io.netty.channel.ChannelPipeline;
 import io.quorate.api.Problem;
 import io.quorate.core.access.AccessRules;
-import io.quorate.core.port.AdminRequest.Forget;
 import io.quorate.core.port.BackupService;
 import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.Gate;
-import io.quorate.http.controller.AdminApi.Forgotten;
-import io.quorate.http.controller.Dispatcher.Route;
 import io.quorate.http.exchange.Certificates;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpListener;
@@ -28,6 +25,8 @@ import io.quorate.http.exchange.MapHandler;
 import io.quorate.http.exchange.OpenApi;
 import io.quorate.http.exchange.Probes;
 import io.quorate.http.exchange.RequestMeter;
+import io.quorate.http.exchange.Route;
+import io.quorate.http.exchange.Routes;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.monitor.ClusterMonitor;
 import io.quorate.http.outgoing.Dialer;
@@ -102,8 +101,8 @@ public final class ControllerHttp {
         this.upstream = new NodeHttpClient(vertx, dialer, settings.requestTimeoutMillis(), MAX_UPSTREAM_RESPONSE_BYTES);
         this.streams = new StreamProxy(vertx, context, dialer, settings.requestTimeoutMillis());
         this.proxy = new ActiveControllerProxy(service, controllers, upstream, settings);
-        this.cluster = new ClusterHandler(service, controllers, settings.access());
-        this.map = new MapHandler(service::map, settings.access());
+        this.cluster = new ClusterHandler(service, controllers);
+        this.map = new MapHandler(service::map);
         RedisConfigChanges redisChanges = new RedisConfigChanges(service, upstream);
         this.redis = new RedisHandler(service, upstream, redisChanges);
         this.gate = settings.access().gate();
@@ -111,7 +110,7 @@ public final class ControllerHttp {
         this.certificates = settings.certificates();
         this.admin = new AdminHandler(service);
         this.controllers = controllers;
-        this.group = new GroupHandler(controllers, settings.access());
+        this.group = new GroupHandler(controllers);
         this.backup = new BackupHandler(backups);
         this.access = new AccessHandler(service);
         this.login = new UiLoginHandler(settings.access(), service);
@@ -122,8 +121,11 @@ public final class ControllerHttp {
         this.context = context;
         this.service = service;
         this.probes = new Probes(settings.certificates(), scrape);
-        Dispatcher table = new Dispatcher(
-                Stream.concat(routes().stream(), consoleRoutes().stream()).toList());
+        Routes table = new Routes(
+                Stream.of(routes(), consoleRoutes(), StaticFiles.routes())
+                        .flatMap(List::stream)
+                        .toList(),
+                "; keys are served by the workers under /kv/{key}");
         var memory = new ClientMemory(CLIENT_MEMORY_BYTES, (millis, step) -> vertx.setTimer(millis, _ -> step.run()));
         this.listener = new HttpListener(vertx, context, settings, memory, table::permission, table::dispatch, meter);
     }
@@ -143,14 +145,7 @@ public final class ControllerHttp {
                 get("/admin/databases", MONITOR, active(redis::databases)),
                 post("/admin/databases", ADMIN, active(redis::limit)),
                 post("/admin/drain", ADMIN, active(admin::drain)),
-                post(
-                        "/admin/forget",
-                        ADMIN,
-                        active(admin.submit(
-                                Forget.class,
-                                "{\"workers\": [\"w5\"]}",
-                                Forget::workers,
-                                done -> new Forgotten(done.workers())))),
+                post("/admin/forget", ADMIN, active(admin::forget)),
                 post("/admin/controllers", ADMIN, active(loaded(group::update))),
                 get("/admin/controllers", MONITOR, active(group::list)),
                 get("/admin/activity", MONITOR, active(monitor::activity)),

@@ -3,18 +3,16 @@ package io.quorate.http.controller;
 import static io.quorate.http.controller.JsonBody.respond;
 
 import io.quorate.api.Problem;
-import io.quorate.core.port.AccessService;
 import io.quorate.http.controller.AdminApi.GroupUpdate;
 import io.quorate.http.controller.GroupService.Controller;
-import io.quorate.http.exchange.ClientAddresses;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.Problems;
 import io.quorate.platform.net.HttpAddress;
+import io.quorate.platform.text.Sentence;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 
 /** Handles {@code /admin/controllers}: the membership of the controller group. */
 final class GroupHandler {
@@ -22,17 +20,14 @@ final class GroupHandler {
             GroupUpdate.class, JsonBody.SMALL, "{\"add\": \"http://10.0.0.4:8000\"} or {\"remove\": \"c1\"}");
 
     private final GroupService group;
-    private final ClientAddresses addresses;
 
-    GroupHandler(GroupService group, AccessService access) {
-        this.addresses = new ClientAddresses(access);
+    GroupHandler(GroupService group) {
         this.group = group;
     }
 
     void list(Exchange exchange) {
-        UnaryOperator<String> forClient = addresses.of(exchange);
         List<Controller> members = group.members().stream()
-                .map(member -> new Controller(member.id(), forClient.apply(member.address()), member.peer()))
+                .map(member -> new Controller(member.id(), exchange.forClient(member.address()), member.peer()))
                 .toList();
         respond(exchange, new AdminApi.Group(members));
     }
@@ -52,7 +47,7 @@ final class GroupHandler {
 
     private static void reject(Exchange exchange, GroupService.Failure failure) {
         exchange.reject(
-                ProblemException.of(failure.problem(), JsonBody.sentence(failure.message())),
+                ProblemException.of(failure.problem(), Sentence.terminated(failure.message())),
                 failure.problem() == Problem.DEADLINE ? Problems.UNKNOWN : Problems.NOT_APPLIED,
                 _ -> {});
     }

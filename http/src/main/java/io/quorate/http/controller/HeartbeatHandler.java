@@ -12,7 +12,6 @@ import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.core.port.Gate;
 import io.quorate.core.redis.Databases;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.Routes;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.Problems;
 import io.quorate.http.outgoing.HeartbeatJson;
@@ -44,7 +43,7 @@ final class HeartbeatHandler {
     }
 
     void handle(Exchange exchange) {
-        Routes.jsonOnly(exchange);
+        exchange.requireJson();
         exchange.readBody(
                 MAX_HEARTBEAT_BYTES,
                 () -> ProblemException.of(

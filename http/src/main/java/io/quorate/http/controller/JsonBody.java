@@ -2,8 +2,8 @@ package io.quorate.http.controller;
 
 import io.quorate.api.Bytes;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.Routes;
 import io.quorate.http.message.ProblemException;
+import io.quorate.platform.text.Sentence;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -21,7 +21,7 @@ record JsonBody<T>(Class<T> type, int maxBytes, String expected) {
 
     /** Passes the parsed body to the handler, with its JSON for the audit log, or rejects the request. */
     void read(Exchange exchange, BiConsumer<T, JsonNode> handler) {
-        Routes.jsonOnly(exchange);
+        exchange.requireJson();
         exchange.query(List.of());
         exchange.readBody(maxBytes, body -> {
             JsonNode json = AdminJson.object(body).orElseThrow(this::invalid);
@@ -49,13 +49,9 @@ record JsonBody<T>(Class<T> type, int maxBytes, String expected) {
     static Consumer<Optional<String>> onSuccess(Exchange exchange, Runnable action) {
         return exchange.guarded(problem -> {
             if (problem.isPresent()) {
-                throw ProblemException.badRequest(sentence(problem.get()));
+                throw ProblemException.badRequest(Sentence.terminated(problem.get()));
             }
             action.run();
         });
-    }
-
-    static String sentence(String message) {
-        return message.endsWith(".") ? message : message + ".";
     }
 }

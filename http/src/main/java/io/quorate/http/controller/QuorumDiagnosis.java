@@ -1,6 +1,5 @@
 package io.quorate.http.controller;
 
-import io.quorate.api.Bytes;
 import io.quorate.http.controller.GroupService.Controller;
 import io.quorate.http.outgoing.ControllerHealth;
 import io.quorate.http.outgoing.NodeHttpClient;
@@ -60,13 +59,8 @@ final class QuorumDiagnosis {
     private Future<Optional<String>> probe(Controller member) {
         Promise<NodeHttpClient.Result> response = Promise.promise();
         upstream.send(
-                new NodeHttpClient.Request(
-                        "GET",
-                        member.address(),
-                        "/health",
-                        Map.of(NodeHttpClient.FORWARDED, "1"),
-                        Bytes.EMPTY,
-                        PROBE_MILLIS),
+                NodeHttpClient.Request.get(
+                        member.address(), "/health", Map.of(NodeHttpClient.FORWARDED, "1"), PROBE_MILLIS),
                 response::complete);
         return response.future()
                 .map(result ->

@@ -1,12 +1,13 @@
 package io.quorate.http.controller;
 
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.Routes;
+import io.quorate.http.exchange.Permission;
+import io.quorate.http.exchange.Route;
 import io.quorate.platform.files.Resources;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** The files of the web UI, each loaded from the class path at its first request. No other resource is served. */
 final class StaticFiles {
@@ -22,14 +23,21 @@ final class StaticFiles {
             "svg", "image/svg+xml",
             "txt", "text/plain; charset=utf-8");
 
-    private final Map<String, String> namesByPath = new TreeMap<>();
-    private final Map<String, TaggedContent> loaded = new ConcurrentHashMap<>();
+    private static final Map<String, TaggedContent> LOADED = new ConcurrentHashMap<>();
 
-    /** Serves the files listed in {@code /ui/files.txt}. */
-    StaticFiles() {
-        String list = Resources.text(StaticFiles.class, DIRECTORY + "files.txt");
-        list.lines().filter(name -> !name.isBlank()).forEach(name -> namesByPath.put(DIRECTORY + name, name));
-        namesByPath.put("/", "index.html");
+    private StaticFiles() {}
+
+    /** Returns the routes of the page, and of the files listed in {@code /ui/files.txt}. */
+    static List<Route> routes() {
+        Stream<Route> files = Resources.text(StaticFiles.class, DIRECTORY + "files.txt")
+                .lines()
+                .filter(name -> !name.isBlank())
+                .map(name -> route(DIRECTORY + name, name));
+        return Stream.concat(Stream.of(route("/", "index.html")), files).toList();
+    }
+
+    private static Route route(String path, String name) {
+        return new Route(List.of("GET", "HEAD"), path, "/ui", Permission.NONE, exchange -> serve(exchange, name));
     }
 
     private static TaggedContent file(String name) {
@@ -40,20 +48,11 @@ final class StaticFiles {
         return new TaggedContent(type, Resources.read(StaticFiles.class, DIRECTORY + name));
     }
 
-    boolean has(String path) {
-        return namesByPath.containsKey(path);
-    }
-
-    void serve(Exchange exchange) {
-        if (!exchange.method().equals("GET") && !exchange.method().equals("HEAD")) {
-            Routes.methodNotAllowed(exchange, "GET, HEAD");
-            return;
-        }
+    private static void serve(Exchange exchange, String name) {
         exchange.with("Content-Security-Policy", CONTENT_SECURITY_POLICY)
                 .with("Referrer-Policy", "no-referrer")
                 .with("Cross-Origin-Opener-Policy", "same-origin")
                 .with("Cross-Origin-Resource-Policy", "same-origin");
-        loaded.computeIfAbsent(Objects.requireNonNull(namesByPath.get(exchange.path())), StaticFiles::file)
-                .send(exchange);
+        LOADED.computeIfAbsent(name, StaticFiles::file).send(exchange);
     }
 }

@@ -84,13 +84,8 @@ final class UiKeysHandler {
             headers.put("Accept", MediaTypes.JSON);
             for (WorkerView worker : workers) {
                 upstream.send(
-                        new NodeHttpClient.Request(
-                                "GET",
-                                worker.address().http(),
-                                target,
-                                headers,
-                                Bytes.EMPTY,
-                                settings.requestTimeoutMillis()),
+                        NodeHttpClient.Request.get(
+                                worker.address().http(), target, headers, settings.requestTimeoutMillis()),
                         exchange.guarded(response -> add(worker, response)));
             }
         }

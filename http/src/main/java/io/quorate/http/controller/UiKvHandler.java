@@ -6,8 +6,6 @@ import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.ControllerService.WorkerView;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpSettings;
-import io.quorate.http.exchange.Routes;
-import io.quorate.http.kv.CollectionHandler;
 import io.quorate.http.kv.CollectionReads;
 import io.quorate.http.kv.CollectionWrites;
 import io.quorate.http.kv.KvHandler;
@@ -70,7 +68,7 @@ final class UiKvHandler {
     }
 
     void deleteAll(Exchange exchange) {
-        Routes.jsonOnly(exchange);
+        exchange.requireJson();
         RequestKeys.prefix(exchange.query(KvPrefixHandler.DELETE_PARAMETERS));
         send(exchange, exchange.withQuery("/kv"), Bytes.EMPTY, candidates(service, Optional.empty()));
     }
@@ -81,16 +79,16 @@ final class UiKvHandler {
 
     void elements(Exchange exchange) {
         String path = exchange.path().substring("/ui/api".length());
-        RequestKeys.of(path, CollectionHandler.PREFIX);
+        RequestKeys.of(path, CollectionWrites.PREFIX);
         exchange.query(CollectionReads.PARAMETERS);
         send(exchange, exchange.withQuery(path), Bytes.EMPTY, candidates(service, Optional.empty()));
     }
 
     /** Edits an element, or stores a part: the console uploads a large file in parts, because a controller has little memory. */
     void putElements(Exchange exchange) {
-        Routes.jsonOnly(exchange);
+        exchange.requireJson();
         String path = exchange.path().substring("/ui/api".length());
-        RequestKeys.of(path, CollectionHandler.PREFIX);
+        RequestKeys.of(path, CollectionWrites.PREFIX);
         exchange.query(
                 exchange.method().equals("PUT") ? CollectionWrites.PARAMETERS : CollectionWrites.EDIT_PARAMETERS);
         exchange.readBody(
@@ -104,7 +102,7 @@ final class UiKvHandler {
     }
 
     void search(Exchange exchange) {
-        Routes.jsonOnly(exchange);
+        exchange.requireJson();
         exchange.query(SearchHandler.PARAMETERS);
         exchange.readBody(
                 SearchHandler.MAX_BODY_BYTES,
@@ -112,7 +110,7 @@ final class UiKvHandler {
     }
 
     void delete(Exchange exchange) {
-        Routes.jsonOnly(exchange);
+        exchange.requireJson();
         forward(exchange, List.of("worker"), Bytes.EMPTY);
     }
 
@@ -120,7 +118,7 @@ final class UiKvHandler {
     void put(Exchange exchange) {
         List<String> parameters = List.of("worker", "raw", "ttl", WriteParameters.EXPLAIN);
         if (!exchange.query(parameters).flag("raw")) {
-            Routes.jsonOnly(exchange);
+            exchange.requireJson();
         }
         exchange.readBody(
                 settings.maxJsonBodyBytes(),

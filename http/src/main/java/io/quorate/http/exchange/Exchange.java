@@ -127,6 +127,13 @@ public final class Exchange {
         return forwardedFor.map(Sender::encrypted).orElseGet(() -> pipeline().get(SslHandler.class) != null);
     }
 
+    /** Returns a node's address for this client. A node registers {@code http}, but rejects plaintext once security is required. */
+    public String forClient(String address) {
+        boolean tlsOnly = isEncrypted()
+                && !Objects.requireNonNull(access).of(Caller.ANONYMOUS).allowsAnything();
+        return tlsOnly ? address.replaceFirst("^http:", "https:") : address;
+    }
+
     /** The path as sent, neither decoded nor normalised. */
     public String path() {
         return target.path();
@@ -143,6 +150,12 @@ public final class Exchange {
 
     @Nullable public String header(CharSequence name) {
         return request.getHeader(name);
+    }
+
+    public void requireJson() {
+        if (!MediaTypes.isJson(header(HttpHeaders.CONTENT_TYPE))) {
+            throw ProblemException.badRequest("This request requires the header Content-Type: application/json.");
+        }
     }
 
     /** Returns those of the named headers that are present, for forwarding. */
@@ -174,9 +187,8 @@ public final class Exchange {
     }
 
     /** Sets the route label for metrics. */
-    public Exchange route(String endpoint) {
+    void route(String endpoint) {
         route = endpoint;
-        return this;
     }
 
     /** Returns the Content-Length, or 0 if there is none. */

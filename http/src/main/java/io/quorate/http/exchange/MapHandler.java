@@ -8,7 +8,6 @@ import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.PartitionRoute;
 import io.quorate.core.cluster.WorkerAddress;
-import io.quorate.core.port.AccessService;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.RequestKeys;
 import io.quorate.http.message.ResponseJson;
@@ -26,16 +25,14 @@ public final class MapHandler {
     private static final List<String> PARAMETERS = List.of("key");
 
     private final Supplier<ClusterMap> maps;
-    private final ClientAddresses addresses;
 
-    public MapHandler(Supplier<ClusterMap> maps, AccessService access) {
+    public MapHandler(Supplier<ClusterMap> maps) {
         this.maps = maps;
-        this.addresses = new ClientAddresses(access);
     }
 
     public void handle(Exchange exchange) {
         ClusterMap map = maps.get();
-        UnaryOperator<String> clientAddress = addresses.of(exchange);
+        UnaryOperator<String> clientAddress = exchange::forClient;
         Optional<Bytes> key = exchange.query(PARAMETERS).bytes("key").map(RequestKeys::checked);
         if (key.isEmpty()) {
             exchange.json(200, Bytes.wrap(JsonMapper.shared().writeValueAsBytes(withAddresses(map, clientAddress))));

@@ -1,52 +1,66 @@
 package io.quorate.http.exchange;
 
 import io.quorate.api.Problem;
-import io.quorate.http.message.MediaTypes;
 import io.quorate.http.message.ProblemException;
 import io.vertx.core.http.HttpHeaders;
-import java.util.function.Consumer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
 
-/** Method and path checks shared by all endpoints. */
-public final class Routes {
-    private Routes() {}
+/**
+ * The table of a server's operations, which has the permission and the handler for a request.
+ *
+ * @param rows searched in order
+ * @param hint follows the paths that the error for an unknown path lists
+ */
+public record Routes(List<Route> rows, String hint) {
 
-    /** Allows only GET and HEAD. */
-    public static void get(Exchange exchange, Consumer<Exchange> endpoint) {
-        exchange.route(exchange.path());
-        switch (exchange.method()) {
-            case "GET", "HEAD" -> endpoint.accept(exchange);
-            default -> methodNotAllowed(exchange, "GET, HEAD");
+    /** An unsupported method needs the permission of the last route for its path, and an unknown path needs {@code ADMIN}. */
+    public Permission permission(Exchange exchange) {
+        Permission permission = Permission.ADMIN;
+        for (Route route : rows) {
+            if (route.matches(exchange.path())) {
+                permission = route.permission();
+                if (route.methods().contains(exchange.method())) {
+                    break;
+                }
+            }
         }
+        return permission;
     }
 
-    /** Allows only POST. */
-    public static void post(Exchange exchange, String route, Consumer<Exchange> endpoint) {
-        exchange.route(route);
-        if (exchange.method().equals("POST")) {
-            endpoint.accept(exchange);
-        } else {
-            methodNotAllowed(exchange, "POST");
+    public void dispatch(Exchange exchange) {
+        List<String> allowed = new ArrayList<>();
+        for (Route route : rows) {
+            if (route.matches(exchange.path())) {
+                exchange.route(route.label());
+                if (route.methods().contains(exchange.method())) {
+                    route.handler().accept(exchange);
+                    return;
+                }
+                allowed.addAll(route.methods());
+            }
         }
+        throw allowed.isEmpty() ? unknownPath(exchange) : unsupportedMethod(exchange, String.join(", ", allowed));
     }
 
-    public static void methodNotAllowed(Exchange exchange, String allowed) {
+    private ProblemException unknownPath(Exchange exchange) {
+        String paths = rows.stream()
+                .map(Route::path)
+                .filter(path -> !path.startsWith("/ui/"))
+                .distinct()
+                .collect(Collectors.joining(", "));
+        return ProblemException.of(
+                Problem.NO_SUCH_PATH,
+                "Unknown path '" + ProblemException.abbreviate(exchange.path()) + "'. Available paths: " + paths + hint
+                        + ".");
+    }
+
+    private static ProblemException unsupportedMethod(Exchange exchange, String allowed) {
         exchange.with(HttpHeaders.ALLOW, allowed);
-        exchange.reject(ProblemException.of(
+        return ProblemException.of(
                 Problem.METHOD_NOT_ALLOWED,
                 "Method " + ProblemException.abbreviate(exchange.method())
-                        + " is not allowed for this path. Allowed methods: " + allowed + "."));
-    }
-
-    public static void notFound(Exchange exchange, String paths) {
-        exchange.reject(ProblemException.of(
-                Problem.NO_SUCH_PATH,
-                "Unknown path '" + ProblemException.abbreviate(exchange.path()) + "'. Available paths: " + paths
-                        + "."));
-    }
-
-    public static void jsonOnly(Exchange exchange) {
-        if (!MediaTypes.isJson(exchange.header(HttpHeaders.CONTENT_TYPE))) {
-            throw ProblemException.badRequest("This request requires the header Content-Type: application/json.");
-        }
+                        + " is not allowed for this path. Allowed methods: " + allowed + ".");
     }
 }

@@ -8,7 +8,7 @@ import io.quorate.api.WriteRequest;
 import io.quorate.core.port.WorkerService;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpSettings;
-import io.quorate.http.exchange.Routes;
+import io.quorate.http.exchange.WorkerCalls;
 import io.quorate.http.message.ProblemException;
 import io.quorate.platform.text.JsonDocuments;
 import io.quorate.platform.text.MalformedJsonException;
@@ -35,7 +35,7 @@ public final class BatchHandler {
     }
 
     public void handle(Exchange exchange) {
-        Routes.jsonOnly(exchange);
+        exchange.requireJson();
         WriteParameters parameters = WriteParameters.of(exchange, exchange.query(List.of(WriteParameters.W)), false);
         if (!parameters.condition().equals(Condition.ALWAYS)) {
             throw ProblemException.badRequest(
@@ -44,7 +44,7 @@ public final class BatchHandler {
         exchange.readBody(
                 settings.maxJsonBodyBytes(), () -> Representations.tooLarge(settings.maxSmallValueBytes()), body -> {
                     JsonNode document = document(body);
-                    List<BatchOperation> items = items(document.path("items"));
+                    List<Command> items = items(document.path("items"));
                     if (document.path("atomic").booleanValue(false)) {
                         executeAtomically(exchange, items, parameters);
                     } else {
@@ -74,12 +74,12 @@ public final class BatchHandler {
         return document;
     }
 
-    private List<BatchOperation> items(JsonNode array) {
+    private List<Command> items(JsonNode array) {
         if (array.isEmpty() || array.size() > WriteRequest.MAX_COMMANDS) {
             throw ProblemException.badRequest(
                     "A batch must have 1 to " + WriteRequest.MAX_COMMANDS + " items, not " + array.size() + ".");
         }
-        List<BatchOperation> items = new ArrayList<>();
+        List<Command> items = new ArrayList<>();
         for (JsonNode item : array) {
             try {
                 items.add(BatchOperation.of(
@@ -92,28 +92,24 @@ public final class BatchHandler {
         return items;
     }
 
-    private void executeIndependently(Exchange exchange, List<BatchOperation> items, WriteParameters parameters) {
+    private void executeIndependently(Exchange exchange, List<Command> items, WriteParameters parameters) {
         validateIndependent(items, parameters.idempotency());
+        var calls = new WorkerCalls(service, settings, exchange);
         BatchResponse response = new BatchResponse(exchange, items);
-        BatchReads reads = new BatchReads(service, exchange, items, response, settings.requestTimeoutMillis());
+        BatchReads reads = new BatchReads(calls, items, response);
         for (int number = 0; number < items.size(); number++) {
             int item = number;
-            switch (items.get(number)) {
-                case BatchOperation.Get _ -> reads.add(item);
-                case BatchOperation.Write(Command command) -> {
-                    WriteRequest request = request(command, item, parameters);
-                    service.as(exchange.caller())
-                            .write(
-                                    request,
-                                    settings.requestTimeoutMillis(),
-                                    exchange.guarded(outcome -> response.written(item, request, outcome)));
-                }
+            if (items.get(item) instanceof Command.Get) {
+                reads.add(item);
+            } else {
+                WriteRequest request = request(items.get(item), item, parameters);
+                calls.write(request, outcome -> response.written(item, request, outcome));
             }
         }
         reads.start();
     }
 
-    private static void validateIndependent(List<BatchOperation> items, Idempotency idempotency) {
+    private static void validateIndependent(List<Command> items, Idempotency idempotency) {
         if (idempotency instanceof Idempotency.Sequenced) {
             throw ProblemException.badRequest(
                     "Quorate-Session identifies a single write. Make the batch atomic, or send each item"
@@ -129,8 +125,8 @@ public final class BatchHandler {
         }
     }
 
-    private static boolean isConditionalGet(BatchOperation item) {
-        return item instanceof BatchOperation.Get get && !get.condition().equals(Condition.ALWAYS);
+    private static boolean isConditionalGet(Command item) {
+        return item instanceof Command.Get && !item.condition().equals(Condition.ALWAYS);
     }
 
     private static WriteRequest request(Command command, int item, WriteParameters parameters) {
@@ -140,26 +136,17 @@ public final class BatchHandler {
         return new WriteRequest(command, idempotency.of(List.of(command))).withAcks(parameters.acks());
     }
 
-    private void executeAtomically(Exchange exchange, List<BatchOperation> items, WriteParameters parameters) {
-        List<Command> commands = items.stream().map(BatchHandler::command).toList();
+    private void executeAtomically(Exchange exchange, List<Command> items, WriteParameters parameters) {
         if (service.map().partitions() == 0) {
             throw ProblemException.withoutMap();
         }
-        WriteRequest request = parameters.request(commands);
-        service.as(exchange.caller())
+        WriteRequest request = parameters.request(items);
+        new WorkerCalls(service, settings, exchange)
                 .write(
                         request,
-                        settings.requestTimeoutMillis(),
-                        exchange.guarded(TooFewAcks.checked(
+                        TooFewAcks.checked(
                                 request,
                                 tooFew -> tooFew.respondAtomic(exchange),
-                                outcome -> BatchResponse.respondAtomic(exchange, request, outcome))));
-    }
-
-    private static Command command(BatchOperation item) {
-        return switch (item) {
-            case BatchOperation.Write(Command command) -> command;
-            case BatchOperation.Get(Bytes key, Condition condition) -> new Command.Get(key, condition);
-        };
+                                outcome -> BatchResponse.respondAtomic(exchange, request, outcome)));
     }
 }

@@ -13,39 +13,25 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import tools.jackson.databind.JsonNode;
 
-/** One item of a batch: a write or a read. */
-public sealed interface BatchOperation {
+/** Parses the items of a batch. */
+public final class BatchOperation {
     /** The members that each operation accepts in addition to {@link #ALWAYS}. */
-    Map<String, Set<String>> MEMBERS = Map.of(
+    private static final Map<String, Set<String>> MEMBERS = Map.of(
             "put", Set.of("value", "valueBase64", "contentType", "ttl", "expiresMillis", "ifMatch", "ifNoneMatch"),
             "get", Set.of("ifMatch", "ifNoneMatch"),
             "delete", Set.of("ifMatch", "ifNoneMatch"),
             "add", Set.of("add", "ifMatch", "ifNoneMatch"),
             "expire", Set.of("ttl", "ifMatch", "ifNoneMatch"));
 
-    Set<String> ALWAYS = Set.of("op", "key", "keyBase64");
+    private static final Set<String> ALWAYS = Set.of("op", "key", "keyBase64");
 
-    Bytes key();
-
-    record Write(Command command) implements BatchOperation {
-        @Override
-        public Bytes key() {
-            return command.key();
-        }
-    }
-
-    /**
-     * A linearizable read.
-     *
-     * @param condition a precondition for the whole batch; allowed only if the batch is atomic
-     */
-    record Get(Bytes key, Condition condition) implements BatchOperation {}
+    private BatchOperation() {}
 
     /**
      * @param check may reject or normalize the value of a put
      * @throws ProblemException if the item is invalid
      */
-    static BatchOperation of(JsonNode object, UnaryOperator<Value> check) {
+    public static Command of(JsonNode object, UnaryOperator<Value> check) {
         String op = object.path("op").isString() ? object.path("op").stringValue() : "";
         Set<String> members = MEMBERS.get(op);
         if (members == null) {
@@ -54,18 +40,17 @@ public sealed interface BatchOperation {
         Bytes key = key(object, op, members);
         Condition condition = condition(object);
         return switch (op) {
-            case "get" -> new Get(key, condition);
-            case "delete" -> new Write(new Command.Delete(key, condition));
-            case "add" -> new Write(new Command.Add(key, amount(object), condition));
+            case "get" -> new Command.Get(key, condition);
+            case "delete" -> new Command.Delete(key, condition);
+            case "add" -> new Command.Add(key, amount(object), condition);
             case "expire" ->
-                new Write(new Command.Retime(
+                new Command.Retime(
                         key,
                         ttl(object).orElseThrow(() -> ProblemException.badRequest("expire requires a ttl.")),
-                        condition));
+                        condition);
             default -> {
                 Lifetime ttl = ttl(object).orElse(Lifetime.FOREVER);
-                Value value = check.apply(ValueMembers.value(object));
-                yield new Write(new Command.Put(key, value, condition, ttl));
+                yield new Command.Put(key, check.apply(ValueMembers.value(object)), condition, ttl);
             }
         };
     }

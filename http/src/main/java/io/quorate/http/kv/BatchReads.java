@@ -1,10 +1,10 @@
 package io.quorate.http.kv;
 
+import io.quorate.api.Command;
 import io.quorate.api.Problem;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.ReadRequest;
-import io.quorate.core.port.WorkerService;
-import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.WorkerCalls;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -20,24 +20,18 @@ final class BatchReads {
     private static final ReadOutcome TIMED_OUT =
             new ReadOutcome.NotServed(Problem.DEADLINE, "earlier reads in the batch used up the request timeout");
 
-    private final WorkerService service;
-    private final Exchange exchange;
-    private final List<BatchOperation> items;
+    private final WorkerCalls calls;
+    private final List<Command> items;
     private final BatchResponse response;
     private final Deque<Integer> remaining = new ArrayDeque<>();
     private final long deadlineNanos;
 
-    BatchReads(
-            WorkerService service,
-            Exchange exchange,
-            List<BatchOperation> items,
-            BatchResponse response,
-            long timeoutMillis) {
-        this.service = service;
-        this.exchange = exchange;
+    BatchReads(WorkerCalls calls, List<Command> items, BatchResponse response) {
+        this.calls = calls;
         this.items = items;
         this.response = response;
-        this.deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+        this.deadlineNanos = System.nanoTime()
+                + TimeUnit.MILLISECONDS.toNanos(calls.settings().requestTimeoutMillis());
     }
 
     void add(int item) {
@@ -52,15 +46,14 @@ final class BatchReads {
 
     /** Starts the next read, unless the client has disconnected. */
     private void next() {
-        while (!remaining.isEmpty() && exchange.isOpen()) {
+        while (!remaining.isEmpty() && !calls.isAbandoned()) {
             int item = remaining.removeFirst();
             long millis = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
             if (millis > 0) {
-                service.as(exchange.caller())
-                        .read(ReadRequest.linearizable(items.get(item).key()), millis, exchange.guarded(outcome -> {
-                            response.read(item, outcome);
-                            next();
-                        }));
+                calls.read(ReadRequest.linearizable(items.get(item).key()), millis, outcome -> {
+                    response.read(item, outcome);
+                    next();
+                });
                 return;
             }
             response.read(item, TIMED_OUT);

@@ -27,12 +27,12 @@ final class BatchResponse {
     private static final int MAX_VALUE_BYTES = 4 << 20;
 
     private final Exchange exchange;
-    private final List<BatchOperation> items;
+    private final List<Command> items;
     private final List<Consumer<JsonGenerator>> results;
     private int pending;
     private long valueBytes;
 
-    BatchResponse(Exchange exchange, List<BatchOperation> items) {
+    BatchResponse(Exchange exchange, List<Command> items) {
         this.exchange = exchange;
         this.items = items;
         this.results = new ArrayList<>(Collections.nCopies(items.size(), _ -> {}));

@@ -14,6 +14,7 @@ import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpSettings;
+import io.quorate.http.exchange.WorkerCalls;
 import io.quorate.http.message.KvHeaders;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.Problems;
@@ -53,10 +54,7 @@ public final class CollectionExecutor {
     }
 
     Partitioning partitioning() {
-        if (service.map().partitions() == 0) {
-            throw ProblemException.withoutMap();
-        }
-        return service.map().partitioning();
+        return WorkerCalls.partitioning(service);
     }
 
     /** The size of the largest value or element that a request can write. */

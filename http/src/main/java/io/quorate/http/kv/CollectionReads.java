@@ -14,6 +14,7 @@ import io.quorate.http.message.Cursors;
 import io.quorate.http.message.KvHeaders;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.Query;
+import io.quorate.http.message.RequestKeys;
 import io.quorate.http.message.ResponseJson;
 import io.quorate.redis.transfer.Elements;
 import io.quorate.redis.transfer.TransferCommands;
@@ -28,7 +29,9 @@ public final class CollectionReads {
 
     private CollectionReads() {}
 
-    static void handle(Exchange exchange, Bytes key, CollectionExecutor executor) {
+    public static void handle(Exchange exchange, CollectionExecutor executor) {
+        Bytes key = RequestKeys.of(exchange.path(), CollectionWrites.PREFIX);
+
         Query query = exchange.query(PARAMETERS);
         Cursors.Snapshot snapshot = Cursors.Snapshot.of(query.text("cursor"));
         String cursor = snapshot.position().orElse("0");

@@ -16,11 +16,11 @@ import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.StagingKeys;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpSettings;
-import io.quorate.http.exchange.Routes;
 import io.quorate.http.message.KvHeaders;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.Problems;
 import io.quorate.http.message.Query;
+import io.quorate.http.message.RequestKeys;
 import io.quorate.platform.text.JsonDocuments;
 import io.quorate.platform.text.MalformedJsonException;
 import io.quorate.redis.transfer.ElementEdit;
@@ -42,6 +42,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class CollectionWrites {
 
+    public static final String PREFIX = "/collections/";
     public static final List<String> PARAMETERS =
             List.of(WriteParameters.TTL, "expiresMillis", "upload", "part", "more");
     public static final List<String> EDIT_PARAMETERS = List.of("index");
@@ -56,16 +57,18 @@ public final class CollectionWrites {
     private final CollectionExecutor executor;
     private final HttpSettings settings;
 
-    CollectionWrites(CollectionExecutor executor, HttpSettings settings) {
+    public CollectionWrites(CollectionExecutor executor, HttpSettings settings) {
         this.executor = executor;
         this.settings = settings;
     }
 
-    void handle(Exchange exchange, Bytes key) {
-        Routes.jsonOnly(exchange);
+    public void handle(Exchange exchange) {
+        Bytes key = RequestKeys.of(exchange.path(), PREFIX);
+
+        exchange.requireJson();
         Query query = exchange.query(PARAMETERS);
         WriteParameters parameters = WriteParameters.of(exchange, query, true);
-        if (!parameters.idempotency().equals(Idempotency.NONE)) {
+        if (!(parameters.idempotency() instanceof Idempotency.None)) {
             throw ProblemException.badRequest("A collection takes no idempotency key or session. Use a condition.");
         }
         Optional<Revision> expected = expected(parameters.condition());
@@ -88,8 +91,10 @@ public final class CollectionWrites {
     }
 
     /** {@code POST}: removes the first element of the body, or replaces it with the second. */
-    void edit(Exchange exchange, Bytes key) {
-        Routes.jsonOnly(exchange);
+    public void edit(Exchange exchange) {
+        Bytes key = RequestKeys.of(exchange.path(), PREFIX);
+
+        exchange.requireJson();
         int index = exchange.query(EDIT_PARAMETERS).number("index", 0, MAX_PARTS, 0);
         if (!exchange.headers(List.of("If-Match", "If-None-Match", "Idempotency-Key"))
                 .isEmpty()) {

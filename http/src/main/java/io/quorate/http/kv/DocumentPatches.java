@@ -23,7 +23,7 @@ record DocumentPatches(CollectionExecutor executor) {
 
     void handle(Exchange exchange, Bytes key) {
         WriteParameters parameters = WriteParameters.of(exchange, exchange.query(List.of()), false);
-        if (!parameters.idempotency().equals(Idempotency.NONE)) {
+        if (!(parameters.idempotency() instanceof Idempotency.None)) {
             throw ProblemException.badRequest("A merge patch takes no idempotency key or session. Use a condition.");
         }
         boolean mustExist = parameters.condition() instanceof Condition.Exists;

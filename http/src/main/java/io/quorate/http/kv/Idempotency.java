@@ -16,33 +16,24 @@ import java.util.regex.Pattern;
 
 /** How a request identifies its write so that retries are deduplicated. */
 sealed interface Idempotency {
-    Idempotency NONE = new None();
-
     /** The write is not idempotent. */
-    record None() implements Idempotency {
-        @Override
-        public Optional<WriteName> of(List<Command> commands) {
-            return Optional.empty();
-        }
-    }
+    record None() implements Idempotency {}
 
     /** The {@code Idempotency-Key} header. */
-    record Keyed(String text) implements Idempotency {
-        @Override
-        public Optional<WriteName> of(List<Command> commands) {
-            return Optional.of(IdempotencyKey.of(commands.getFirst().key(), text, CommandCodecV1.encode(commands)));
-        }
-    }
+    record Keyed(String text) implements Idempotency {}
 
     /** The {@code Quorate-Session} header. */
-    record Sequenced(Session session, long sequence, long lowest) implements Idempotency {
-        @Override
-        public Optional<WriteName> of(List<Command> commands) {
-            return Optional.of(SessionSequence.of(session, sequence, lowest, CommandCodecV1.encode(commands)));
-        }
-    }
+    record Sequenced(Session session, long sequence, long lowest) implements Idempotency {}
 
-    Optional<WriteName> of(List<Command> commands);
+    default Optional<WriteName> of(List<Command> commands) {
+        return switch (this) {
+            case None _ -> Optional.empty();
+            case Keyed(String text) ->
+                Optional.of(IdempotencyKey.of(commands.getFirst().key(), text, CommandCodecV1.encode(commands)));
+            case Sequenced(Session session, long sequence, long lowest) ->
+                Optional.of(SessionSequence.of(session, sequence, lowest, CommandCodecV1.encode(commands)));
+        };
+    }
 
     static Idempotency of(Exchange exchange) {
         String key = exchange.header(KvHeaders.IDEMPOTENCY_KEY);
@@ -50,7 +41,7 @@ sealed interface Idempotency {
         if (key != null && session.isPresent()) {
             throw ProblemException.badRequest("Idempotency-Key and Quorate-Session are mutually exclusive.");
         }
-        return session.map(Parser::sequenced).orElseGet(() -> key == null ? NONE : Parser.keyed(key));
+        return session.map(Parser::sequenced).orElseGet(() -> key == null ? new None() : Parser.keyed(key));
     }
 
     final class Parser {

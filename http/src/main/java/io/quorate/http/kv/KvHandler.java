@@ -11,7 +11,7 @@ import io.quorate.api.WriteRequest;
 import io.quorate.core.port.WorkerService;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpSettings;
-import io.quorate.http.exchange.Routes;
+import io.quorate.http.exchange.WorkerCalls;
 import io.quorate.http.message.MediaTypes;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.Query;
@@ -52,23 +52,15 @@ public final class KvHandler {
         this.largeWrites = new LargeWrites(service, settings, executor);
     }
 
-    public void handle(Exchange exchange) {
-        exchange.route("/kv");
-        switch (exchange.method()) {
-            case "GET", "HEAD" -> reads.handle(exchange);
-            case "PUT" -> put(exchange);
-            case "DELETE" -> delete(exchange);
-            case "POST" -> add(exchange);
-            case "PATCH" -> patch(exchange);
-            default -> Routes.methodNotAllowed(exchange, "GET, HEAD, PUT, POST, PATCH, DELETE");
-        }
+    public void get(Exchange exchange) {
+        reads.handle(exchange);
     }
 
     static Bytes key(Exchange exchange) {
         return RequestKeys.of(exchange.path(), PREFIX);
     }
 
-    private void put(Exchange exchange) {
+    public void put(Exchange exchange) {
         Bytes key = key(exchange);
         Query query = exchange.query(PUT_PARAMETERS);
         WriteParameters parameters = WriteParameters.of(exchange, query, true);
@@ -95,7 +87,7 @@ public final class KvHandler {
         });
     }
 
-    private void delete(Exchange exchange) {
+    public void delete(Exchange exchange) {
         Bytes key = key(exchange);
         Query query = exchange.query(List.of(WriteParameters.W, WriteParameters.EXPLAIN));
         WriteParameters parameters = WriteParameters.of(exchange, query, false);
@@ -105,7 +97,7 @@ public final class KvHandler {
                 outcome -> WriteResponses.delete(exchange, key, outcome));
     }
 
-    private void add(Exchange exchange) {
+    public void add(Exchange exchange) {
         Bytes key = key(exchange);
         Query query = exchange.query(List.of("add", WriteParameters.W, WriteParameters.EXPLAIN));
         long amount = amount(query);
@@ -126,7 +118,7 @@ public final class KvHandler {
         }
     }
 
-    private void patch(Exchange exchange) {
+    public void patch(Exchange exchange) {
         if (MediaTypes.isMergePatch(exchange.header(HttpHeaders.CONTENT_TYPE))) {
             new DocumentPatches(executor).handle(exchange, key(exchange));
         } else {
@@ -149,10 +141,7 @@ public final class KvHandler {
     }
 
     private void write(Exchange exchange, WriteRequest request, Consumer<Outcome> respond) {
-        service.as(exchange.caller())
-                .write(
-                        request,
-                        settings.requestTimeoutMillis(),
-                        exchange.guarded(TooFewAcks.checked(request, few -> few.respond(exchange), respond)));
+        new WorkerCalls(service, settings, exchange)
+                .write(request, TooFewAcks.checked(request, few -> few.respond(exchange), respond));
     }
 }

@@ -7,7 +7,7 @@ import io.quorate.api.WriteRequest;
 import io.quorate.core.port.WorkerService;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpSettings;
-import io.quorate.http.exchange.Routes;
+import io.quorate.http.exchange.WorkerCalls;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.RequestKeys;
 import io.quorate.platform.text.JsonDocuments;
@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 
 /** {@code POST /replicate/{key}}: stores a record from another cluster or an import (last writer wins). */
 public final class ReplicateHandler {
-    public static final String PREFIX = "/replicate/";
+    private static final String PREFIX = "/replicate/";
     private static final Set<String> MEMBERS =
             Set.of("value", "valueBase64", "contentType", "originTimeMillis", "origin");
     private static final int MAX_ORIGIN_CHARS = 256;
@@ -36,17 +36,16 @@ public final class ReplicateHandler {
     }
 
     public void handle(Exchange exchange) {
-        Routes.jsonOnly(exchange);
+        exchange.requireJson();
         exchange.query(List.of());
         Bytes key = RequestKeys.of(exchange.path(), PREFIX);
         exchange.readBody(
                 settings.maxJsonBodyBytes(),
                 () -> Representations.tooLarge(settings.maxSmallValueBytes()),
-                body -> service.as(exchange.caller())
+                body -> new WorkerCalls(service, settings, exchange)
                         .write(
                                 WriteRequest.of(command(key, body)),
-                                settings.requestTimeoutMillis(),
-                                exchange.guarded(outcome -> WriteResponses.replicate(exchange, key, outcome))));
+                                outcome -> WriteResponses.replicate(exchange, key, outcome)));
     }
 
     private Command command(Bytes key, Bytes body) {

@@ -8,6 +8,7 @@ import io.quorate.api.WriteRequest;
 import io.quorate.core.port.WorkerService;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpSettings;
+import io.quorate.http.exchange.WorkerCalls;
 import io.quorate.http.message.KvHeaders;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.Problems;
@@ -34,15 +35,9 @@ public final class SessionHandler {
                 .orElseThrow(() ->
                         ProblemException.badRequest("A session belongs to one partition. Specify any of its keys, as in"
                                 + " /sessions?key=mykey."));
-        if (service.map().partitions() == 0) {
-            throw ProblemException.withoutMap();
-        }
-        int partition = service.map().partitioning().of(key);
-        service.as(exchange.caller())
-                .write(
-                        WriteRequest.of(new Command.OpenSession(key)),
-                        settings.requestTimeoutMillis(),
-                        exchange.guarded(outcome -> respond(exchange, partition, outcome)));
+        int partition = WorkerCalls.partitioning(service).of(key);
+        new WorkerCalls(service, settings, exchange)
+                .write(WriteRequest.of(new Command.OpenSession(key)), outcome -> respond(exchange, partition, outcome));
     }
 
     private static void respond(Exchange exchange, int partition, Outcome outcome) {

@@ -30,9 +30,10 @@ public final class KvHeaders {
     /** Whether a deleted key existed. */
     public static final CharSequence EXISTED = HttpHeaders.createOptimized("Quorate-Existed");
 
-    /** The TTL to set, or the remaining TTL. */
+    /** The length of the longest chunked string that the client accepts. */
     public static final CharSequence MAX_BYTES = HttpHeaders.createOptimized("Quorate-Max-Bytes");
 
+    /** The TTL to set, or the remaining TTL. */
     public static final CharSequence TTL = HttpHeaders.createOptimized("Quorate-TTL");
 
     public static final CharSequence IDEMPOTENCY_KEY = HttpHeaders.createOptimized("Idempotency-Key");

@@ -3,7 +3,6 @@ package io.quorate.http.monitor;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.quorate.api.Bytes;
 import io.quorate.core.activity.TrafficHistory;
 import io.quorate.core.activity.WorkerSample;
 import io.quorate.core.cluster.AlignedTicks;
@@ -123,9 +122,7 @@ public final class ClusterMonitor {
         }
         Set<String> pending = new HashSet<>(workers.keySet());
         workers.forEach((worker, address) -> upstream.send(
-                new NodeHttpClient.Request(
-                        "GET", address.http(), path.apply(worker), headers, Bytes.EMPTY, TIMEOUT_MILLIS),
-                result -> {
+                NodeHttpClient.Request.get(address.http(), path.apply(worker), headers, TIMEOUT_MILLIS), result -> {
                     parser.apply(result).ifPresent(response -> responses.put(worker, response));
                     if (pending.remove(worker) && pending.isEmpty()) {
                         callback.accept(responses);

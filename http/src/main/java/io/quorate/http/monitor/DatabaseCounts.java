@@ -1,6 +1,5 @@
 package io.quorate.http.monitor;
 
-import io.quorate.api.Bytes;
 import io.quorate.core.message.KeyCounts;
 import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.WorkerService;
@@ -54,13 +53,8 @@ public record DatabaseCounts(boolean known, List<Size> databases) {
                 .findFirst()
                 .ifPresentOrElse(
                         worker -> upstream.send(
-                                new NodeHttpClient.Request(
-                                        "GET",
-                                        worker.address().http(),
-                                        "/counts",
-                                        Map.of(),
-                                        Bytes.EMPTY,
-                                        TIMEOUT_MILLIS),
+                                NodeHttpClient.Request.get(
+                                        worker.address().http(), "/counts", Map.of(), TIMEOUT_MILLIS),
                                 result -> callback.accept(MonitorJson.read(result, DatabaseCounts.class)
                                         .orElse(UNKNOWN))),
                         () -> callback.accept(UNKNOWN));

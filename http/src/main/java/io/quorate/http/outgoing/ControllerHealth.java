@@ -1,6 +1,5 @@
 package io.quorate.http.outgoing;
 
-import io.quorate.api.Bytes;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Software;
 import io.vertx.core.Future;
@@ -51,8 +50,7 @@ public final class ControllerHealth {
     /** Queries an HTTP address; the result is empty unless a controller responds. */
     public void query(String address, Consumer<Optional<Identity>> callback) {
         http.send(
-                new NodeHttpClient.Request(
-                        "GET", address, "/health", Map.of(NodeHttpClient.FORWARDED, "1"), Bytes.EMPTY, timeoutMillis),
+                NodeHttpClient.Request.get(address, "/health", Map.of(NodeHttpClient.FORWARDED, "1"), timeoutMillis),
                 response -> callback.accept(read(response)));
     }
 
@@ -85,15 +83,13 @@ public final class ControllerHealth {
         }
     }
 
-    /** Release 0.1.0 reports neither its version nor its feature level. */
+    /** A controller of release 0.1.0 reports no version, and must not count as unreachable. */
     private static Software software(JsonNode health) {
-        return health.has("level")
-                ? new Software(
-                        health.path("version").asString(""),
-                        health.path("level").asInt(FeatureLevel.FIRST),
-                        health.path("certified").asBoolean(false),
-                        health.path("machine").asString(""))
-                : Software.FIRST_RELEASE;
+        return new Software(
+                health.path("version").asString("0.1.0"),
+                health.path("level").asInt(FeatureLevel.FIRST),
+                health.path("certified").asBoolean(false),
+                health.path("machine").asString(""));
     }
 
     public Future<Void> close() {

@@ -73,12 +73,11 @@ public final class NodeHttpClient {
      * @param target the encoded path and query
      */
     public record Request(
-            String method,
-            String address,
-            String target,
-            Map<String, String> headers,
-            Bytes body,
-            long timeoutMillis) {}
+            String method, String address, String target, Map<String, String> headers, Bytes body, long timeoutMillis) {
+        public static Request get(String address, String target, Map<String, String> headers, long timeoutMillis) {
+            return new Request("GET", address, target, headers, Bytes.EMPTY, timeoutMillis);
+        }
+    }
 
     public sealed interface Result {
         record Response(int status, MultiMap headers, Bytes body) implements Result {

@@ -21,7 +21,7 @@ import io.quorate.core.scan.OmittedValues;
 import io.quorate.core.scan.PartitionScans;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpSettings;
-import io.quorate.http.exchange.Routes;
+import io.quorate.http.exchange.WorkerCalls;
 import io.quorate.http.kv.Representations;
 import io.quorate.http.message.Cursors;
 import io.quorate.http.message.KvHeaders;
@@ -71,16 +71,7 @@ public final class KvPrefixHandler {
         this.settings = settings;
     }
 
-    public void handle(Exchange exchange) {
-        exchange.route("/kv");
-        switch (exchange.method()) {
-            case "GET", "HEAD" -> list(exchange);
-            case "DELETE" -> delete(exchange);
-            default -> Routes.methodNotAllowed(exchange, "GET, HEAD, DELETE");
-        }
-    }
-
-    private void list(Exchange exchange) {
+    public void list(Exchange exchange) {
         Query query = exchange.query(LIST_PARAMETERS);
         boolean withValues = query.flag("values");
         if (query.flag("count")) {
@@ -107,15 +98,10 @@ public final class KvPrefixHandler {
         IntConsumer count = isTagged ? change -> taggedListings += change : change -> inFlight += change;
         count.accept(1);
         long timeoutMillis = settings.requestTimeoutMillis();
-        var page = new AtomicPage(
-                ScanDriver.host(service, timeoutMillis, exchange),
-                service.map().partitioning(),
-                prefix,
-                scans,
-                scan -> {
-                    count.accept(-1);
-                    respond(exchange, query, cursor, scan);
-                });
+        var page = new AtomicPage(calls(exchange), service.map().partitioning(), prefix, scans, scan -> {
+            count.accept(-1);
+            respond(exchange, query, cursor, scan);
+        });
         page.start(TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
     }
 
@@ -134,11 +120,10 @@ public final class KvPrefixHandler {
         if (cursor.isNew()) {
             long timeoutMillis = settings.requestTimeoutMillis();
             inFlight++;
-            new AtomicSnapshot(ScanDriver.host(service, timeoutMillis, exchange), partitioning)
-                    .take(prefix, timeoutMillis, (taken, scan) -> {
-                        inFlight--;
-                        respond(exchange, query, taken, scan);
-                    });
+            new AtomicSnapshot(calls(exchange), partitioning).take(prefix, timeoutMillis, (taken, scan) -> {
+                inFlight--;
+                respond(exchange, query, taken, scan);
+            });
             return;
         }
         MergedScan scan = scans.get();
@@ -172,18 +157,17 @@ public final class KvPrefixHandler {
         for (int partition : PartitionScans.partitionsWith(prefix, service.map().partitioning())) {
             requests.add(new ClientRequest.Count(partition, Databases.of(prefix), false));
         }
-        CountRequests.send(
-                requests, ScanDriver.host(service, settings.requestTimeoutMillis(), exchange)::send, replies -> {
-                    throwIfFailed(replies.failure());
-                    if (replies.counts().isEmpty()) {
-                        scannedCount(exchange, new CountScan(admitScan(), prefix));
-                        return;
-                    }
-                    long keys = replies.counts().get().stream()
-                            .mapToLong(each -> each.keys() + (each.isMarked() ? 1 : 0))
-                            .sum();
-                    exchange.json(200, json -> json.writeNumberProperty("count", keys));
-                });
+        CountRequests.send(requests, calls(exchange)::send, replies -> {
+            throwIfFailed(replies.failure());
+            if (replies.counts().isEmpty()) {
+                scannedCount(exchange, new CountScan(admitScan(), prefix));
+                return;
+            }
+            long keys = replies.counts().get().stream()
+                    .mapToLong(each -> each.keys() + (each.isMarked() ? 1 : 0))
+                    .sum();
+            exchange.json(200, json -> json.writeNumberProperty("count", keys));
+        });
     }
 
     private void scannedCount(Exchange exchange, CountScan scan) {
@@ -248,7 +232,7 @@ public final class KvPrefixHandler {
         }
     }
 
-    private void delete(Exchange exchange) {
+    public void delete(Exchange exchange) {
         Query query = exchange.query(DELETE_PARAMETERS);
         if (!query.text("confirm").equals(Optional.of("yes"))) {
             throw ProblemException.badRequest(
@@ -274,21 +258,13 @@ public final class KvPrefixHandler {
             throwIfFailed(scan.failure());
         }
         inFlight++;
-        new PrefixDeletion(
-                        service,
-                        settings.requestTimeoutMillis(),
-                        exchange,
-                        from,
-                        scan.records(),
-                        scan.next(),
-                        () -> inFlight--)
-                .advance();
+        new PrefixDeletion(calls(exchange), from, scan.records(), scan.next(), () -> inFlight--).advance();
     }
 
     private void run(
             Exchange exchange, PartitionScans scans, Function<ScanRequest, ClientRequest> requests, Runnable onEnd) {
         inFlight++;
-        new ScanDriver(service, settings.requestTimeoutMillis(), exchange, scans, requests, () -> {
+        new ScanDriver(calls(exchange), scans, requests, () -> {
                     inFlight--;
                     onEnd.run();
                 })
@@ -297,16 +273,17 @@ public final class KvPrefixHandler {
 
     /** Returns the partitioning. Rejects the request if it is unknown or too many scans are in flight. */
     private Partitioning admitScan() {
-        int partitions = service.map().partitions();
-        if (partitions == 0) {
-            throw ProblemException.withoutMap();
-        }
+        Partitioning partitioning = WorkerCalls.partitioning(service);
         if (inFlight >= MAX_SCANS) {
             throw ProblemException.of(
                     Problem.OVERLOADED,
                     "This worker is already running " + MAX_SCANS + " cluster-wide scans. Retry later.");
         }
-        return service.map().partitioning();
+        return partitioning;
+    }
+
+    private WorkerCalls calls(Exchange exchange) {
+        return new WorkerCalls(service, settings, exchange);
     }
 
     private static void throwIfFailed(Optional<ScanOutcome.NotServed> failure) {

@@ -6,8 +6,7 @@ import io.quorate.api.KeyedRecord;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.api.WriteRequest;
-import io.quorate.core.port.WorkerService;
-import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.WorkerCalls;
 import io.quorate.http.message.Cursors;
 import io.quorate.http.message.KvHeaders;
 import io.quorate.http.message.ProblemException;
@@ -24,9 +23,7 @@ import java.util.Optional;
 final class PrefixDeletion {
     private static final int MAX_IN_FLIGHT = 64;
 
-    private final WorkerService service;
-    private final long timeoutMillis;
-    private final Exchange exchange;
+    private final WorkerCalls calls;
     private final Runnable onEnd;
     private final Deque<KeyedRecord> remaining;
     private final Bytes from;
@@ -42,17 +39,8 @@ final class PrefixDeletion {
      * @param keys in ascending order
      * @param next the lower bound of the next page
      */
-    PrefixDeletion(
-            WorkerService service,
-            long timeoutMillis,
-            Exchange exchange,
-            Bytes from,
-            List<KeyedRecord> keys,
-            Optional<Bytes> next,
-            Runnable onEnd) {
-        this.service = service;
-        this.timeoutMillis = timeoutMillis;
-        this.exchange = exchange;
+    PrefixDeletion(WorkerCalls calls, Bytes from, List<KeyedRecord> keys, Optional<Bytes> next, Runnable onEnd) {
+        this.calls = calls;
         this.from = from;
         this.remaining = new ArrayDeque<>(keys);
         this.next = next;
@@ -63,11 +51,11 @@ final class PrefixDeletion {
         while (failure.isEmpty() && inFlight < MAX_IN_FLIGHT && !remaining.isEmpty()) {
             inFlight++;
             Command delete = new Command.Delete(remaining.removeFirst().key());
-            service.as(exchange.caller()).write(WriteRequest.of(delete), timeoutMillis, exchange.guarded(outcome -> {
+            calls.write(WriteRequest.of(delete), outcome -> {
                 inFlight--;
                 count(outcome);
                 advance();
-            }));
+            });
         }
         if (!ended && inFlight == 0) {
             ended = true;
@@ -93,11 +81,11 @@ final class PrefixDeletion {
     private void respond() {
         if (failure.isPresent() && deleted == 0) {
             String outcome = unknown > 0 ? Problems.UNKNOWN : Problems.NOT_APPLIED;
-            exchange.with(KvHeaders.OUTCOME, outcome).reject(failure.get(), outcome, _ -> {});
+            calls.exchange().with(KvHeaders.OUTCOME, outcome).reject(failure.get(), outcome, _ -> {});
             return;
         }
         Optional<Bytes> resumeAt = failure.isPresent() ? Optional.of(from) : next;
-        exchange.json(200, json -> {
+        calls.exchange().json(200, json -> {
             json.writeNumberProperty("deleted", deleted);
             json.writeNumberProperty("unknown", unknown);
             resumeAt.ifPresent(cursor -> json.writeStringProperty("cursor", Cursors.ofNext(cursor)));

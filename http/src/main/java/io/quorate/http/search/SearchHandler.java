@@ -10,7 +10,6 @@ import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Reply;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpSettings;
-import io.quorate.http.exchange.Routes;
 import io.quorate.http.kv.CollectionExecutor;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.ResponseJson;
@@ -61,7 +60,7 @@ public final class SearchHandler {
     }
 
     public void search(Exchange exchange) {
-        Routes.jsonOnly(exchange);
+        exchange.requireJson();
         int database = database(exchange);
         Consumer<Reply> respond = reply -> executor.respond(exchange, Reply.size(reply), MAX_INLINE_BYTES, json -> {
             ResponseJson.bytes(json, "keyPrefix", Databases.prefix(database));

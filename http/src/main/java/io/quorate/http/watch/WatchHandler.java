@@ -11,7 +11,6 @@ import io.quorate.core.watch.WatchPosition;
 import io.quorate.core.watch.WatchScope;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpSettings;
-import io.quorate.http.exchange.Routes;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.Query;
 import io.quorate.http.message.RequestKeys;
@@ -43,11 +42,6 @@ public final class WatchHandler {
     }
 
     public void handle(Exchange exchange) {
-        exchange.route("/watch");
-        if (!exchange.method().equals("GET")) {
-            Routes.methodNotAllowed(exchange, "GET");
-            return;
-        }
         Query query = exchange.query(PARAMETERS);
         Bytes prefix = RequestKeys.prefix(query);
         boolean withValues = query.text("values").isEmpty() || query.flag("values");

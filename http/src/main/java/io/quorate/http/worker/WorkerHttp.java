@@ -1,5 +1,17 @@
 package io.quorate.http.worker;
 
+import static io.quorate.http.exchange.Permission.ADMIN;
+import static io.quorate.http.exchange.Permission.AUTHENTICATED;
+import static io.quorate.http.exchange.Permission.MONITOR;
+import static io.quorate.http.exchange.Permission.NODE;
+import static io.quorate.http.exchange.Permission.NONE;
+import static io.quorate.http.exchange.Route.delete;
+import static io.quorate.http.exchange.Route.get;
+import static io.quorate.http.exchange.Route.getWithoutHead;
+import static io.quorate.http.exchange.Route.patch;
+import static io.quorate.http.exchange.Route.post;
+import static io.quorate.http.exchange.Route.put;
+
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.core.access.Permissions;
@@ -17,12 +29,14 @@ import io.quorate.http.exchange.HttpListener;
 import io.quorate.http.exchange.HttpSettings;
 import io.quorate.http.exchange.MapHandler;
 import io.quorate.http.exchange.OpenApi;
-import io.quorate.http.exchange.Permission;
 import io.quorate.http.exchange.Probes;
 import io.quorate.http.exchange.RequestMeter;
+import io.quorate.http.exchange.Route;
 import io.quorate.http.exchange.Routes;
 import io.quorate.http.kv.BatchHandler;
-import io.quorate.http.kv.CollectionHandler;
+import io.quorate.http.kv.CollectionExecutor;
+import io.quorate.http.kv.CollectionReads;
+import io.quorate.http.kv.CollectionWrites;
 import io.quorate.http.kv.KvHandler;
 import io.quorate.http.kv.ReplicateHandler;
 import io.quorate.http.kv.SessionHandler;
@@ -52,30 +66,18 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import tools.jackson.core.JsonGenerator;
 
 /** A worker's HTTP server. It calls the service on the worker's event loop and expects callbacks on that loop. */
 public final class WorkerHttp {
-    private static final String PATHS =
-            "/kv, /kv/{key}, /collections/{key}, /batch, /sessions, /watch, /indexes, /search, /keys, /replicate/{key}, /scan-position,"
-                    + " /pull, /compact, /stats, /counts, /activity, /map, /health, /livez, /readyz, /rolloutz, /trafficz, /metrics, /openapi.json";
-
     private final WorkerService service;
     private final AccessService access;
-    private final KvHandler kv;
-    private final KvPrefixHandler prefixes;
-    private final CollectionHandler collections;
-    private final SearchHandler search;
-    private final BatchHandler batch;
-    private final SessionHandler session;
     private final WatchMetrics watchMetrics = new WatchMetrics();
-    private final WatchHandler watch;
-    private final ReplicateHandler replicate;
     private final LoopServers loops;
     private final Loop self;
-    private final MapHandler map;
     private final Probes probes;
-    private final OpenApi openApi = new OpenApi("worker");
+    private final Routes routes;
     private final HttpListener listener;
 
     /**
@@ -95,19 +97,15 @@ public final class WorkerHttp {
             LoopServers loops) {
         this.service = service;
         this.access = settings.access();
-        this.kv = new KvHandler(service, settings);
-        this.prefixes = new KvPrefixHandler(service, settings);
-        this.collections = new CollectionHandler(service, settings);
-        this.search = new SearchHandler(service, settings);
-        this.batch = new BatchHandler(service, settings);
-        this.session = new SessionHandler(service, settings);
-        this.watch = new WatchHandler(service, settings, new WatchScheduler(vertx, context, watchMetrics));
-        this.replicate = new ReplicateHandler(service, settings);
         this.loops = loops;
         this.self = new Loop(context, service, scanPositions);
-        this.map = new MapHandler(service::map, settings.access());
         this.probes = new Probes(settings.certificates(), scrape);
-        this.listener = new HttpListener(vertx, context, settings, memory, WorkerHttp::permission, this::route, meter);
+        var watch = new WatchHandler(service, settings, new WatchScheduler(vertx, context, watchMetrics));
+        this.routes = new Routes(
+                Stream.concat(dataRoutes(settings, watch).stream(), nodeRoutes().stream())
+                        .toList(),
+                "");
+        this.listener = new HttpListener(vertx, context, settings, memory, routes::permission, this::route, meter);
     }
 
     /** Starts listening. Completes with the port, or fails with a message for the operator. */
@@ -127,68 +125,63 @@ public final class WorkerHttp {
         return watchMetrics;
     }
 
-    /** Paths that are not listed here require the admin permission. */
-    static Permission permission(Exchange exchange) {
-        String path = exchange.path();
-        if (path.startsWith(KvHandler.PREFIX)
-                || path.startsWith(CollectionHandler.PREFIX)
-                || path.startsWith(ReplicateHandler.PREFIX)) {
-            return Permission.AUTHENTICATED;
-        }
-        return switch (path) {
-            case "/map", "/health", "/livez", "/readyz", "/rolloutz", "/trafficz", "/openapi.json" -> Permission.NONE;
-            case "/scan-position", "/stats", "/counts" -> Permission.NODE;
-            case "/kv", "/batch", "/sessions", "/watch", "/indexes", "/search", "/keys" -> Permission.AUTHENTICATED;
-            case "/metrics", "/activity" -> Permission.MONITOR;
-            default -> Permission.ADMIN;
-        };
+    /** The handlers authorize the individual keys. */
+    private List<Route> dataRoutes(HttpSettings settings, WatchHandler watch) {
+        var kv = new KvHandler(service, settings);
+        var prefixes = new KvPrefixHandler(service, settings);
+        var collections = new CollectionExecutor(service, settings);
+        var elements = new CollectionWrites(collections, settings);
+        var search = new SearchHandler(service, settings);
+        return List.of(
+                get("/kv/{key}", AUTHENTICATED, kv::get),
+                put("/kv/{key}", AUTHENTICATED, kv::put),
+                post("/kv/{key}", AUTHENTICATED, kv::add),
+                patch("/kv/{key}", AUTHENTICATED, kv::patch),
+                delete("/kv/{key}", AUTHENTICATED, kv::delete),
+                post("/batch", AUTHENTICATED, new BatchHandler(service, settings)::handle),
+                post("/sessions", AUTHENTICATED, new SessionHandler(service, settings)::handle),
+                get("/kv", AUTHENTICATED, prefixes::list),
+                delete("/kv", AUTHENTICATED, prefixes::delete),
+                get("/collections/{key}", AUTHENTICATED, exchange -> CollectionReads.handle(exchange, collections)),
+                put("/collections/{key}", AUTHENTICATED, elements::handle),
+                post("/collections/{key}", AUTHENTICATED, elements::edit),
+                getWithoutHead("/watch", AUTHENTICATED, watch::handle),
+                get("/indexes", AUTHENTICATED, search::indexes),
+                post("/search", AUTHENTICATED, search::search),
+                get("/keys", AUTHENTICATED, this::keys),
+                post("/replicate/{key}", AUTHENTICATED, new ReplicateHandler(service, settings)::handle));
+    }
+
+    private List<Route> nodeRoutes() {
+        return List.of(
+                get("/scan-position", NODE, this::scanPosition),
+                post("/pull", ADMIN, this::pull),
+                getWithoutHead("/compact", ADMIN, this::compact),
+                post("/compact", ADMIN, this::compact),
+                get("/stats", NODE, this::stats),
+                get("/counts", NODE, exchange -> DatabaseCounts.respond(exchange, service)),
+                get("/activity", MONITOR, this::activity),
+                get("/map", NONE, new MapHandler(service::map)::handle),
+                get(
+                        "/health",
+                        NONE,
+                        exchange -> status(exchange, WorkerService::status, status -> health(exchange, status))),
+                get("/livez", NONE, probes::live),
+                get(
+                        "/readyz",
+                        NONE,
+                        exchange -> probe(exchange, loop -> loop.status().checks())),
+                get("/rolloutz", NONE, exchange -> probe(exchange, WorkerService::rolloutChecks)),
+                get("/trafficz", NONE, exchange -> probe(exchange, WorkerService::trafficChecks)),
+                get("/metrics", MONITOR, probes::metrics),
+                get("/openapi.json", NONE, new OpenApi("worker")::handle));
     }
 
     private void route(Exchange exchange) {
-        if (access.gate().isLoading() && permission(exchange) == Permission.AUTHENTICATED) {
+        if (access.gate().isLoading() && routes.permission(exchange) == AUTHENTICATED) {
             throw ProblemException.of(Problem.NOT_READY, Gate.REASON);
         }
-        String path = exchange.path();
-        if (path.startsWith(KvHandler.PREFIX)) {
-            kv.handle(exchange);
-            return;
-        }
-        if (path.startsWith(CollectionHandler.PREFIX)) {
-            collections.handle(exchange);
-            return;
-        }
-        if (path.startsWith(ReplicateHandler.PREFIX)) {
-            Routes.post(exchange, "/replicate", replicate::handle);
-            return;
-        }
-        switch (path) {
-            case "/kv" -> prefixes.handle(exchange);
-            case "/batch" -> Routes.post(exchange, path, batch::handle);
-            case "/sessions" -> Routes.post(exchange, path, session::handle);
-            case "/watch" -> watch.handle(exchange);
-            case "/indexes" -> Routes.get(exchange, search::indexes);
-            case "/search" -> Routes.post(exchange, path, search::search);
-            case "/keys" -> Routes.get(exchange, this::keys);
-            case "/scan-position" -> Routes.get(exchange, this::scanPosition);
-            case "/pull" -> Routes.post(exchange, path, this::pull);
-            case "/compact" -> compact(exchange);
-            case "/stats" -> Routes.get(exchange, this::stats);
-            case "/counts" -> Routes.get(exchange, get -> DatabaseCounts.respond(get, service));
-            case "/activity" -> Routes.get(exchange, this::activity);
-            case "/map" -> Routes.get(exchange, map::handle);
-            case "/health" ->
-                Routes.get(exchange, get -> status(get, WorkerService::status, status -> health(get, status)));
-            case "/livez" -> Routes.get(exchange, probes::live);
-            case "/readyz" ->
-                Routes.get(
-                        exchange,
-                        get -> status(get, WorkerService::status, status -> probes.ready(get, status.checks())));
-            case "/rolloutz" -> Routes.get(exchange, get -> probe(get, WorkerService::rolloutChecks));
-            case "/trafficz" -> Routes.get(exchange, get -> probe(get, WorkerService::trafficChecks));
-            case "/metrics" -> Routes.get(exchange, probes::metrics);
-            case "/openapi.json" -> Routes.get(exchange, openApi::handle);
-            default -> Routes.notFound(exchange, PATHS);
-        }
+        routes.dispatch(exchange);
     }
 
     private <T> void askLoops(Exchange exchange, BiConsumer<Loop, Consumer<T>> query, Consumer<List<T>> callback) {
@@ -317,11 +310,6 @@ public final class WorkerHttp {
     }
 
     private void compact(Exchange exchange) {
-        exchange.route(exchange.path());
-        if (!List.of("GET", "POST").contains(exchange.method())) {
-            Routes.methodNotAllowed(exchange, "GET, POST");
-            return;
-        }
         boolean starts = exchange.method().equals("POST");
         readLoops(
                 exchange,

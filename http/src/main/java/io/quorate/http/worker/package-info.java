@@ -1,4 +1,4 @@
-/** The worker's HTTP server; {@code WorkerHttp.route} maps paths to handlers. */
+/** The worker's HTTP server; {@code WorkerHttp} has the table of its routes. */
 @NullMarked
 package io.quorate.http.worker;
 

@@ -196,11 +196,11 @@ final class BatchInput implements AutoCloseable {
         }
         try {
             BatchItem item = switch (BatchOperation.of(members, value -> value)) {
-                case BatchOperation.Write(Command command) -> new BatchItem.Write(command);
-                case BatchOperation.Get(Bytes key, Condition condition) ->
+                case Command.Get(Bytes key, Condition condition) ->
                     condition.equals(Condition.ALWAYS)
                             ? new BatchItem.Read(key)
                             : new BatchItem.Write(new Command.Get(key, condition));
+                case Command command -> new BatchItem.Write(command);
             };
             items++;
             return item;
