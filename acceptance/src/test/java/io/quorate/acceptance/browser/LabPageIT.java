@@ -287,6 +287,7 @@ class LabPageIT {
     }
 
     @Test
+    @Tag("extended")
     void exportedLessonsPlayFromAFile() throws IOException {
         Path directory = Quorate.freshDirectory("lab-export");
         List<String> export = List.of("lab", "--export", directory.toString());

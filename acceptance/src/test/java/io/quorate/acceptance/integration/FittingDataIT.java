@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +26,7 @@ import redis.clients.jedis.Jedis;
 
 /** Data takes no more of {@code maxmemory} in a node than in Valkey, and a node stops instead of evicting what it has loaded. */
 @SuppressWarnings("deprecation")
+@Tag("extended")
 class FittingDataIT {
     private static final Logger LOG = LoggerFactory.getLogger(FittingDataIT.class);
 

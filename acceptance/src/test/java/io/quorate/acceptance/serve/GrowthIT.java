@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.search.SearchProtocol.SearchCommand;
@@ -80,6 +81,7 @@ class GrowthIT {
     }
 
     @Test
+    @Tag("extended")
     void theSecondNodeIsRecoveredAfterTheOnlyVoterIsLost() {
         ServedNode a = serve("--id=a", "--partitions=4").awaitReady();
         ServedNode b = serve("--id=b", "--join=" + a.address());

@@ -13,10 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 
 /** One node through the starts that {@code DirectoryStartTest} decides without a cluster. */
+@Tag("extended")
 class RestoredFilesIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
@@ -32,6 +33,7 @@ class ServeIT {
 
     /** The values exceed the heap. Each pipeline asks for all of them, after a restart has emptied the caches. */
     @Test
+    @Tag("extended")
     void aNodeWithin256MebibytesServesPipelinesOfLargeValues() throws IOException {
         List<String> keys = IntStream.range(0, 100).mapToObj(key -> "k" + key).toList();
         String value = "v".repeat(1_000_000);
@@ -60,6 +62,7 @@ class ServeIT {
     }
 
     @Test
+    @Tag("extended")
     void aNodeGivesUpWhenNoNodeAnswersAtTheUrlThatItJoins() {
         try (ServedNode first = ServedNode.serve().awaitReady();
                 ServedNode second =

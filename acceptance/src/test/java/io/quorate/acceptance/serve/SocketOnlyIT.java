@@ -16,10 +16,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 
 /** {@code port 0} with a {@code unixsocket}, in a directory whose path is too long for a socket. */
+@Tag("extended")
 class SocketOnlyIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
