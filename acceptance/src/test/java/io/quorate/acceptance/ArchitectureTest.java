@@ -146,12 +146,27 @@ class ArchitectureTest {
 
     /** The build keeps the adapters of different modules apart. This keeps apart those that share a module. */
     @Test
+    void nothingThatRunsANodeReadsASetting() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.quorate.node..")
+                .and()
+                .resideOutsideOfPackages(
+                        "io.quorate.node.config", "io.quorate.node.redisconf", "io.quorate.node.cluster")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching("io\\.quorate\\.node\\.config\\.Settings?")
+                .because("a node starts from a NodeConfig: add a component to one of its records")
+                .check(PRODUCT);
+    }
+
+    @Test
     void adaptersDoNotDependOnEachOther() {
         slices().matching("io.quorate.storage.(*)..")
                 .should()
                 .notDependOnEachOther()
                 .check(PRODUCT);
-        for (String adapter : List.of("access", "config", "metadata", "peer", "telemetry")) {
+        for (String adapter : List.of("access", "metadata", "peer", "telemetry")) {
             String own = "io.quorate.node." + adapter + "..";
             noClasses()
                     .that()

@@ -42,11 +42,13 @@ class PackageStructureTest {
             Map.entry("http", "message exchange kv scan search outgoing watch monitor controller worker"),
             Map.entry(
                     "resp", "protocol peers discovery pubsub stats execution function scan client keyspace command ."),
-            Map.entry("node.peer", "frame . link message"),
-            Map.entry("node.metadata", ". disk ratis"),
+            Map.entry(
+                    "node",
+                    "jvm logging telemetry peer.frame peer peer.link peer.message metadata metadata.disk metadata.ratis access"
+                            + " config directory wiring wiring.controller wiring.store wiring.stats wiring.worker snapshot startup"
+                            + " member . redisconf cluster"),
             Map.entry("storage.store", ". cache json rocksdb.layout rocksdb.shared rocksdb"),
             Map.entry("storage.log", "disk block ."),
-            Map.entry("node.wiring", ". controller store stats worker"),
             Map.entry(
                     "simulation",
                     "history machine cluster check transaction queue limit copy client fault . recording lab"),

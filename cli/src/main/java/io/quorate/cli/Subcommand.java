@@ -31,17 +31,15 @@ import io.quorate.cli.command.key.SearchCommands;
 import io.quorate.cli.command.key.WatchCommand;
 import io.quorate.cli.command.key.WriteCommands;
 import io.quorate.cli.command.migrate.MigrateCommands;
-import io.quorate.cli.command.run.ControllerCommand;
 import io.quorate.cli.command.run.Down;
 import io.quorate.cli.command.run.Lab;
 import io.quorate.cli.command.run.NodeCommands;
 import io.quorate.cli.command.run.RedisServer;
-import io.quorate.cli.command.run.Serve;
+import io.quorate.cli.command.run.ServerCommands;
 import io.quorate.cli.command.run.SettingFlags;
 import io.quorate.cli.command.run.Simulate;
 import io.quorate.cli.command.run.TestHost;
 import io.quorate.cli.command.run.Up;
-import io.quorate.cli.command.run.WorkerCommand;
 import io.quorate.cli.command.transfer.ExportCommand;
 import io.quorate.cli.command.transfer.ImportCommand;
 import io.quorate.cli.command.transfer.MirrorCommand;
@@ -53,7 +51,7 @@ import picocli.CommandLine;
 
 /** The top-level commands. Their groups and examples are in {@code help.txt}; see {@link CommandHelp}. */
 enum Subcommand {
-    SERVE(Serve.class),
+    SERVE(ServerCommands.Serve.class),
     REDIS_SERVER(RedisServer.class),
     UP(Up.class),
     DOWN(Down.class),
@@ -62,8 +60,8 @@ enum Subcommand {
     KILL(NodeCommands.Kill.class),
     PAUSE(NodeCommands.Pause.class),
     RESUME(NodeCommands.Resume.class),
-    CONTROLLER(ControllerCommand.class),
-    WORKER(WorkerCommand.class),
+    CONTROLLER(ServerCommands.Controller.class),
+    WORKER(ServerCommands.Worker.class),
     PUT(WriteCommands.Put.class),
     GET(KeyCommands.Get.class),
     ADD(WriteCommands.Add.class),

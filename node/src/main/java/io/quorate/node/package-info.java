@@ -1,4 +1,7 @@
-/** The lifecycle of a controller or worker in this process: options, startup, shutdown and automatic restart. */
+/**
+ * The assembly of a node. {@link io.quorate.node.Node} starts from a {@link io.quorate.node.config.NodeConfig}, whichever
+ * command has made that.
+ */
 @NullMarked
 package io.quorate.node;
 

@@ -12,7 +12,7 @@ import io.quorate.acceptance.torture.machine.RunTag;
 import io.quorate.api.Bytes;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.WriteResult;
-import io.quorate.node.NodeOptions;
+import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.PropertiesFile;
 import io.quorate.node.config.Role;
 import io.quorate.node.config.Settings;
@@ -112,7 +112,11 @@ class KubernetesIT {
                 .forEach(setting -> variables.put(setting.group(1), setting.group(2)));
         Settings settings = Settings.of(Role.WORKER, Map.of(), variables, PropertiesFile.NONE);
 
-        assertThat(new NodeOptions(settings, true).worker().advertisedRedis().addresses())
+        assertThat(NodeConfig.of(settings, true)
+                        .worker()
+                        .redisPorts()
+                        .advertised()
+                        .addresses())
                 .containsExactly(ports.get("redis"), ports.get("sentinel"), ports.get("redis-cluster"));
     }
 

@@ -13,9 +13,9 @@ import io.quorate.api.Bytes;
 import io.quorate.core.access.RedisRules;
 import io.quorate.node.access.DeclaredUser;
 import io.quorate.node.config.InvalidSettingsException;
+import io.quorate.node.config.NodeConfig;
 import io.quorate.node.redisconf.NodeSettings;
 import io.quorate.node.redisconf.RedisConf;
-import io.quorate.node.serve.ServePlan;
 import io.quorate.redis.command.AclCategories;
 import io.quorate.resp.command.CommandTable;
 import java.io.IOException;
@@ -147,16 +147,16 @@ class RedisConfIT {
         return new Jedis("127.0.0.1", redisPort, (int) TIMEOUT.toMillis());
     }
 
-    private ServePlan plan(List<String> arguments) throws InvalidSettingsException {
+    private NodeConfig config(List<String> arguments) throws InvalidSettingsException {
         return new NodeSettings(RedisConf.read(arguments, Map.of(), InputStream.nullInputStream(), directory), false)
-                .plan();
+                .config();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"Debian", "Redis 6.2", "Redis 8.8", "Valkey 9.1"})
     void theStockFileEveryDirectiveAndARewrittenFileAreAccepted(String release) throws Exception {
         Path file = stockFile(release);
-        assertThat(plan(List.of(file.toString())).directory()).isEqualTo(directory.resolve("quorate"));
+        assertThat(config(List.of(file.toString())).directory()).isEqualTo(directory.resolve("quorate"));
 
         try (ChildProcess _ = start(release, file);
                 Jedis redis = connect()) {
@@ -168,7 +168,7 @@ class RedisConfIT {
                 }
             });
             assertThat(arguments).hasSizeGreaterThan(300);
-            assertThat(plan(arguments).users()).isEmpty();
+            assertThat(config(arguments).security().users()).isEmpty();
 
             redis.configSet("requirepass", "a \"b\" ü");
             redis.configSet("notify-keyspace-events", "KEA");
@@ -176,7 +176,9 @@ class RedisConfIT {
             redis.configRewrite();
         }
         assertThat(file).content().contains("user default on ", "user app on ");
-        assertThat(plan(List.of(file.toString())).users()).hasSize(2).contains(DeclaredUser.withPassword("a \"b\" ü"));
+        assertThat(config(List.of(file.toString())).security().users())
+                .hasSize(2)
+                .contains(DeclaredUser.withPassword("a \"b\" ü"));
     }
 
     @Test

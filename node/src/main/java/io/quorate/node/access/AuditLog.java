@@ -1,7 +1,6 @@
 package io.quorate.node.access;
 
 import io.quorate.core.access.Caller;
-import io.quorate.node.directory.AuditFile;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;

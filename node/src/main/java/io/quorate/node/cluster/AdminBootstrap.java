@@ -72,11 +72,10 @@ final class AdminBootstrap {
         ConnectionSecurity anonymous = ConnectionSecurity.of(
                 Optional.of(CaCertificates.trusted(securityFiles.caCertificate())), Optional.empty(), List.of());
         try (Http http = new Http(anonymous)) {
-            return plan.workerNodes().stream()
+            return plan.workerIds().stream()
                     .filter(worker -> !(http.get(plan.http(worker), "/keys?limit=1", REQUEST_TIMEOUT)
                                     instanceof Http.Reply.Response response
                             && response.status() == Problem.UNAUTHENTICATED.httpStatus()))
-                    .map(NodePlan::id)
                     .toList();
         }
     }

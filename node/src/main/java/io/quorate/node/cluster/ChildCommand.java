@@ -3,6 +3,7 @@ package io.quorate.node.cluster;
 import io.quorate.node.config.MemoryBudget;
 import io.quorate.node.config.Role;
 import io.quorate.node.config.Setting;
+import io.quorate.node.config.SettingType;
 import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -75,7 +76,7 @@ public final class ChildCommand {
      *
      * @param workers the number of workers that share the machine's memory
      */
-    public static List<String> of(NodePlan node, Map<Setting, String> flags, int workers) {
+    public static List<String> of(Role role, Map<Setting, String> flags, int workers) {
         List<String> command = new ArrayList<>(IGNORE_TERMINAL_SIGNALS);
         command.add(java());
         command.addAll(JVM_FLAGS);
@@ -83,7 +84,7 @@ public final class ChildCommand {
         List<String> extraOptions =
                 options("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "QUORATE_JAVA_OPTS", "_JAVA_OPTIONS");
         command.addAll(optionalFeatures(extraOptions, Runtime.version().feature(), aotCache()));
-        if (node.isWorker()) {
+        if (role.hasWorker()) {
             command.addAll(HugePages.options());
             command.addAll(LIMITED_INLINING);
             if (!extraOptions.contains(C1_ONLY)) {
@@ -101,7 +102,7 @@ public final class ChildCommand {
         command.add("-cp");
         command.add(classPath());
         command.add("io.quorate.cli.Main");
-        command.add(node.role() == Role.WORKER ? "worker" : "controller");
+        command.add(role == Role.WORKER ? "worker" : "controller");
         flags.forEach((setting, value) -> command.add(setting.flag() + "=" + value));
         return command;
     }
@@ -123,8 +124,8 @@ public final class ChildCommand {
     }
 
     private static long workerHeapBytes(Map<Setting, String> flags, int workers) {
-        Optional<String> memory = Optional.ofNullable(flags.get(Setting.MEMORY));
-        return MemoryBudget.heapOfProcess(workers, MemoryBudget.requestedOfProcess(workers, memory));
+        return MemoryBudget.heapOfProcess(
+                workers, Optional.ofNullable(flags.get(Setting.MEMORY)).map(SettingType.Size::bytes));
     }
 
     /** Returns the options for the collector and the AOT cache, except those with which the JVM would not start. */

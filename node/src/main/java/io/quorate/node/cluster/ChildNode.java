@@ -1,11 +1,9 @@
 package io.quorate.node.cluster;
 
-import io.quorate.node.Node;
-import io.quorate.node.NodeListener;
 import io.quorate.node.config.Setting;
+import io.quorate.node.wiring.Service;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.StartupException;
-import io.quorate.platform.text.Urls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -14,11 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /** A node in a child process. It survives its parent, and a later {@code up --processes} adopts it. */
-final class ChildNode implements Node {
+final class ChildNode implements Service {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(5);
@@ -26,24 +25,23 @@ final class ChildNode implements Node {
     private static final int SIGNAL_EXIT_BASE = 128;
 
     private final ClusterPlan cluster;
-    private final NodePlan plan;
-    private final NodeDirectory directory;
-    private final NodeListener listener;
+
+    private final NodeFiles directory;
+    private final Consumer<String> onExit;
     private @Nullable NodeProcess process;
     private @Nullable Process child;
     private @Nullable CompletableFuture<Void> exit;
     private volatile boolean stopping;
 
-    ChildNode(ClusterPlan cluster, NodePlan plan, NodeDirectory directory, NodeListener listener) {
+    ChildNode(ClusterPlan cluster, NodeFiles directory, Consumer<String> onExit) {
         this.cluster = cluster;
-        this.plan = plan;
+
         this.directory = directory;
-        this.listener = listener;
+        this.onExit = onExit;
     }
 
-    @Override
-    public String id() {
-        return plan.id();
+    private String id() {
+        return directory.id();
     }
 
     @Override
@@ -70,7 +68,8 @@ final class ChildNode implements Node {
     }
 
     private NodeProcess spawn() throws StartupException {
-        List<String> command = ChildCommand.of(plan, cluster.flags(plan, directory.data()), cluster.workers());
+        List<String> command =
+                ChildCommand.of(ClusterPlan.role(id()), cluster.flags(id(), directory.data()), cluster.workers());
         try {
             directory.create();
             ProcessBuilder builder = new ProcessBuilder(command)
@@ -98,8 +97,7 @@ final class ChildNode implements Node {
 
     private boolean acceptsConnections() {
         try (Socket socket = new Socket()) {
-            String host = Urls.host(cluster.http(plan));
-            socket.connect(new InetSocketAddress(host, plan.httpPort()), CONNECT_MILLIS);
+            socket.connect(new InetSocketAddress(cluster.reachableHost(), cluster.httpPort(id())), CONNECT_MILLIS);
             return true;
         } catch (IOException notYet) {
             return false;
@@ -108,7 +106,7 @@ final class ChildNode implements Node {
 
     private void onExit(NodeProcess exited) {
         if (!stopping && clearIfCurrent(exited)) {
-            listener.exited(this, "process " + exited.pid() + describeExit());
+            onExit.accept("process " + exited.pid() + describeExit());
         }
     }
 
@@ -139,13 +137,9 @@ final class ChildNode implements Node {
         stopProcess();
     }
 
+    /** Terminates the process that the directory records, whoever has started it, and deletes the record. */
     private synchronized void stopProcess() {
-        stop(directory);
         process = null;
-    }
-
-    /** Terminates the process that the directory records, if it is alive, and deletes the record. */
-    static void stop(NodeDirectory directory) {
         directory.liveProcess().ifPresent(ChildNode::terminate);
         try {
             directory.removeProcessFiles();

@@ -1,16 +1,15 @@
 package io.quorate.node.cluster;
 
 import io.quorate.node.cluster.Signals.Signal;
+import io.quorate.node.wiring.Service;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.StartupException;
+import io.quorate.platform.files.DurableFiles;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 
 /**
  * Controls the nodes of a local cluster: through the running {@code up} if there is one, otherwise with signals. Each
@@ -29,12 +28,20 @@ public final class ClusterControl {
 
     static CommandFailedException noSuchNode(String id, ClusterPlan plan) {
         return CommandFailedException.usage("Node '" + id + "' does not exist. The nodes of this cluster are "
-                + plan.nodes().stream().map(NodePlan::id).collect(Collectors.joining(", ")) + ".");
+                + String.join(", ", plan.ids()) + ".");
     }
 
-    private NodePlan plan(String id) throws CommandFailedException {
+    /** Returns the plan of the cluster, which must have this node. */
+    private ClusterPlan plan(String id) throws CommandFailedException {
         ClusterPlan plan = directory.existingPlan();
-        return plan.node(id).orElseThrow(() -> noSuchNode(id, plan));
+        if (!plan.ids().contains(id)) {
+            throw noSuchNode(id, plan);
+        }
+        return plan;
+    }
+
+    private ChildNode child(ClusterPlan plan, String id) {
+        return new ChildNode(plan, directory.node(id), _ -> {});
     }
 
     private Optional<ControlFile> running() {
@@ -43,35 +50,46 @@ public final class ClusterControl {
 
     /** Shuts down a node gracefully. */
     public String stop(String id) throws CommandFailedException {
-        plan(id);
+        ClusterPlan plan = plan(id);
         Optional<ControlFile> up = running();
-        if (up.isPresent()) {
-            return ControlPort.call(up.get(), "stop", id, REQUEST_TIMEOUT_MILLIS);
-        }
-        if (directory.node(id).liveProcess().isEmpty()) {
+        return up.isPresent()
+                ? ControlPort.call(up.get(), "stop", id, REQUEST_TIMEOUT_MILLIS)
+                : stop(id, child(plan, id), _ -> {});
+    }
+
+    static String stop(String id, Service node, Consumer<String> onChange) {
+        if (!node.isRunning()) {
             return id + " is not running";
         }
-        ChildNode.stop(directory.node(id));
+        node.stop();
+        onChange.accept(id + " was stopped");
         return id + " is stopped";
     }
 
     /** Starts a node in the running {@code up}, or as a separate process if there is none. */
     public String start(String id) throws CommandFailedException {
-        NodePlan node = plan(id);
+        ClusterPlan plan = plan(id);
         Optional<ControlFile> up = running();
         if (up.isPresent()) {
             return ControlPort.call(up.get(), "start", id, REQUEST_TIMEOUT_MILLIS);
         }
-        ClusterPlan plan = directory.existingPlan();
-        if (directory.node(id).liveProcess().isPresent()) {
+        ChildNode node = child(plan, id);
+        if (!node.isRunning()) {
+            StartCheck.checkFree(directory.configs(plan, List.of(id)));
+        }
+        return start(id, node, _ -> {});
+    }
+
+    static String start(String id, Service node, Consumer<String> onChange) throws CommandFailedException {
+        if (node.isRunning()) {
             return id + " is already running";
         }
-        PortCheck.check(plan, List.of(node));
         try {
-            new ChildNode(plan, node, directory.node(id), (which, line) -> {}).start();
+            node.start();
         } catch (StartupException e) {
             throw new CommandFailedException(String.valueOf(e.getMessage()));
         }
+        onChange.accept(id + " was started");
         return id + " is running";
     }
 
@@ -113,7 +131,7 @@ public final class ClusterControl {
 
     /** Shuts down the whole cluster, workers first. */
     public String down() throws CommandFailedException {
-        directory.existingPlan();
+        ClusterPlan plan = directory.existingPlan();
         Optional<ControlFile> up = running();
         if (up.isPresent()) {
             ControlPort.call(up.get(), "down", "", REQUEST_TIMEOUT_MILLIS);
@@ -122,7 +140,7 @@ public final class ClusterControl {
                         + up.get().process().pid() + ") has not exited after " + DOWN_TIMEOUT.toSeconds() + " s.");
             }
         }
-        int stopped = terminate(nodes("w")) + terminate(nodes("c"));
+        int stopped = stopAll(plan, "w") + stopAll(plan, "c");
         return up.isPresent() || stopped > 0 ? "the cluster is stopped" : "the cluster is not running";
     }
 
@@ -142,22 +160,19 @@ public final class ClusterControl {
         }
     }
 
-    /** Lists the node directories on disk, including those of workers that are not in the current plan. */
-    private List<NodeDirectory> nodes(String prefix) throws CommandFailedException {
-        try (Stream<Path> children = Files.list(directory.root())) {
-            return children.map(child -> child.getFileName().toString())
+    /** Stops the nodes whose IDs have the prefix, including workers that are not in the current plan, and returns their number. */
+    private int stopAll(ClusterPlan plan, String prefix) throws CommandFailedException {
+        try {
+            List<ChildNode> running = DurableFiles.list(directory.root()).stream()
+                    .map(file -> String.valueOf(file.getFileName()))
                     .filter(name -> name.matches(prefix + "\\d+"))
-                    .map(directory::node)
+                    .map(id -> child(plan, id))
+                    .filter(ChildNode::isRunning)
                     .toList();
+            Service.stopAll(running);
+            return running.size();
         } catch (IOException e) {
             throw new CommandFailedException("Cannot read " + directory.root() + ": " + e.getMessage());
         }
-    }
-
-    private static int terminate(List<NodeDirectory> nodes) {
-        List<NodeDirectory> running =
-                nodes.stream().filter(node -> node.liveProcess().isPresent()).toList();
-        RunningCluster.inParallel(running, NodeDirectory::id, ChildNode::stop);
-        return running.size();
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.node.cluster;
 
 import io.quorate.api.Bytes;
+import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.Role;
 import io.quorate.node.directory.Occupant;
 import io.quorate.platform.failure.CommandFailedException;
@@ -11,6 +12,8 @@ import io.quorate.platform.files.LockFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -34,8 +37,16 @@ public final class ClusterDirectory {
         return root;
     }
 
-    public NodeDirectory node(String id) {
-        return new NodeDirectory(root.resolve(id), id);
+    public NodeFiles node(String id) {
+        return new NodeFiles(root.resolve(id), id);
+    }
+
+    List<NodeConfig> configs(ClusterPlan plan, List<String> ids) throws CommandFailedException {
+        List<NodeConfig> configs = new ArrayList<>();
+        for (String id : ids) {
+            configs.add(plan.config(id, node(id).data()));
+        }
+        return List.copyOf(configs);
     }
 
     /** The file that holds the {@link ControlFile} of the running {@code up}. */

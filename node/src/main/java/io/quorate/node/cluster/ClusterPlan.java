@@ -1,23 +1,24 @@
 package io.quorate.node.cluster;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.quorate.node.NodeOptions;
-import io.quorate.node.config.ControllerGroup;
+import io.quorate.node.config.InvalidSettingsException;
+import io.quorate.node.config.Network;
+import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.Role;
 import io.quorate.node.config.Setting;
 import io.quorate.node.config.SettingType;
 import io.quorate.node.config.Settings;
-import io.quorate.node.wiring.worker.WorkerOptions;
+import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.text.Urls;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -49,14 +50,11 @@ public record ClusterPlan(
     /** Worker ports must fit between the ports of two controllers. */
     public static final int MAX_WORKERS = 99;
 
-    public static final int DEFAULT_PORT = 8_000;
-
-    /** The highest base port that leaves room for all derived ports. */
-    public static final int MAX_PORT = 64_000;
-
-    private static final String HTTP_SCHEME = "http://";
     private static final int CONTROLLER_STEP = 100;
-    private static final int PEER_PORT_OFFSET = 1_000;
+
+    /** These settings give the port of the first worker, and the others have the following ones. */
+    private static final Set<Setting> CONSECUTIVE_PORTS =
+            Set.of(Setting.REDIS_PORT, Setting.SENTINEL_PORT, Setting.REPLICA_PORT, Setting.CLUSTER_PORT);
 
     public ClusterPlan {
         settings = java.util.Collections.unmodifiableMap(new TreeMap<>(settings));
@@ -67,43 +65,34 @@ public record ClusterPlan(
                 controllers, workers, port, partitions, replicas, writeQuorum, storage, true, settings, secure);
     }
 
-    /** Returns all nodes, controllers first. */
-    public List<NodePlan> nodes() {
-        List<NodePlan> nodes = new ArrayList<>(controllerNodes());
-        for (int i = 1; i <= workers; i++) {
-            nodes.add(new NodePlan("w" + i, Role.WORKER, port + i, port + PEER_PORT_OFFSET + i, redisPort(i)));
-        }
-        return nodes;
+    /** Returns the IDs of all nodes, controllers first. */
+    public List<String> ids() {
+        return Stream.concat(controllerIds().stream(), workerIds().stream()).toList();
     }
 
-    /** The first worker uses {@code REDIS_PORT}, and the others use the following ports. */
-    private OptionalInt redisPort(int worker) {
-        OptionalInt first = NodeOptions.redisPort(given(Setting.REDIS_PORT), hasProfile(), port + 1);
-        return first.isPresent() ? OptionalInt.of(first.getAsInt() + worker - 1) : first;
+    List<String> controllerIds() {
+        return IntStream.rangeClosed(1, controllers)
+                .mapToObj(number -> "c" + number)
+                .toList();
     }
 
-    /** Returns the node's SENTINEL_PORT, REPLICA_PORT and CLUSTER_PORT, if they are numbers. They are consecutive, as Redis ports are. */
-    public Map<Setting, Integer> discoveryPorts(NodePlan node) {
-        Map<Setting, Integer> ports = new EnumMap<>(Setting.class);
-        if (node.isWorker()) {
-            int offset = node.httpPort() - port - 1;
-            WorkerOptions.sentinelPort(given(Setting.SENTINEL_PORT), hasProfile(), redisPort(1))
-                    .ifPresent(first -> ports.put(Setting.SENTINEL_PORT, first + offset));
-            given(Setting.REPLICA_PORT)
-                    .filter(first -> first.matches("\\d+"))
-                    .ifPresent(first -> ports.put(Setting.REPLICA_PORT, Integer.parseInt(first) + offset));
-            Settings.port(setting(Setting.CLUSTER_PORT))
-                    .ifPresent(first -> ports.put(Setting.CLUSTER_PORT, first + offset));
-        }
-        return ports;
+    public List<String> workerIds() {
+        return IntStream.rangeClosed(1, workers)
+                .mapToObj(number -> "w" + number)
+                .toList();
+    }
+
+    static Role role(String id) {
+        return id.startsWith("w") ? Role.WORKER : Role.CONTROLLER;
+    }
+
+    int httpPort(String id) {
+        int number = Integer.parseInt(id.substring(1));
+        return port + (role(id) == Role.WORKER ? number : (number - 1) * CONTROLLER_STEP);
     }
 
     public boolean hasProfile() {
         return SettingType.isTrue(setting(Setting.REDIS_PROFILE));
-    }
-
-    private Optional<String> given(Setting setting) {
-        return Optional.ofNullable(settings.get(setting.variable()));
     }
 
     /** Returns the value of one of the {@link #settings}, or its default. */
@@ -111,88 +100,79 @@ public record ClusterPlan(
         return settings.getOrDefault(setting.variable(), setting.defaultValue());
     }
 
-    public List<NodePlan> workerNodes() {
-        return nodes().stream().filter(NodePlan::isWorker).toList();
-    }
-
-    public List<NodePlan> controllerNodes() {
-        List<NodePlan> nodes = new ArrayList<>();
-        for (int i = 0; i < controllers; i++) {
-            int http = port + i * CONTROLLER_STEP;
-            nodes.add(new NodePlan("c" + (i + 1), Role.CONTROLLER, http, http + PEER_PORT_OFFSET));
-        }
-        return nodes;
-    }
-
-    public Optional<NodePlan> node(String id) {
-        return nodes().stream().filter(node -> node.id().equals(id)).findFirst();
-    }
-
     /** Returns the node's HTTP URL for clients on this machine. */
-    public String http(NodePlan node) {
-        return (secure ? "https://" : HTTP_SCHEME) + reachableHost() + ":" + node.httpPort();
+    public String http(String id) {
+        return (secure ? "https://" : "http://") + reachableHost() + ":" + httpPort(id);
     }
 
     /** Returns the node's Redis URL for clients on this machine, if it has a Redis port. */
-    public Optional<String> redis(NodePlan node) {
-        OptionalInt at = node.redisPort();
-        return at.isEmpty()
-                ? Optional.empty()
-                : Optional.of((secure ? "rediss://" : "redis://") + reachableHost() + ":" + at.getAsInt());
+    public Optional<String> redis(NodeConfig node) {
+        return node.worker()
+                .redisPorts()
+                .address()
+                .filter(_ -> node.role().hasWorker())
+                .map(address -> (secure ? "rediss://" : "redis://") + address);
     }
 
     public List<String> controllerAddresses() {
-        return controllerNodes().stream().map(this::http).toList();
-    }
-
-    String host() {
-        return setting(Setting.HOST);
+        return controllerIds().stream().map(this::http).toList();
     }
 
     public String reachableHost() {
-        return Urls.reachable(host());
+        return Urls.reachable(setting(Setting.HOST));
     }
 
     /** Returns the host names that clients may use, which the certificates must cover. */
     List<String> hostNames() {
         String others = setting(Setting.ALLOWED_HOSTS) + "," + setting(Setting.ADVERTISE_REDIS);
-        return Stream.concat(
-                        Stream.of("localhost", "127.0.0.1", Urls.host(http(nodes().getFirst()))),
-                        Stream.of(others.split(",")))
+        return Stream.concat(Stream.of("localhost", "127.0.0.1", reachableHost()), Stream.of(others.split(",")))
                 .map(name -> name.strip().replaceAll("[\\[\\]]", ""))
                 .filter(name -> !name.isEmpty())
                 .distinct()
                 .toList();
     }
 
-    /** Returns the flags of a node: every stored setting that applies to its role, plus its ID, ports and paths. */
-    public Map<Setting, String> flags(NodePlan node, Path dataDir) {
+    /** Returns what the {@link #flags} mean to a node. */
+    NodeConfig config(String id, Path dataDir) throws CommandFailedException {
+        try {
+            return NodeConfig.of(Settings.of(role(id), flags(id, dataDir)), false);
+        } catch (InvalidSettingsException e) {
+            throw CommandFailedException.usage(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Returns the flags with which a user would start the node: every stored setting of its role, its ID and its places. */
+    Map<Setting, String> flags(String id, Path dataDir) {
         EnumMap<Setting, String> flags = new EnumMap<>(Setting.class);
         settings.forEach((variable, value) -> Setting.forVariable(variable)
-                .filter(setting -> setting.appliesTo(node.role()))
+                .filter(setting -> setting.appliesTo(role(id)))
                 .ifPresent(setting -> flags.put(setting, value)));
-        flags.put(Setting.ID, node.id());
-        flags.put(Setting.PORT, Integer.toString(node.httpPort()));
-        flags.put(Setting.PEER_PORT, Integer.toString(node.peerPort()));
+        flags.put(Setting.ID, id);
+        flags.put(Setting.PORT, Integer.toString(httpPort(id)));
         flags.put(Setting.DATA_DIR, dataDir.toString());
         if (secure) {
-            flags.put(Setting.TLS_DIR, NodeDirectory.tls(dataDir).toString());
+            flags.put(Setting.TLS_DIR, NodeFiles.tls(dataDir).toString());
         }
-        if (node.isWorker()) {
-            flags.put(Setting.ADDRESS, HTTP_SCHEME + reachableHost() + ":" + node.httpPort());
+        if (role(id) == Role.WORKER) {
+            flags.put(Setting.ADDRESS, "http://" + reachableHost() + ":" + httpPort(id));
             flags.put(Setting.CONTROLLER_ADDRESSES, String.join(",", controllerAddresses()));
             flags.put(Setting.STORAGE, storage);
-            flags.put(
-                    Setting.REDIS_PORT,
-                    node.redisPort().isPresent()
-                            ? Integer.toString(node.redisPort().getAsInt())
-                            : NodeOptions.NO_REDIS);
-            discoveryPorts(node).forEach((setting, own) -> flags.put(setting, own.toString()));
             flags.remove(Setting.WRITE_QUORUM);
+            flags.replaceAll((setting, value) -> CONSECUTIVE_PORTS.contains(setting) && value.matches("\\d+")
+                    ? Integer.toString(Integer.parseInt(value) + workerIds().indexOf(id))
+                    : value);
         } else {
             controllerFlags(flags);
         }
         return flags;
+    }
+
+    /** Returns a setting of the first worker's port that leaves no room for the last worker's. */
+    Optional<Setting> tooHighPort() {
+        return CONSECUTIVE_PORTS.stream()
+                .filter(each -> setting(each).matches("\\d+")
+                        && Integer.parseInt(setting(each)) + workers - 1 > Network.MAX_PORT)
+                .findFirst();
     }
 
     /**
@@ -208,10 +188,9 @@ public record ClusterPlan(
         if (controllers > 1) {
             flags.put(
                     Setting.CONTROLLERS,
-                    controllerNodes().stream()
-                            .map(node -> new ControllerGroup.Member(
-                                    node.id(), reachableHost(), node.httpPort(), node.peerPort()))
-                            .map(ControllerGroup.Member::format)
+                    controllerIds().stream()
+                            .map(id -> id + "@" + reachableHost() + ":" + httpPort(id) + ":"
+                                    + (httpPort(id) + Network.PEER_PORT_OFFSET))
                             .collect(Collectors.joining(",")));
         }
     }

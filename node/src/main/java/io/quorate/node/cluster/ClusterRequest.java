@@ -2,12 +2,12 @@ package io.quorate.node.cluster;
 
 import static io.quorate.platform.failure.CommandFailedException.usage;
 
+import io.quorate.node.config.Network;
 import io.quorate.node.config.Role;
 import io.quorate.node.config.Setting;
 import io.quorate.node.config.Settings;
 import io.quorate.platform.failure.CommandFailedException;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +26,7 @@ public record ClusterRequest(
         Optional<Integer> port,
         Settings settings,
         boolean secure) {
-    private static final int MAX_PORT = 65_535;
+
     private static final int DEFAULT_WORKERS = 4;
     private static final Set<Setting> FIXED_AT_CREATION = Set.of(Setting.PARTITIONS, Setting.STORAGE);
 
@@ -41,7 +41,7 @@ public record ClusterRequest(
         return validated(new ClusterPlan(
                 controllers.orElse(1),
                 workers.orElse(DEFAULT_WORKERS),
-                port.orElse(ClusterPlan.DEFAULT_PORT),
+                port.orElse(Network.DEFAULT_PORT),
                 settings.number(Setting.PARTITIONS),
                 settings.number(Setting.REPLICAS),
                 settings.number(Setting.WRITE_QUORUM),
@@ -122,16 +122,14 @@ public record ClusterRequest(
         if (plan.workers() < 1 || plan.workers() > ClusterPlan.MAX_WORKERS) {
             throw usage("--workers must be from 1 to " + ClusterPlan.MAX_WORKERS + ", not " + plan.workers() + ".");
         }
-        if (plan.port() < 1 || plan.port() > ClusterPlan.MAX_PORT) {
-            throw usage("--port must be from 1 to " + ClusterPlan.MAX_PORT + ", not " + plan.port() + ".");
+        if (plan.port() < 1 || plan.port() > Network.MAX_FIRST_PORT) {
+            throw usage("--port must be from 1 to " + Network.MAX_FIRST_PORT + ", not " + plan.port() + ".");
         }
-        if (plan.nodes().stream()
-                .flatMapToInt(node -> node.redisPort().stream())
-                .anyMatch(port -> port > MAX_PORT)) {
-            throw usage(
-                    "REDIS_PORT is too high: the workers use consecutive ports, and the highest is " + MAX_PORT + ".");
+        Optional<Setting> tooHigh = plan.tooHighPort();
+        if (tooHigh.isPresent()) {
+            throw usage(tooHigh.get() + " is too high: the workers use consecutive ports, and the highest is "
+                    + Network.MAX_PORT + ".");
         }
-        checkDiscoveryPorts(plan);
         if (plan.secure() && settings.isGiven(Setting.TLS_DIR)) {
             throw usage("A cluster started with --secure creates its own certificates. Unset TLS_DIR.");
         }
@@ -140,25 +138,5 @@ public record ClusterRequest(
                     + ". Start more workers, or use --write-quorum " + plan.workers() + ".");
         }
         return plan;
-    }
-
-    private static void checkDiscoveryPorts(ClusterPlan plan) throws CommandFailedException {
-        Map<Integer, String> used = new HashMap<>();
-        plan.nodes().forEach(node -> used.putAll(node.ports()));
-        for (NodePlan node : plan.workerNodes()) {
-            for (Map.Entry<Setting, Integer> port : plan.discoveryPorts(node).entrySet()) {
-                String use = port.getKey() + " of " + node.id();
-                String other = used.put(port.getValue(), use);
-                if (node.redisPort().isEmpty()) {
-                    throw usage(port.getKey() + " is set, but REDIS_PORT is off. Set REDIS_PORT too.");
-                }
-                if (other != null || port.getValue() > MAX_PORT) {
-                    throw usage(use + " would be " + port.getValue() + ", which is "
-                            + (other == null ? "too high" : "also the " + other)
-                            + ": the workers use consecutive ports. Choose another "
-                            + port.getKey().flag() + ".");
-                }
-            }
-        }
     }
 }

@@ -37,10 +37,10 @@ final class ReadinessCheck {
     private List<String> unmetServingConditions() {
         List<String> unmet = new ArrayList<>();
         Optional<String> active = Optional.empty();
-        for (NodePlan controller : plan.controllerNodes()) {
+        for (String controller : plan.controllerIds()) {
             Optional<AdminApi.Health> health = get(plan.http(controller), "/health", AdminApi.Health.class);
             if (health.isEmpty()) {
-                unmet.add("controller " + controller.id() + " is not responding");
+                unmet.add("controller " + controller + " is not responding");
             } else if (health.get().active()) {
                 active = Optional.of(plan.http(controller));
             }
@@ -52,11 +52,11 @@ final class ReadinessCheck {
             addPartitions(active.get(), unmet);
         }
         if (unmet.isEmpty() && plan.hasProfile()) {
-            plan.workerNodes().stream()
+            plan.workerIds().stream()
                     .filter(worker -> !(http.get(plan.http(worker), "/rolloutz", REQUEST_TIMEOUT)
                                     instanceof Http.Reply.Response response
                             && response.status() == 200))
-                    .forEach(worker -> unmet.add(worker.id() + " awaits its replicas or the Redis profile"));
+                    .forEach(worker -> unmet.add(worker + " awaits its replicas or the Redis profile"));
         }
         return unmet;
     }
@@ -67,10 +67,9 @@ final class ReadinessCheck {
                 .filter(AdminApi.Worker::up)
                 .map(AdminApi.Worker::id)
                 .toList();
-        List<String> notUp = plan.workerNodes().stream()
-                .map(NodePlan::id)
-                .filter(id -> !up.contains(id))
-                .toList();
+        List<String> notUp =
+                plan.workerIds().stream().filter(id -> !up.contains(id)).toList();
+
         if (!notUp.isEmpty()) {
             unmet.add("not up: " + String.join(", ", notUp));
         }

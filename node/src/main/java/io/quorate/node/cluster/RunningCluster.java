@@ -3,33 +3,36 @@ package io.quorate.node.cluster;
 import io.quorate.client.http.ConnectionSecurity;
 import io.quorate.node.Node;
 import io.quorate.node.config.InvalidSettingsException;
+import io.quorate.node.config.NodeConfig;
+import io.quorate.node.jvm.EventLoops;
+import io.quorate.node.jvm.OldGeneration;
+import io.quorate.node.wiring.Service;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.StartupException;
+import io.quorate.platform.files.Closing;
 import io.quorate.platform.files.LockFile;
 import io.quorate.transfer.admin.Http;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * A local cluster that this process supervises. {@link #prepare} locks the directory and stores the {@link
- * ClusterPlan}; {@link #start} starts the nodes through a {@link NodeFactory} and opens the {@link ControlPort},
+ * ClusterPlan}; {@link #start} starts the nodes, in this process or as a {@link ChildNode} each, and opens the {@link ControlPort},
  * through which {@link ClusterControl} reaches it from other processes; {@link #stopAll} reverses both. A node that
  * exits before the cluster is ready fails the startup; a later exit is only reported.
  */
@@ -37,16 +40,21 @@ public final class RunningCluster {
     private static final Logger LOG = LoggerFactory.getLogger(RunningCluster.class);
     private static final Duration READY_POLL = Duration.ofMillis(50);
     private static final int POLL_BACKOFF_FACTOR = 2;
+    private static final long CLOSE_SECONDS = 5;
 
     private final ClusterDirectory directory;
     private final LockFile lock;
     private final ClusterPlan plan;
+    private final List<NodeConfig> configs;
     private final ConnectionSecurity security;
-    private final boolean processes;
+
     private final Events events;
-    private final NodeFactory factory;
+
+    /** The event loops that the nodes share; empty if each has its own process. */
+    private final Optional<Vertx> vertx;
+
     private final AdminBootstrap adminBootstrap;
-    private final Map<String, Node> nodes = new ConcurrentHashMap<>();
+    private final Map<String, Service> nodes = new ConcurrentHashMap<>();
     private final CountDownLatch shutdown = new CountDownLatch(1);
     private final AtomicReference<@Nullable String> failure = new AtomicReference<>();
     private final AtomicBoolean ready = new AtomicBoolean();
@@ -54,7 +62,7 @@ public final class RunningCluster {
     private volatile @Nullable ControlPort control;
 
     /** The plan to go back to if the cluster refuses the profile, which later startups would otherwise ask for again. */
-    private Optional<ClusterPlan> withoutProfile = Optional.empty();
+    private final Optional<ClusterPlan> withoutProfile;
 
     /** Receives events to show to the user. */
     public interface Events {
@@ -66,22 +74,27 @@ public final class RunningCluster {
     }
 
     private RunningCluster(
-            ClusterDirectory directory,
-            LockFile lock,
-            ClusterPlan plan,
-            ConnectionSecurity security,
-            boolean processes,
-            Events events) {
+            ClusterDirectory directory, LockFile lock, ClusterRequest request, boolean processes, Events events)
+            throws CommandFailedException, IOException {
         this.directory = directory;
         this.lock = lock;
-        this.plan = plan;
-        this.security = security;
-        this.processes = processes;
         this.events = events;
-        this.factory = processes
-                ? ChildNode::new
-                : new EmbeddedNodeFactory(plan.nodes().size());
-        this.adminBootstrap = new AdminBootstrap(plan, directory.securityFiles());
+        Optional<ClusterPlan> existing = directory.plan();
+        this.plan = existing.isPresent() ? request.reopen(existing.get(), directory.root()) : request.create();
+        this.configs = directory.configs(plan, plan.ids());
+        boolean changes = existing.filter(before -> before.port() != plan.port() || before.secure() != plan.secure())
+                .isPresent();
+        StartCheck.check(directory, configs, processes, changes);
+        SecurityFiles files = directory.securityFiles();
+        if (plan.secure()) {
+            files.issueCertificates(plan, !existing.map(ClusterPlan::hostNames).equals(Optional.of(plan.hostNames())));
+        }
+        this.security = plan.secure() ? files.connectionSecurity() : ConnectionSecurity.DEFAULT;
+        directory.save(plan);
+        this.withoutProfile = existing.filter(before -> plan.hasProfile() && !before.hasProfile());
+        this.adminBootstrap = new AdminBootstrap(plan, files);
+        this.vertx = processes ? Optional.empty() : Optional.of(EventLoops.open(configs.size()));
+        vertx.ifPresent(_ -> OldGeneration.collectEarly());
     }
 
     /**
@@ -96,59 +109,14 @@ public final class RunningCluster {
         LockFile lock = directory.lock();
         RunningCluster cluster = null;
         try {
-            Optional<ClusterPlan> existing = directory.plan();
-            ClusterPlan plan =
-                    existing.isPresent() ? request.reopen(existing.get(), directory.root()) : request.create();
-            boolean changes = existing.filter(
-                            before -> before.port() != plan.port() || before.secure() != plan.secure())
-                    .isPresent();
-            checkNoConflicts(directory, plan, processes, changes);
-            ConnectionSecurity security =
-                    plan.secure() ? issueCertificates(directory, existing, plan) : ConnectionSecurity.DEFAULT;
-            directory.save(plan);
-            cluster = new RunningCluster(directory, lock, plan, security, processes, events);
-            cluster.withoutProfile = existing.filter(before -> plan.hasProfile() && !before.hasProfile());
+            cluster = new RunningCluster(directory, lock, request, processes, events);
             return cluster;
         } catch (IOException e) {
             throw unusable(directory, e);
         } finally {
             if (cluster == null) {
-                release(lock);
+                Closing.quietly(lock);
             }
-        }
-    }
-
-    private static ConnectionSecurity issueCertificates(
-            ClusterDirectory directory, Optional<ClusterPlan> existing, ClusterPlan plan)
-            throws CommandFailedException {
-        boolean sameNames = existing.filter(before -> before.hostNames().equals(plan.hostNames()))
-                .isPresent();
-        directory.securityFiles().issueCertificates(plan, !sameNames);
-        return directory.securityFiles().connectionSecurity();
-    }
-
-    private static void checkNoConflicts(
-            ClusterDirectory directory, ClusterPlan plan, boolean processes, boolean changes)
-            throws CommandFailedException {
-        List<NodePlan> free = new ArrayList<>();
-        for (NodePlan node : plan.nodes()) {
-            Optional<NodeProcess> live = directory.node(node.id()).liveProcess();
-            if (live.isEmpty()) {
-                free.add(node);
-            } else if (!processes || changes) {
-                throw new CommandFailedException(node.id() + " is already running as process "
-                        + live.get().pid() + ". Stop it with 'quorate down'"
-                        + (changes ? " before changing ports or enabling --secure." : ", or add --processes."));
-            }
-        }
-        PortCheck.check(plan, free);
-    }
-
-    private static void release(LockFile lock) {
-        try {
-            lock.close();
-        } catch (IOException e) {
-            LOG.debug("Could not release the directory lock", e);
         }
     }
 
@@ -160,17 +128,16 @@ public final class RunningCluster {
     public void start() throws CommandFailedException, InvalidSettingsException {
         boolean started = false;
         try {
-            for (NodePlan node : plan.nodes()) {
-                NodeDirectory nodeDirectory = directory.node(node.id());
-                nodeDirectory.create();
-                if (!processes) {
-                    nodeDirectory.removeProcessFiles();
-                }
-                nodes.put(node.id(), factory.create(plan, node, nodeDirectory, this::onNodeExit));
+            for (NodeConfig config : configs) {
+                nodes.put(config.id().orElseThrow(), create(config));
             }
-            startAll();
+            Service.startAll(services(plan.ids()));
             openControl();
             started = true;
+        } catch (StartupException e) {
+            if (!stopped.get()) {
+                throw new CommandFailedException(String.valueOf(e.getMessage()));
+            }
         } catch (IOException e) {
             throw unusable(directory, e);
         } finally {
@@ -180,11 +147,27 @@ public final class RunningCluster {
         }
     }
 
+    private Service create(NodeConfig config) throws IOException, InvalidSettingsException, StartupException {
+        String id = config.id().orElseThrow();
+        NodeFiles files = directory.node(id);
+        files.create();
+        Consumer<String> onExit = line -> onNodeExit(id, line);
+        if (vertx.isEmpty()) {
+            return new ChildNode(plan, files, onExit);
+        }
+        files.removeProcessFiles();
+        return Node.sharingProcess(config, vertx.get(), plan.workers(), onExit);
+    }
+
+    private List<Service> services(List<String> ids) {
+        return ids.stream().map(nodes::get).filter(Objects::nonNull).toList();
+    }
+
     private void openControl() throws IOException {
         ControlPort opened = ControlPort.open(this::handle);
         control = opened;
         NodeProcess self = NodeProcess.of(ProcessHandle.current(), List.of("up"));
-        new ControlFile(ControlFile.FORMAT, opened.port(), opened.token(), processes, self)
+        new ControlFile(ControlFile.FORMAT, opened.port(), opened.token(), vertx.isEmpty(), self)
                 .write(directory.controlFile());
     }
 
@@ -193,52 +176,14 @@ public final class RunningCluster {
                 + "). Choose another with --data.");
     }
 
-    private void startAll() throws CommandFailedException {
-        ConcurrentLinkedQueue<String> errors = new ConcurrentLinkedQueue<>();
-        forEach(node -> true, node -> {
-            try {
-                node.start();
-            } catch (StartupException e) {
-                errors.add(String.valueOf(e.getMessage()));
-            }
-        });
-        String first = errors.peek();
-        if (first != null && !stopped.get()) {
-            throw new CommandFailedException(first);
-        }
-    }
-
-    /** Runs the step on the matching nodes in parallel and waits for all of them. */
-    private void forEach(Predicate<NodePlan> filter, Consumer<Node> step) {
-        List<Node> matching = plan.nodes().stream()
-                .filter(filter)
-                .map(node -> nodes.get(node.id()))
-                .filter(Objects::nonNull)
-                .toList();
-        inParallel(matching, Node::id, step);
-    }
-
-    static <T> void inParallel(List<T> nodes, Function<T, String> id, Consumer<T> step) {
-        List<Thread> threads = nodes.stream()
-                .map(node -> Thread.ofPlatform().name("node-" + id.apply(node)).start(() -> step.accept(node)))
-                .toList();
-        try {
-            for (Thread thread : threads) {
-                thread.join();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private void onNodeExit(Node node, String line) {
+    private void onNodeExit(String id, String line) {
         if (stopped.get()) {
             return;
         }
         if (ready.get()) {
-            events.nodeExited(node.id(), line);
+            events.nodeExited(id, line);
         } else {
-            failure.compareAndSet(null, node.id() + ": " + line);
+            failure.compareAndSet(null, id + ": " + line);
             shutdown.countDown();
         }
     }
@@ -285,7 +230,7 @@ public final class RunningCluster {
     /** Waits up to the timeout and returns whether the cluster must shut down. */
     public boolean awaitShutdown(Duration timeout) {
         try {
-            return shutdown.await(timeout.toMillis(), java.util.concurrent.TimeUnit.MILLISECONDS);
+            return shutdown.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return true;
@@ -306,46 +251,29 @@ public final class RunningCluster {
         return plan;
     }
 
+    /** The configuration of each node, controllers first. */
+    public List<NodeConfig> configs() {
+        return configs;
+    }
+
     private String handle(String action, String id) throws CommandFailedException {
         return switch (action) {
             case "down" -> {
                 shutdown.countDown();
                 yield "stopping";
             }
-            case "stop" -> stop(node(id));
-            case "start" -> start(node(id));
+            case "stop" -> ClusterControl.stop(id, node(id), events::changed);
+            case "start" -> ClusterControl.start(id, node(id), events::changed);
             default -> throw new CommandFailedException("The running 'quorate up' does not support '" + action + "'.");
         };
     }
 
-    private Node node(String id) throws CommandFailedException {
-        Node node = nodes.get(id);
+    private Service node(String id) throws CommandFailedException {
+        Service node = nodes.get(id);
         if (node == null) {
             throw ClusterControl.noSuchNode(id, plan);
         }
         return node;
-    }
-
-    private String stop(Node node) {
-        if (!node.isRunning()) {
-            return node.id() + " is not running";
-        }
-        node.stop();
-        events.changed(node.id() + " was stopped");
-        return node.id() + " is stopped";
-    }
-
-    private String start(Node node) throws CommandFailedException {
-        if (node.isRunning()) {
-            return node.id() + " is already running";
-        }
-        try {
-            node.start();
-        } catch (StartupException e) {
-            throw new CommandFailedException(String.valueOf(e.getMessage()));
-        }
-        events.changed(node.id() + " was started");
-        return node.id() + " is running";
     }
 
     /** Stops the workers, then the controllers, each with a timeout, and unlocks the directory. */
@@ -357,9 +285,9 @@ public final class RunningCluster {
         if (opened != null) {
             opened.close();
         }
-        forEach(NodePlan::isWorker, Node::stop);
-        forEach(node -> !node.isWorker(), Node::stop);
-        factory.close();
+        Service.stopAll(services(plan.workerIds()));
+        Service.stopAll(services(plan.controllerIds()));
+        vertx.ifPresent(loops -> EventLoops.close(loops, CLOSE_SECONDS));
         try {
             Files.deleteIfExists(directory.controlFile());
             if (!ready.get() && withoutProfile.isPresent()) {
@@ -368,7 +296,7 @@ public final class RunningCluster {
         } catch (IOException e) {
             LOG.debug("Could not clean up the cluster's directory", e);
         }
-        release(lock);
+        Closing.quietly(lock);
         shutdown.countDown();
     }
 }

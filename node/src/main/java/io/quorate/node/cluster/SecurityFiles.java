@@ -61,7 +61,7 @@ public record SecurityFiles(Path root) {
      */
     void issueCertificates(ClusterPlan plan, boolean reissue) throws CommandFailedException {
         boolean all = reissue || !Files.exists(caCertificate());
-        List<NodePlan> missing = plan.nodes().stream()
+        List<String> missing = plan.ids().stream()
                 .filter(node -> all || !hasFreshCertificate(node))
                 .toList();
         if (missing.isEmpty()) {
@@ -73,9 +73,9 @@ public record SecurityFiles(Path root) {
                 pem.write(CertificateAuthority.create("Quorate", CA_VALIDITY));
             }
             CertificateAuthority issuer = pem.authority();
-            for (NodePlan node : missing) {
-                Subject subject =
-                        new Subject(node.isWorker() ? Subject.Kind.WORKER : Subject.Kind.CONTROLLER, node.id());
+            for (String node : missing) {
+                Subject subject = new Subject(
+                        ClusterPlan.role(node).hasWorker() ? Subject.Kind.WORKER : Subject.Kind.CONTROLLER, node);
                 new PemDirectory(tls(node))
                         .write(issuer, issuer.issue(subject, plan.hostNames(), CERTIFICATE_VALIDITY));
             }
@@ -84,12 +84,12 @@ public record SecurityFiles(Path root) {
         }
     }
 
-    private Path tls(NodePlan node) {
-        return NodeDirectory.tls(new ClusterDirectory(root).node(node.id()).data());
+    private Path tls(String node) {
+        return NodeFiles.tls(new ClusterDirectory(root).node(node).data());
     }
 
     /** Issuing certificates takes a fifth of the startup time, so they are reused for half of their validity. */
-    private boolean hasFreshCertificate(NodePlan node) {
+    private boolean hasFreshCertificate(String node) {
         try {
             Instant issued =
                     Files.getLastModifiedTime(tls(node).resolve("tls.crt")).toInstant();

@@ -1,5 +1,6 @@
 package io.quorate.node.cluster;
 
+import io.quorate.node.config.NodeConfig;
 import io.quorate.platform.threads.Pause;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,6 +11,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -97,17 +99,17 @@ public final class TrainingLoad {
     }
 
     /** Sends requests to all workers for the given duration. */
-    public static void run(ClusterPlan cluster, Duration duration) {
+    public static void run(List<NodeConfig> nodes, Duration duration) {
         TrainingLoad load = new TrainingLoad();
-        List<NodePlan> workers = cluster.workerNodes();
+        List<NodeConfig> workers =
+                nodes.stream().filter(node -> node.role().hasWorker()).toList();
         for (int i = 0; i < CONNECTIONS; i++) {
-            NodePlan worker = workers.get(i % workers.size());
-            Protocol protocol = worker.redisPort().isEmpty()
+            NodeConfig worker = workers.get(i % workers.size());
+            OptionalInt redisPort = worker.worker().redisPorts().plain();
+            Protocol protocol = redisPort.isEmpty()
                     ? Protocol.HTTP
                     : Protocol.values()[i / workers.size() % Protocol.values().length];
-            int port = protocol == Protocol.HTTP
-                    ? worker.httpPort()
-                    : worker.redisPort().getAsInt();
+            int port = protocol == Protocol.HTTP ? worker.network().port() : redisPort.getAsInt();
             Thread.ofPlatform().daemon().start(() -> load.sendRequests(protocol, port));
         }
         Pause.millis(duration.toMillis());

@@ -17,29 +17,16 @@ final class CrossChecks {
         if (settings.isTrue(Setting.REQUIRE_AUTH)) {
             checkAuthentication(role, settings);
         }
-        switch (role) {
-            case CONTROLLER -> {
-                checkQuorum(settings);
-                checkHeartbeats(settings);
-                checkGroup(settings);
-            }
-            case CLUSTER -> {
-                checkQuorum(settings);
-                checkHeartbeats(settings);
-                checkMasters(settings);
-                if (SettingType.Endpoint.hasPort(settings.text(Setting.ADVERTISE_REDIS))) {
-                    throw new InvalidSettingsException(settings.describe(Setting.ADVERTISE_REDIS)
-                            + ", but each worker has its own port. Give only the host.");
-                }
-            }
-            case WORKER -> checkMasters(settings);
-            case NODE -> {
-                checkQuorum(settings);
-                checkHeartbeats(settings);
-                checkMasters(settings);
-                checkNodeSecurity(settings);
-            }
+        if (role.hasController()) {
+            checkQuorum(settings);
+            checkHeartbeats(settings);
         }
+        if (role == Role.CLUSTER && SettingType.Endpoint.hasPort(settings.text(Setting.ADVERTISE_REDIS))) {
+            throw new InvalidSettingsException(settings.describe(Setting.ADVERTISE_REDIS)
+                    + ", but each worker has its own port. Give only the host.");
+        }
+        checkMasters(settings);
+        checkSecurity(settings);
         checkJoin(role, settings);
     }
 
@@ -64,7 +51,7 @@ final class CrossChecks {
         }
     }
 
-    private static void checkNodeSecurity(Settings settings) throws InvalidSettingsException {
+    private static void checkSecurity(Settings settings) throws InvalidSettingsException {
         excludes(settings, Setting.PASSWORD, Setting.PASSWORD_FILE);
         excludes(settings, Setting.SECRET, Setting.SECRET_FILE);
         excludes(settings, Setting.TLS_DIR, Setting.TLS_CERT_FILE);
@@ -118,29 +105,6 @@ final class CrossChecks {
             throw new InvalidSettingsException(settings.describe(Setting.HEARTBEAT_TIMEOUT) + ", but "
                     + settings.describe(Setting.HEARTBEAT_INTERVAL) + ". The timeout must be at least "
                     + HEARTBEATS_BEFORE_DOWN + " intervals.");
-        }
-    }
-
-    private static void checkGroup(Settings settings) throws InvalidSettingsException {
-        if (!settings.isGiven(Setting.CONTROLLERS)) {
-            return;
-        }
-        ControllerGroup group = ControllerGroup.parse(settings.text(Setting.CONTROLLERS));
-        int size = group.members().size();
-        if (size != 1 && size != 3 && size != 5) {
-            throw new InvalidSettingsException("CONTROLLERS must list 1, 3 or 5 controllers, not " + size + ".");
-        }
-        if (group.members().stream().map(ControllerGroup.Member::id).distinct().count() != size) {
-            throw new InvalidSettingsException(
-                    "CONTROLLERS contains a duplicate ID. Give each controller a unique ID.");
-        }
-        String id = settings.given(Setting.ID).orElse("");
-        if (group.member(id).isEmpty()) {
-            throw new InvalidSettingsException(
-                    id.isEmpty()
-                            ? "CONTROLLERS is set, but ID is not. Set ID to this controller's entry."
-                            : "ID is " + id
-                                    + ", which is not in CONTROLLERS. Use one of the listed IDs, or add this one.");
         }
     }
 }

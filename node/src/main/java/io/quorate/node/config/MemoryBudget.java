@@ -2,6 +2,7 @@ package io.quorate.node.config;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.quorate.core.replica.rules.WorkerSettings;
+import io.quorate.node.jvm.JvmOptions;
 import java.lang.management.ManagementFactory;
 import java.util.Optional;
 
@@ -32,7 +33,7 @@ public record MemoryBudget(
     /** The default of MEMORY is this fraction of the machine, within these limits. */
     private static final int MACHINE_DIVISOR = 32;
 
-    public static final long MIN_DEFAULT_BYTES = 128L << 20;
+    private static final long MIN_DEFAULT_BYTES = 128L << 20;
     private static final long MAX_DEFAULT_BYTES = 1L << 30;
 
     /** RocksDB gets a quarter of the memory outside the heap, and at most a quarter of the limit on direct memory. */
@@ -52,11 +53,17 @@ public record MemoryBudget(
     /** With less room for unflushed writes, large values would arrive faster than a checkpoint makes room for them. */
     private static final int MAX_WRITE_BUFFER_PARTS = 2;
 
-    /** Returns the budget of each worker in this process. */
-    public static MemoryBudget inThisProcess(int workers, Settings settings) throws InvalidSettingsException {
+    /**
+     * Returns the budget of each loop in this process.
+     *
+     * @param memoryBytes MEMORY, which the loops of a worker divide
+     */
+    public static MemoryBudget inThisProcess(int processWorkers, int loops, Optional<Long> memoryBytes)
+            throws InvalidSettingsException {
         long heapBytes = Runtime.getRuntime().maxMemory();
-        if (settings.isGiven(Setting.MEMORY)) {
-            return ofHeap(heapBytes, workers, settings.bytes(Setting.MEMORY));
+        int workers = processWorkers * loops;
+        if (memoryBytes.isPresent()) {
+            return ofHeap(heapBytes, workers, Math.max(MIN_WORKER_BYTES, memoryBytes.get() / loops));
         }
         long defaultBytes = defaultBytes(machineBytes(), share(heapBytes, workers));
         return ofHeap(heapBytes, workers, defaultBytes).sharedBy(workers, defaultBytes);
@@ -73,20 +80,9 @@ public record MemoryBudget(
     }
 
     /** Returns the memory that the heap of a worker is sized for, if each has its own process on this machine. */
-    public static long requestedOfProcess(int workers, Optional<String> setting) {
-        return setting.map(Settings::bytes)
-                .orElseGet(
-                        () -> defaultBytes(machineBytes() / Math.min(workers, MAX_WRITE_BUFFER_PARTS), Long.MAX_VALUE));
-    }
-
-    /** Returns the budget of each loop of a worker that has the process to itself. They divide an explicit MEMORY. */
-    public static MemoryBudget ofLoop(int loops, Settings settings) throws InvalidSettingsException {
-        return settings.isGiven(Setting.MEMORY)
-                ? ofHeap(
-                        Runtime.getRuntime().maxMemory(),
-                        loops,
-                        Math.max(MIN_WORKER_BYTES, settings.bytes(Setting.MEMORY) / loops))
-                : inThisProcess(loops, settings);
+    private static long requestedOfProcess(int workers, Optional<Long> memoryBytes) {
+        return memoryBytes.orElseGet(
+                () -> defaultBytes(machineBytes() / Math.min(workers, MAX_WRITE_BUFFER_PARTS), Long.MAX_VALUE));
     }
 
     /** Limits the caches to a part of those that a worker would have in a process of its own. */
@@ -103,8 +99,8 @@ public record MemoryBudget(
     }
 
     /** Returns the budget of each worker when every worker has its own process on this machine. */
-    public static MemoryBudget ofProcess(int workers, long requestedBytes) throws InvalidSettingsException {
-        return ofHeap(heapOfProcess(workers, requestedBytes), 1, requestedBytes);
+    public static MemoryBudget ofProcess(int workers, Optional<Long> memoryBytes) throws InvalidSettingsException {
+        return ofHeap(heapOfProcess(workers, memoryBytes), 1, requestedOfProcess(workers, memoryBytes));
     }
 
     /** Returns the memory of the machine, or the container's limit if that is lower. */
@@ -146,8 +142,13 @@ public record MemoryBudget(
                 share - tables - work);
     }
 
-    /** Returns a warning if MEMORY does not fit into the heap. */
-    public Optional<String> heapWarning(int workers, long requestedBytes) {
+    /** Returns a warning if the heap cannot hold an explicit MEMORY, or half of a worker's part of the smallest default. */
+    public Optional<String> warning(int workers, Optional<Long> memoryBytes) {
+        return heapWarning(workers, memoryBytes.orElse(MIN_DEFAULT_BYTES))
+                .filter(_ -> memoryBytes.isPresent() || tableBytes < MIN_DEFAULT_BYTES / 2 / workers);
+    }
+
+    Optional<String> heapWarning(int workers, long requestedBytes) {
         long heap = heapFor(workers, (long) Math.ceil(requestedBytes / MAX_TABLE_FRACTION));
         return tableBytes >= requestedBytes
                 ? Optional.empty()
@@ -169,8 +170,8 @@ public record MemoryBudget(
      * Returns the heap size of each worker process: enough for MEMORY, but in total at most half of the machine's
      * memory.
      */
-    public static long heapOfProcess(int workers, long requestedBytes) {
-        return heapOfProcess(machineBytes(), workers, requestedBytes);
+    public static long heapOfProcess(int workers, Optional<Long> memoryBytes) {
+        return heapOfProcess(machineBytes(), workers, requestedOfProcess(workers, memoryBytes));
     }
 
     static long heapOfProcess(long machineBytes, int workers, long requestedBytes) {

@@ -9,15 +9,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Reads a confidential value that is given directly or in a file. Messages never quote it. */
+/** A confidential value that is given directly or in a file. Messages never quote it. */
 public final class SecretSetting {
     private static final int MAX_BYTES = 4 << 10;
 
-    private SecretSetting() {}
+    private final Optional<String> value;
+    private final Setting fileSetting;
+    private final Optional<String> file;
 
-    public static Optional<String> read(Settings settings, Setting direct, Setting file)
-            throws InvalidSettingsException {
-        return settings.isGiven(file) ? Optional.of(read(file, settings.text(file))) : settings.given(direct);
+    SecretSetting(Settings settings, Setting direct, Setting fileSetting) {
+        this.value = settings.given(direct);
+        this.fileSetting = fileSetting;
+        this.file = settings.given(fileSetting);
+    }
+
+    public Optional<String> read() throws InvalidSettingsException {
+        return file.isPresent() ? Optional.of(read(fileSetting, file.get())) : value;
     }
 
     /** Returns the file's text without a byte-order mark and surrounding white space. */

@@ -38,7 +38,7 @@ public sealed interface SettingType {
     static SettingType nodeId() {
         return new Plain(
                 "1 to 64 letters, digits, '.', '_' or '-', starting with a letter or digit",
-                text -> text.matches(ControllerGroup.ID));
+                text -> text.matches(ControllerConfig.ID));
     }
 
     static SettingType userName() {
@@ -83,7 +83,7 @@ public sealed interface SettingType {
     static SettingType hostAndPort() {
         return new Plain(
                 "a host and port such as worker1:9001",
-                text -> text.matches(ControllerGroup.HOST + ":\\d{1,5}")
+                text -> text.matches(ControllerConfig.HOST + ":\\d{1,5}")
                         && port().accepts(text.substring(text.lastIndexOf(':') + 1)));
     }
 
@@ -107,7 +107,7 @@ public sealed interface SettingType {
     /** A member of the controller group. */
     static SettingType controller() {
         return new Plain("id@host:http-port:peer-port, such as c1@10.0.0.1:8000:9000", text -> {
-            Matcher member = ControllerGroup.MEMBER.matcher(text);
+            Matcher member = ControllerConfig.MEMBER.matcher(text);
             return member.matches() && port().accepts(member.group(3)) && port().accepts(member.group(4));
         });
     }

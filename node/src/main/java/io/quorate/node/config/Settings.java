@@ -1,24 +1,21 @@
 package io.quorate.node.config;
 
+import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The validated settings of one process. The precedence is flag, environment variable, file, default. The typed
- * accessors return the default for a setting that is not set.
+ * The settings of one process as text, each of which is valid. The precedence is flag, environment variable, file, default.
+ * {@link NodeConfig} gives them their meaning.
  */
 public final class Settings {
     private final Role role;
     private final Map<Setting, Given> given;
-
-    /** Durations in milliseconds and sizes in bytes, parsed once so that frequent reads are cheap. */
-    private final Map<Setting, Long> amounts = new EnumMap<>(Setting.class);
 
     /**
      * An explicitly set value.
@@ -30,14 +27,6 @@ public final class Settings {
     private Settings(Role role, Map<Setting, Given> given) {
         this.role = role;
         this.given = given;
-        for (Setting setting : Setting.values()) {
-            String text = text(setting);
-            if (!text.isEmpty() && setting.type() instanceof SettingType.Time) {
-                amounts.put(setting, SettingType.Time.millis(text));
-            } else if (!text.isEmpty() && setting.type() instanceof SettingType.Size) {
-                amounts.put(setting, SettingType.Size.bytes(text));
-            }
-        }
     }
 
     /**
@@ -62,6 +51,11 @@ public final class Settings {
         return settings;
     }
 
+    /** Returns the settings of a process that has only flags. */
+    public static Settings of(Role role, Map<Setting, String> flags) throws InvalidSettingsException {
+        return of(role, flags, Map.of(), PropertiesFile.NONE);
+    }
+
     private static Optional<Given> firstOf(
             Setting setting, Map<Setting, String> flags, Map<String, String> environment, PropertiesFile file) {
         return given(flags.get(setting), "from " + setting.flag())
@@ -84,16 +78,6 @@ public final class Settings {
         }
     }
 
-    /** Returns a copy with values that the program has derived. They are not validated, and an empty one unsets. */
-    public Settings with(Map<Setting, String> derived) {
-        Map<Setting, Given> copy = new EnumMap<>(Setting.class);
-        copy.putAll(given);
-        derived.forEach((setting, value) ->
-                copy.compute(setting, (_, _) -> value.isEmpty() ? null : new Given(value, "derived")));
-        return new Settings(role, copy);
-    }
-
-    /** The kind of process that has these settings. The controller and the worker of a node both see {@link Role#NODE}. */
     public Role role() {
         return role;
     }
@@ -125,30 +109,37 @@ public final class Settings {
         return SettingType.isTrue(text(setting));
     }
 
+    public Optional<Long> givenBytes(Setting setting) {
+        return given(setting).map(SettingType.Size::bytes);
+    }
+
+    Optional<Boolean> givenBoolean(Setting setting) {
+        return given(setting).map(SettingType::isTrue);
+    }
+
+    Optional<Path> path(Setting setting) {
+        return given(setting).map(Path::of);
+    }
+
+    <E extends Enum<E>> E choice(Setting setting, Class<E> type) {
+        return Enum.valueOf(type, text(setting).toUpperCase(Locale.ROOT));
+    }
+
     public int number(Setting setting) {
-        return amounts.containsKey(setting) ? Math.toIntExact(amount(setting)) : Integer.parseInt(text(setting));
+        return Integer.parseInt(text(setting));
     }
 
-    /** Parses a port; empty for {@code off}. */
-    public static OptionalInt port(String text) {
-        return text.equalsIgnoreCase("off") ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(text));
+    /** Returns empty unless the value is a number, as for {@code off}. */
+    public OptionalInt port(Setting setting) {
+        return text(setting).matches("\\d+") ? OptionalInt.of(number(setting)) : OptionalInt.empty();
     }
 
-    public long millis(Setting setting) {
-        return amount(setting);
+    long millis(Setting setting) {
+        return SettingType.Time.millis(text(setting));
     }
 
-    public long bytes(Setting setting) {
-        return amount(setting);
-    }
-
-    /** Parses a size such as {@code 64MiB}. */
-    public static long bytes(String size) {
-        return SettingType.Size.bytes(size);
-    }
-
-    private long amount(Setting setting) {
-        return Objects.requireNonNull(amounts.get(setting), setting.variable());
+    long bytes(Setting setting) {
+        return SettingType.Size.bytes(text(setting));
     }
 
     public List<String> list(Setting setting) {

@@ -1,4 +1,8 @@
-/** The settings of controllers and workers: their declarations, sources and validation. */
+/**
+ * What a node is told. {@link io.quorate.node.config.Setting} declares the flags and variables, {@link
+ * io.quorate.node.config.Settings} collects and checks their text, and {@link io.quorate.node.config.NodeConfig} is the
+ * result, from which a node starts.
+ */
 @NullMarked
 package io.quorate.node.config;
 

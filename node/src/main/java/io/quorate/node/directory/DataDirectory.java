@@ -1,5 +1,6 @@
 package io.quorate.node.directory;
 
+import io.quorate.node.access.AuditFile;
 import io.quorate.node.config.Role;
 import io.quorate.platform.failure.StartupException;
 import io.quorate.platform.files.Directories;

@@ -8,34 +8,6 @@ import javax.net.ssl.SSLSession;
 
 /** Mutual TLS between controllers. */
 public interface GroupTls {
-    /** For a controller without a certificate: plaintext only, and peers are not authenticated. */
-    GroupTls NONE = new GroupTls() {
-        @Override
-        public Optional<SSLEngine> clientEngine(String controllerId) {
-            return Optional.empty();
-        }
-
-        @Override
-        public Optional<SSLEngine> serverEngine() {
-            return Optional.empty();
-        }
-
-        @Override
-        public boolean allowsPlaintext() {
-            return true;
-        }
-
-        @Override
-        public boolean authenticates(SSLSession session, String controllerId) {
-            return false;
-        }
-
-        @Override
-        public void fallBackToPlaintext(String controllerId, Throwable failure) {}
-
-        @Override
-        public void rejected(SocketAddress from, Throwable failure) {}
-    };
 
     /** Returns an engine whose handshake succeeds only with that controller; empty if this node has no certificate. */
     Optional<SSLEngine> clientEngine(String controllerId);
@@ -53,9 +25,7 @@ public interface GroupTls {
     boolean allowsPlaintext();
 
     /** Whether an incoming connection may be plaintext. */
-    default boolean acceptsPlaintext(SocketAddress remote, SocketAddress local) {
-        return allowsPlaintext();
-    }
+    boolean acceptsPlaintext(SocketAddress remote, SocketAddress local);
 
     /** Whether the session's client certificate belongs to that controller. */
     boolean authenticates(SSLSession session, String controllerId);

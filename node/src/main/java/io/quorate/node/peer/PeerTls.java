@@ -10,22 +10,6 @@ import java.util.function.Function;
 
 /** Mutual TLS for peer links. */
 public interface PeerTls {
-    /** For a node without a certificate: plaintext only, and peers are not authenticated. */
-    PeerTls NONE = new PeerTls() {
-        @Override
-        public Future<NetSocket> dial(
-                String peerId, HostPort address, Function<Optional<ClientSSLOptions>, Future<NetSocket>> attempt) {
-            return attempt.apply(Optional.empty());
-        }
-
-        @Override
-        public void accept(ChannelPipeline pipeline) {}
-
-        @Override
-        public Optional<String> verifyIdentity(ChannelPipeline pipeline, PeerIdentity claimed) {
-            return Optional.empty();
-        }
-    };
 
     /**
      * Opens a connection to a worker; over TLS it fails if a different node responds.

@@ -1,12 +1,14 @@
 package io.quorate.node.redisconf;
 
 import io.quorate.node.access.DeclaredUser;
+import io.quorate.node.config.Hosts;
 import io.quorate.node.config.InvalidSettingsException;
+import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.PropertiesFile;
+import io.quorate.node.config.RedisServerConfig;
 import io.quorate.node.config.Role;
 import io.quorate.node.config.Setting;
 import io.quorate.node.config.Settings;
-import io.quorate.node.serve.ServePlan;
 import io.quorate.platform.tls.TlsOptions;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -14,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Translates a configuration of Redis to the plan of a node. */
+/** Translates a configuration of Redis to that of a node. */
 public final class NodeSettings {
     private static final int REDIS_PORT = 6_379;
     private static final int MAX_KEEPALIVE_SECONDS = 7_200;
@@ -47,16 +49,23 @@ public final class NodeSettings {
     }
 
     /** Adds the other ports, the users and Redis's files. This creates loggers, so logging must be configured by now. */
-    public ServePlan plan() throws InvalidSettingsException {
+    public NodeConfig config() throws InvalidSettingsException {
         List<DeclaredUser> users = Users.of(config, settings);
-        return ServePlan.of(
-                        OtherPorts.add(settings, config, users, inImage),
-                        config.files().dataDirectory())
-                .with(config.files())
-                .withSavePoints(config.savePoints())
-                .with(values.containsKey(Setting.REDIS_TLS_PORT) ? TlsDirectives.of(config) : TlsOptions.DEFAULT)
-                .withUsers(users)
-                .withOtherPorts(OtherPorts.httpPorts(settings));
+        // The HTTP API can do much of what renamed commands did, so it stays on this machine unless the user asks for
+        // more.
+        boolean staysLocal = !config.renames().isEmpty() && Hosts.isAlone(settings) && !settings.isGiven(Setting.HOST);
+        RedisServerConfig redis = new RedisServerConfig(
+                Optional.of(config.files()),
+                config.savePoints(),
+                settings.isGiven(Setting.REDIS_TLS_PORT) ? TlsDirectives.of(config) : TlsOptions.DEFAULT,
+                users,
+                staysLocal ? OtherPorts.LOOPBACK : OtherPorts.host(settings, config, users, inImage),
+                OtherPorts.httpPorts(settings));
+        try {
+            return NodeConfig.of(settings, redis, inImage);
+        } catch (InvalidSettingsException e) {
+            throw new InvalidSettingsException(OwnSettings.withFlags(String.valueOf(e.getMessage())));
+        }
     }
 
     private void listeners() throws InvalidSettingsException {
@@ -151,7 +160,6 @@ public final class NodeSettings {
         }
     }
 
-    /** The HTTP API can do much of what the commands did, so it stays on this machine unless the user asks for more. */
     private void renames() throws InvalidSettingsException {
         List<String> renames = new ArrayList<>();
         for (Line line : config.renames()) {
@@ -163,15 +171,7 @@ public final class NodeSettings {
         }
         if (!renames.isEmpty()) {
             values.put(Setting.RENAMED_COMMANDS, String.join(" ", renames));
-            if (isAlone()) {
-                values.putIfAbsent(Setting.HOST, "127.0.0.1");
-            }
         }
-    }
-
-    private boolean isAlone() {
-        return !values.containsKey(Setting.ADDRESS)
-                && !values.getOrDefault(Setting.JOIN, "").contains("://");
     }
 
     private void copy(Directive directive, Setting setting) throws InvalidSettingsException {

@@ -1,18 +1,18 @@
 package io.quorate.node.redisconf;
 
 import io.quorate.core.access.AccessRules;
-import io.quorate.node.NodeOptions;
 import io.quorate.node.access.Authenticator;
 import io.quorate.node.access.DeclaredUser;
-import io.quorate.node.cluster.ClusterPlan;
+import io.quorate.node.config.Hosts;
 import io.quorate.node.config.InvalidSettingsException;
+import io.quorate.node.config.Network;
+import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.Setting;
 import io.quorate.node.config.Settings;
-import io.quorate.platform.text.Urls;
-import java.util.EnumMap;
+import io.quorate.platform.failure.StartupException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -20,9 +20,9 @@ import java.util.stream.Stream;
  * Without a password, they stay on the loopback address unless the user asks for more, and nobody may reach them who cannot
  * reach Redis. A secret is not enough: it does not keep clients out.
  */
-final class OtherPorts {
+public final class OtherPorts {
     private static final int REDIS_PORT = 6_379;
-    private static final String LOOPBACK = "127.0.0.1";
+    static final String LOOPBACK = "127.0.0.1";
     private static final String ALL_INTERFACES = "0.0.0.0";
 
     /** Leaves room for the peer ports of several event loops. */
@@ -37,22 +37,16 @@ final class OtherPorts {
 
     private OtherPorts() {}
 
-    static Settings add(Settings settings, RedisConf config, List<DeclaredUser> users, boolean inImage)
+    /** Returns the default of HOST. */
+    static String host(Settings settings, RedisConf config, List<DeclaredUser> users, boolean inImage)
             throws InvalidSettingsException {
-        Map<Setting, String> derived = new EnumMap<>(Setting.class);
         List<Integer> redisPorts = redisPorts(settings);
-        List<Integer> httpPorts = httpPorts(settings);
-        boolean hasPort = httpPorts.isEmpty();
-        if (!hasPort) {
-            derived.put(Setting.PORT, Integer.toString(httpPorts.getFirst()));
-        }
         List<String> bound = redisPorts.isEmpty() ? List.of() : settings.list(Setting.REDIS_BIND);
         String likeRedis = hostOf(bound);
         if (needsPassword(settings, users)) {
-            derived.put(Setting.HOST, settings.given(Setting.HOST).orElse(hostOrDerived(settings, likeRedis)));
-            return settings.with(derived);
+            return likeRedis;
         }
-        if (redisPorts.isEmpty() && !hasPort && !isAlone(settings)) {
+        if (redisPorts.isEmpty() && !httpPorts(settings).isEmpty() && !Hosts.isAlone(settings)) {
             throw config.line(Directive.UNIXSOCKET)
                     .orElseThrow()
                     .error(
@@ -61,20 +55,15 @@ final class OtherPorts {
         }
         // The image's default opens only Redis's port.
         String allowed = config.isYes(Directive.PROTECTED_MODE, true) ? LOOPBACK : likeRedis;
-        String host = settings.given(Setting.HOST).orElse(hasRemoteNodes(settings) ? allowed : LOOPBACK);
+        boolean hasRemoteNodes = Hosts.remote(settings).isPresent();
+        String host = settings.given(Setting.HOST).orElse(hasRemoteNodes ? allowed : LOOPBACK);
         boolean isWider = Authenticator.isExposed(host)
                 ? !allowed.equals(ALL_INTERFACES) && (allowed.equals(LOOPBACK) || !bound.contains(host))
-                : allowed.equals(LOOPBACK) && hasRemoteNodes(settings);
+                : allowed.equals(LOOPBACK) && hasRemoteNodes;
         if (isWider) {
             throw exposure(config, likeRedis.equals(allowed), inImage);
         }
-        derived.put(Setting.HOST, settings.given(Setting.HOST).orElse(hostOrDerived(settings, host)));
-        return settings.with(derived);
-    }
-
-    /** In a cluster of several machines, ServePlan replaces an empty host by all interfaces of the right address family. */
-    private static String hostOrDerived(Settings settings, String host) {
-        return hasRemoteNodes(settings) && List.of(LOOPBACK, ALL_INTERFACES).contains(host) ? "" : host;
+        return host;
     }
 
     private static InvalidSettingsException exposure(RedisConf config, boolean isByBind, boolean inImage) {
@@ -92,9 +81,17 @@ final class OtherPorts {
                                 : "Protected mode " + problem));
     }
 
+    /** Returns a sentence if one of these ports is in use. Users of Redis have not chosen them, and would try --port. */
+    public static String remedy(StartupException failure, NodeConfig node) {
+        String message = String.valueOf(failure.getMessage());
+        boolean isOther = IntStream.of(node.network().port(), node.network().peerPort())
+                .anyMatch(port -> message.matches(".*[: ](%d|%d)\\b.*in use.*".formatted(port, port + 1)));
+        return isOther ? " It is one of Quorate's HTTP and peer ports; move them with --http-port." : "";
+    }
+
     private static List<Integer> redisPorts(Settings settings) {
         return Stream.of(Setting.REDIS_PORT, Setting.REDIS_TLS_PORT)
-                .flatMap(port -> Settings.port(settings.text(port)).stream().boxed())
+                .flatMap(port -> settings.port(port).stream().boxed())
                 .toList();
     }
 
@@ -104,19 +101,17 @@ final class OtherPorts {
      */
     static List<Integer> httpPorts(Settings settings) {
         if (settings.isGiven(Setting.PORT)
-                || settings.given(Setting.ADDRESS)
-                        .filter(address -> Urls.components(address).getPort() > 0)
-                        .isPresent()) {
+                || settings.given(Setting.ADDRESS).flatMap(Network::portOf).isPresent()) {
             return List.of();
         }
         List<Integer> redisPorts = redisPorts(settings);
         int block = redisPorts.isEmpty() ? 0 : redisPorts.getFirst() - REDIS_PORT;
         return Stream.iterate(block, next -> next + 1)
                 .limit(BLOCKS)
-                .map(each -> ClusterPlan.DEFAULT_PORT + BLOCK_SIZE * Math.floorMod(each, BLOCKS))
+                .map(each -> Network.DEFAULT_PORT + BLOCK_SIZE * Math.floorMod(each, BLOCKS))
                 .filter(first -> redisPorts.stream()
                         .map(port -> port - port % BLOCK_SIZE)
-                        .noneMatch(taken -> taken == (int) first || taken == first + NodeOptions.PEER_PORT_OFFSET))
+                        .noneMatch(taken -> taken == (int) first || taken == first + Network.PEER_PORT_OFFSET))
                 .toList();
     }
 
@@ -137,18 +132,5 @@ final class OtherPorts {
                 .findFirst()
                 .map(user -> !user.acceptsAnyPassword())
                 .orElse(settings.isTrue(Setting.REQUIRE_AUTH) || Users.hasOwnPassword(settings));
-    }
-
-    /** Whether no setting names other nodes, or offers them an address. */
-    static boolean isAlone(Settings settings) {
-        return !settings.isGiven(Setting.ADDRESS)
-                && !settings.text(Setting.JOIN).contains("://");
-    }
-
-    private static boolean hasRemoteNodes(Settings settings) {
-        return Stream.concat(settings.given(Setting.ADDRESS).stream(), settings.list(Setting.JOIN).stream())
-                .filter(url -> url.contains("://"))
-                .map(Urls::host)
-                .anyMatch(Authenticator::isExposed);
     }
 }

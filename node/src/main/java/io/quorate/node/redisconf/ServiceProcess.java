@@ -1,7 +1,7 @@
 package io.quorate.node.redisconf;
 
+import io.quorate.node.Lifecycle;
 import io.quorate.node.config.InvalidSettingsException;
-import io.quorate.node.serve.Lifecycle;
 import io.quorate.platform.failure.FileFailure;
 import io.quorate.platform.failure.StartupException;
 import java.io.IOException;

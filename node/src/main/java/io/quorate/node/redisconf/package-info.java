@@ -3,7 +3,7 @@
  *
  * <p>{@link io.quorate.node.redisconf.ConfigReader} turns files, the environment and arguments into lines, of which
  * {@link io.quorate.node.redisconf.RedisConf} keeps those that count. {@link io.quorate.node.redisconf.NodeSettings}
- * translates them to the settings of {@code serve}, and {@link io.quorate.node.redisconf.ServiceProcess} does what they
+ * translates them to the configuration of a node, and {@link io.quorate.node.redisconf.ServiceProcess} does what they
  * ask of the process itself.
  */
 @NullMarked

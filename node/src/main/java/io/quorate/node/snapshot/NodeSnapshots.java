@@ -1,6 +1,5 @@
 package io.quorate.node.snapshot;
 
-import io.quorate.node.config.Setting;
 import io.quorate.node.wiring.worker.WorkerOptions;
 import io.quorate.platform.failure.FileFailure;
 import io.quorate.platform.threads.Pause;
@@ -96,7 +95,7 @@ public final class NodeSnapshots implements Snapshots {
     public static NodeSnapshots attach(WorkerOptions worker, SnapshotFile file) {
         SnapshotLink link = worker.process().snapshots();
         NodeSnapshots snapshots = new NodeSnapshots(
-                link, file, worker.directory().root(), worker.settings().bytes(Setting.DISK_RESERVE));
+                link, file, worker.directory().root(), worker.config().diskReserveBytes());
         link.attach(snapshots);
         return snapshots;
     }

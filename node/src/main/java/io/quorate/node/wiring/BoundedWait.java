@@ -1,10 +1,14 @@
 package io.quorate.node.wiring;
 
 import io.quorate.platform.failure.StartupException;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,15 +20,23 @@ public final class BoundedWait {
 
     private BoundedWait() {}
 
+    private static CompletableFuture<Void> on(Context loop, Supplier<Future<Void>> step) {
+        Promise<Void> done = Promise.promise();
+        // A composition turns an exception of the step into a failure.
+        loop.runOnContext(_ -> Future.succeededFuture().compose(_ -> step.get()).onComplete(done));
+        return done.future().toCompletionStage().toCompletableFuture();
+    }
+
     /**
-     * Waits for startup.
+     * Runs the startup on an event loop, and waits for it.
      *
      * @param node the kind of node, for the error message
      * @param undo runs if startup fails
      */
-    public static void untilStarted(Future<?> start, String node, Runnable undo) throws StartupException {
+    public static void untilStarted(Context loop, Supplier<Future<Void>> start, String node, Runnable undo)
+            throws StartupException {
         try {
-            start.toCompletionStage().toCompletableFuture().get(START_SECONDS, TimeUnit.SECONDS);
+            on(loop, start).get(START_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             undo.run();
             Throwable cause = e.getCause() == null ? e : e.getCause();
@@ -40,9 +52,9 @@ public final class BoundedWait {
     }
 
     /** A timeout is only logged: the ports are closed at process exit in any case. */
-    public static void untilClosed(Future<?> closing) {
+    public static void untilClosed(Context loop, Supplier<Future<Void>> closing) {
         try {
-            closing.toCompletionStage().toCompletableFuture().get(CLOSE_SECONDS, TimeUnit.SECONDS);
+            on(loop, closing).get(CLOSE_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
             LOG.warn("The ports were not closed cleanly", e);
         } catch (InterruptedException e) {

@@ -2,7 +2,6 @@ package io.quorate.node.wiring;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelPipeline;
-import io.netty.handler.ssl.SslHandler;
 import io.quorate.api.Bytes;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Security;
@@ -13,11 +12,8 @@ import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.Problems;
 import io.quorate.http.outgoing.Dialer;
 import io.quorate.node.metadata.GroupTls;
-import io.quorate.node.peer.PeerIdentity;
-import io.quorate.node.peer.PeerRole;
 import io.quorate.node.peer.PeerTls;
 import io.quorate.platform.failure.StartupException;
-import io.quorate.platform.net.HostPort;
 import io.quorate.platform.net.Origin;
 import io.quorate.platform.tls.InvalidCertificateException;
 import io.quorate.platform.tls.NodeTls;
@@ -26,20 +22,14 @@ import io.quorate.platform.tls.Subject.Kind;
 import io.quorate.platform.tls.TlsConnector;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClientRequest;
-import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.ClientSSLOptions;
-import io.vertx.core.net.NetSocket;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.SocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLSession;
 
 /** Adapts a node's optional {@link NodeTls} to the interfaces of the HTTP, Redis, peer and Raft adapters. */
 public final class SecureLinks implements Certificates {
@@ -143,14 +133,12 @@ public final class SecureLinks implements Certificates {
 
     /** Returns the mTLS policy of incoming and outgoing peer links. */
     public PeerTls peers() {
-        PeerTls peers = nodeTls.<PeerTls>map(Peers::new).orElse(PeerTls.NONE);
-        return isProtected ? new ProtectedLinks(peers, GroupTls.NONE) : peers;
+        return new PeerPolicy(nodeTls, isProtected);
     }
 
     /** Returns the mTLS policy of Raft traffic between controllers. */
     public GroupTls group() {
-        GroupTls group = nodeTls.<GroupTls>map(Group::new).orElse(GroupTls.NONE);
-        return isProtected ? new ProtectedLinks(PeerTls.NONE, group) : group;
+        return new GroupPolicy(nodeTls, isProtected);
     }
 
     @Override
@@ -213,95 +201,5 @@ public final class SecureLinks implements Certificates {
     @Override
     public Optional<Instant> imminentExpiry() {
         return nodeTls.flatMap(NodeTls::expiresSoon);
-    }
-
-    private record Peers(NodeTls tls) implements PeerTls {
-        @Override
-        public Future<NetSocket> dial(
-                String peerId, HostPort address, Function<Optional<ClientSSLOptions>, Future<NetSocket>> attempt) {
-            Subject worker = new Subject(Kind.WORKER, LoopId.processOf(peerId).id());
-            TlsConnector connector = tls.connector(peer -> peer.covers(worker));
-            return connector.open(address.toString(), attempt).compose(this::admitted);
-        }
-
-        private Future<NetSocket> admitted(NetSocket socket) {
-            if (socket.isSsl() || tls.allowPlaintext(pipeline(socket).channel())) {
-                return Future.succeededFuture(socket);
-            }
-            return socket.close().transform(_ -> Future.failedFuture("TLS became required while connecting"));
-        }
-
-        private static ChannelPipeline pipeline(NetSocket socket) {
-            return ((NetSocketInternal) socket).channelHandlerContext().pipeline();
-        }
-
-        @Override
-        public void accept(ChannelPipeline pipeline) {
-            if (tls.ready()) {
-                tls.addPeerDetector(pipeline);
-            }
-        }
-
-        @Override
-        public Optional<String> verifyIdentity(ChannelPipeline pipeline, PeerIdentity claimed) {
-            if (pipeline.get(SslHandler.class) == null) {
-                return tls.required()
-                        ? Optional.of("TLS is required; start the connecting node with TLS_DIR")
-                        : Optional.empty();
-            }
-            Subject self = claimed.role() == PeerRole.WORKER
-                    ? new Subject(Kind.WORKER, LoopId.processOf(claimed.id()).id())
-                    : new Subject(Kind.CONTROLLER, claimed.id());
-            Optional<Subject> presented = Subject.at(pipeline);
-            return presented.filter(subject -> subject.covers(self)).isPresent()
-                    ? Optional.empty()
-                    : Optional.of("the peer claims to be " + self + " but presented "
-                            + presented
-                                    .map(subject -> "the certificate of " + subject)
-                                    .orElse("no certificate"));
-        }
-    }
-
-    private record Group(NodeTls tls) implements GroupTls {
-        private TlsConnector to(String controllerId) {
-            return tls.connector(peer -> peer.covers(new Subject(Kind.CONTROLLER, controllerId)));
-        }
-
-        @Override
-        public Optional<SSLEngine> clientEngine(String controllerId) {
-            return to(controllerId).engine();
-        }
-
-        @Override
-        public void fallBackToPlaintext(String controllerId, Throwable failure) throws ConnectException {
-            if (!to(controllerId).mayFallBackToPlaintext("controller " + controllerId, failure)) {
-                Throwable cause = to(controllerId).explain(failure);
-                ConnectException error = new ConnectException(cause.getMessage());
-                error.initCause(cause);
-                throw error;
-            }
-        }
-
-        @Override
-        public Optional<SSLEngine> serverEngine() {
-            return tls.ready() ? Optional.of(tls.engine()) : Optional.empty();
-        }
-
-        @Override
-        public boolean allowsPlaintext() {
-            return !tls.required();
-        }
-
-        @Override
-        public boolean authenticates(SSLSession session, String controllerId) {
-            return Subject.of(session)
-                    .filter(peer -> peer.covers(new Subject(Kind.CONTROLLER, controllerId)))
-                    .isPresent();
-        }
-
-        @Override
-        public void rejected(SocketAddress from, Throwable failure) {
-            tls.rejected(from, failure);
-        }
     }
 }

@@ -6,7 +6,6 @@ import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Credentials;
 import io.quorate.core.access.Security;
-import io.quorate.node.directory.AuditFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -13,7 +13,6 @@ import io.quorate.core.access.Credentials;
 import io.quorate.core.access.Declarations;
 import io.quorate.core.access.Security;
 import io.quorate.core.port.AccessService.AuthResult;
-import io.quorate.node.directory.AuditFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

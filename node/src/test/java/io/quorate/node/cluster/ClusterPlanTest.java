@@ -3,6 +3,7 @@ package io.quorate.node.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.PropertiesFile;
 import io.quorate.node.config.Role;
 import io.quorate.node.config.Setting;
@@ -14,7 +15,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,18 +30,20 @@ class ClusterPlanTest {
     void portsFollowTheDocumentedLayout() throws Exception {
         ClusterPlan plan = request(3, 2, Map.of()).create();
 
-        assertThat(plan.nodes())
+        assertThat(configs(plan))
+                .map(node -> node.id().orElseThrow() + " " + node.role() + " "
+                        + node.network().port() + " " + node.network().peerPort())
                 .containsExactly(
-                        new NodePlan("c1", Role.CONTROLLER, 8000, 9000),
-                        new NodePlan("c2", Role.CONTROLLER, 8100, 9100),
-                        new NodePlan("c3", Role.CONTROLLER, 8200, 9200),
-                        new NodePlan("w1", Role.WORKER, 8001, 9001, OptionalInt.of(7001)),
-                        new NodePlan("w2", Role.WORKER, 8002, 9002, OptionalInt.of(7002)));
+                        "c1 CONTROLLER 8000 9000",
+                        "c2 CONTROLLER 8100 9100",
+                        "c3 CONTROLLER 8200 9200",
+                        "w1 WORKER 8001 9001",
+                        "w2 WORKER 8002 9002");
     }
 
     @ParameterizedTest
     @CsvSource({"8000, 6380, 26380", "8100, 6480, 26480", "60000, 58380, 38380"})
-    void theProfileIsRememberedAndItsPortsMoveWithTheOthers(int port, String redis, String sentinel) throws Exception {
+    void theProfileIsRememberedAndItsPortsMoveWithTheOthers(int port, int redis, int sentinel) throws Exception {
         ClusterPlan created = request(1, 2, Map.of("REDIS_PROFILE", "yes")).create();
         ClusterPlan plan = new ClusterRequest(
                         Optional.empty(),
@@ -49,28 +51,34 @@ class ClusterPlanTest {
                         Optional.of(port),
                         request(1, 2, Map.of()).settings())
                 .reopen(created, directory);
-        assertThat(plan.flags(plan.workerNodes().getLast(), directory))
+        assertThat(plan.config("w2", directory).worker().redisPorts().numbers())
                 .containsEntry(Setting.REDIS_PORT, redis)
                 .containsEntry(Setting.SENTINEL_PORT, sentinel);
     }
 
     @Test
     void redisPortsAreAThousandLowerUnlessConfigured() throws Exception {
-        assertThat(redisFlags(request(1, 2, Map.of()).create())).containsExactly("7001", "7002");
-        assertThat(redisFlags(request(1, 2, Map.of("REDIS_PORT", "6379")).create()))
+        assertThat(redisPorts(request(1, 2, Map.of()).create())).containsExactly("7001", "7002");
+        assertThat(redisPorts(request(1, 2, Map.of("REDIS_PORT", "6379")).create()))
                 .containsExactly("6379", "6380");
-        assertThat(redisFlags(request(1, 2, Map.of("REDIS_PORT", "off")).create()))
+        assertThat(redisPorts(request(1, 2, Map.of("REDIS_PORT", "off")).create()))
                 .containsExactly("off", "off");
         assertThatThrownBy(() -> request(1, 3, Map.of("REDIS_PORT", "65534")).create())
                 .isInstanceOf(CommandFailedException.class)
                 .hasMessageContaining("REDIS_PORT");
     }
 
-    private List<String> redisFlags(ClusterPlan plan) {
-        return plan.nodes().stream()
-                .filter(NodePlan::isWorker)
-                .map(node -> plan.flags(node, directory).getOrDefault(Setting.REDIS_PORT, ""))
+    private List<String> redisPorts(ClusterPlan plan) throws Exception {
+        return configs(plan).stream()
+                .filter(node -> node.role().hasWorker())
+                .map(node -> plan.redis(node)
+                        .map(url -> url.replace("redis://127.0.0.1:", ""))
+                        .orElse("off"))
                 .toList();
+    }
+
+    private List<NodeConfig> configs(ClusterPlan plan) throws Exception {
+        return new ClusterDirectory(directory).configs(plan, plan.ids());
     }
 
     @Test
@@ -78,8 +86,8 @@ class ClusterPlanTest {
         ClusterPlan plan = request(3, 4, Map.of("STORAGE", "json", "HEARTBEAT_TIMEOUT", "3"))
                 .create();
 
-        Map<Setting, String> worker = plan.flags(plan.node("w2").orElseThrow(), directory);
-        Map<Setting, String> controller = plan.flags(plan.node("c2").orElseThrow(), directory);
+        Map<Setting, String> worker = plan.flags("w2", directory);
+        Map<Setting, String> controller = plan.flags("c2", directory);
 
         assertThat(worker)
                 .containsEntry(
@@ -101,8 +109,7 @@ class ClusterPlanTest {
         ClusterPlan first = request(1, 4, Map.of("REPLICAS", "2")).create();
         ClusterPlan again = request(1, 4, Map.of()).reopen(first.asCreated(), directory);
 
-        assertThat(again.flags(again.node("c1").orElseThrow(), directory))
-                .doesNotContainKeys(Setting.REPLICAS, Setting.WRITE_QUORUM);
+        assertThat(again.flags("c1", directory)).doesNotContainKeys(Setting.REPLICAS, Setting.WRITE_QUORUM);
     }
 
     @Test
@@ -188,10 +195,11 @@ class ClusterPlanTest {
         ClusterPlan plan = request(1, 3, Map.of("SENTINEL_PORT", "26379", "CLUSTER_PORT", "7101"))
                 .create();
 
-        assertThat(plan.flags(plan.node("w3").orElseThrow(), directory))
+        assertThat(plan.flags("w3", directory))
                 .containsEntry(Setting.SENTINEL_PORT, "26381")
                 .containsEntry(Setting.CLUSTER_PORT, "7103");
-        assertThatThrownBy(request(1, 3, Map.of("CLUSTER_PORT", "7000"))::create)
+        assertThatThrownBy(() -> StartCheck.checkOverlap(
+                        configs(request(1, 3, Map.of("CLUSTER_PORT", "7000")).create())))
                 .hasMessageContaining("CLUSTER_PORT of w2 would be 7001, which is also the Redis port of w1");
         assertThatThrownBy(request(1, 3, Map.of("SENTINEL_PORT", "65534"))::create)
                 .hasMessageContaining("too high");

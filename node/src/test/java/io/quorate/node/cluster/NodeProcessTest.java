@@ -41,7 +41,7 @@ class NodeProcessTest {
 
     @Test
     void theProcessFileIdentifiesTheProcess() throws Exception {
-        NodeDirectory node = new NodeDirectory(root, "w1");
+        NodeFiles node = new NodeFiles(root, "w1");
 
         node.record(process);
 
@@ -84,12 +84,12 @@ class NodeProcessTest {
     void aCorruptProcessFileIsIgnored() throws Exception {
         Files.writeString(root.resolve("process.json"), "{");
 
-        assertThat(new NodeDirectory(root, "w1").liveProcess()).isEmpty();
+        assertThat(new NodeFiles(root, "w1").liveProcess()).isEmpty();
     }
 
     @Test
     void theLastLineOfALogIsFound() throws Exception {
-        NodeDirectory node = new NodeDirectory(root, "w1");
+        NodeFiles node = new NodeFiles(root, "w1");
         assertThat(node.lastLine()).isEmpty();
         Files.writeString(node.log(), "one\ntwo\n\n");
         assertThat(node.lastLine()).isEqualTo("two");

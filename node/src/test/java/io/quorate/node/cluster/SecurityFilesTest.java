@@ -51,7 +51,7 @@ class SecurityFilesTest {
                 .containsExactly("localhost", "127.0.0.1", "0:0:0:0:0:0:0:1", "db.example.com");
         assertThat(Files.getPosixFilePermissions(root.resolve("w2/tls/tls.key")))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
-        assertThat(plan.flags(plan.node("w2").orElseThrow(), root.resolve("w2/data")))
+        assertThat(plan.flags("w2", root.resolve("w2/data")))
                 .containsEntry(Setting.TLS_DIR, root.resolve("w2/tls").toString())
                 .containsEntry(Setting.CONTROLLER_ADDRESSES, "https://[::1]:8000");
     }

@@ -3,6 +3,7 @@ package io.quorate.node.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.node.metadata.ControllerPeer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -126,22 +127,21 @@ class SettingsTest {
         "CONTROLLERS, 'c1@a:1:2,c2@a:3:4,c3@a:5:6', LOG_LEVEL, info"
     })
     void conflictingSettingsAreRejected(String one, String value, String other, String otherValue) {
-        assertThatThrownBy(() -> Settings.of(
-                        Role.CONTROLLER, Map.of(), Map.of(one, value, other, otherValue), PropertiesFile.NONE))
+        assertThatThrownBy(() -> TestConfigs.of(Role.CONTROLLER, Map.of(one, value, other, otherValue)))
                 .isInstanceOf(InvalidSettingsException.class)
                 .hasMessageNotContaining("\n");
     }
 
     @Test
-    void aControllerGroupRoundTrips() throws Exception {
+    void aControllerGroupIsParsed() throws Exception {
         String written = "c1@10.0.0.1:8000:9000,c2@[::1]:8100:9100,c3@ctl3:8200:9200";
-        Settings settings =
-                Settings.of(Role.CONTROLLER, Map.of(), Map.of("CONTROLLERS", written, "ID", "c2"), PropertiesFile.NONE);
+        NodeConfig config = TestConfigs.of(Role.CONTROLLER, Map.of("CONTROLLERS", written, "ID", "c2"));
 
-        ControllerGroup group = ControllerGroup.of(settings).orElseThrow();
-
-        assertThat(group.members()).extracting(ControllerGroup.Member::format).containsExactly(written.split(",", -1));
-        assertThat(group.member("c2").orElseThrow().http()).isEqualTo("http://[::1]:8100");
+        assertThat(config.controller().group())
+                .containsExactly(
+                        new ControllerPeer("c1", "http://10.0.0.1:8000", "10.0.0.1", 9000),
+                        new ControllerPeer("c2", "http://[::1]:8100", "[::1]", 9100),
+                        new ControllerPeer("c3", "http://ctl3:8200", "ctl3", 9200));
     }
 
     @ParameterizedTest

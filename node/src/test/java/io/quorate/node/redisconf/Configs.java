@@ -3,6 +3,7 @@ package io.quorate.node.redisconf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.node.config.InvalidSettingsException;
+import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.Settings;
 import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
@@ -24,6 +25,12 @@ final class Configs {
     }
 
     static Settings settings(String lines) throws InvalidSettingsException {
-        return new NodeSettings(ofLines(lines), false).plan().settings();
+        NodeSettings translated = new NodeSettings(ofLines(lines), false);
+        var _ = translated.config();
+        return translated.given();
+    }
+
+    static NodeConfig node(String lines) throws InvalidSettingsException {
+        return new NodeSettings(ofLines(lines), false).config();
     }
 }

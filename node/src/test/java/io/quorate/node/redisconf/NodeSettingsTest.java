@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.node.access.DeclaredUser;
+import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.Setting;
 import io.quorate.node.config.Settings;
-import io.quorate.node.serve.ServePlan;
 import io.quorate.transfer.load.RedisFiles;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -27,11 +27,6 @@ class NodeSettingsTest {
         hz 1                                 | REDIS_PORT             | 6379
         hz 1                                 | REDIS_BIND             | *,-::*
         hz 1                                 | PROTECTED_MODE         | yes
-        hz 1                                 | PORT                   | 8000
-        port 6380                            | PORT                   | 8010
-        port 16379                           | PORT                   | 8090
-        port 6380; http-port 7000            | PORT                   | 7000
-        port 6380; address http://localhost:7000 | PORT               | ''
         bind "127.0.0.1 -::1"                | REDIS_BIND             | 127.0.0.1,-::1
         maxmemory 1k                         | MAXMEMORY              | 1000
         maxmemory 1KB                        | MAXMEMORY              | 1024
@@ -51,7 +46,6 @@ class NodeSettingsTest {
         loglevel WARNING                     | LOG_LEVEL              | warn
         loglevel warning; log-level trace    | LOG_LEVEL              | trace
         rename-command KEYS ""; rename-command a b= | RENAMED_COMMANDS | KEYS= a=b=
-        rename-command KEYS ""; requirepass x | HOST                  | 127.0.0.1
         search-default-scorer BM25STD        | SEARCH_SCORER          | BM25STD
         loadmodule redisearch.so default_scorer DISMAX | SEARCH_SCORER | DISMAX
         search-default-dialect 2             | SEARCH_DIALECT         | 2
@@ -119,18 +113,30 @@ class NodeSettingsTest {
 
     @Test
     void instancesThatShareADirectoryHaveTheirOwnData() throws Exception {
-        assertThat(new NodeSettings(Configs.ofLines("dir /usr"), false).plan().directory())
+        assertThat(new NodeSettings(Configs.ofLines("dir /usr"), false).config().directory())
                 .hasToString("/usr/quorate");
         assertThat(new NodeSettings(Configs.ofLines("dir /usr; dbfilename dump-b.rdb"), false)
-                        .plan()
+                        .config()
                         .directory())
                 .hasToString("/usr/quorate-dump-b");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "hz 1, 8000",
+        "port 6380, 8010",
+        "port 16379, 8090",
+        "port 6380; http-port 7000, 7000",
+        "port 6380; address http://localhost:7000, 7000"
+    })
+    void theHttpPortFollowsThatOfRedisUnlessItIsChosen(String lines, int port) throws Exception {
+        assertThat(Configs.node(lines).network().port()).isEqualTo(port);
     }
 
     @Test
     void theOtherPortsNeverIncludeThatOfRedis() throws Exception {
         for (int port = 7_990; port < 10_000; port++) {
-            int http = settings("port " + port).number(Setting.PORT);
+            int http = Configs.node("port " + port).network().port();
             assertThat(port).isNotIn(http, http + 1, http + 1_000, http + 1_001);
         }
     }
@@ -152,10 +158,11 @@ class NodeSettingsTest {
         user default off                                       | 0.0.0.0
         password-file p                                        | 0.0.0.0
         requirepass x; bind 127.0.0.1                          | 127.0.0.1
+        rename-command KEYS ""; requirepass x                  | 127.0.0.1
         requirepass x; bind 127.0.0.1; address http://192.0.2.1:8000 | 0.0.0.0
         """)
     void theOtherPortsFollowBindAndProtectedMode(String lines, String host) throws Exception {
-        assertThat(settings(lines).text(Setting.HOST)).isEqualTo(host);
+        assertThat(Configs.node(lines).network().host()).isEqualTo(host);
     }
 
     @ParameterizedTest
@@ -185,7 +192,8 @@ class NodeSettingsTest {
     void aSocketAloneMeansNoPortsUnlessOneIsAskedFor(String lines, boolean hasNoPorts) throws Exception {
         for (boolean inImage : List.of(false, true)) {
             assertThat(new NodeSettings(Configs.ofLines("unixsocket s;" + lines), inImage)
-                            .plan()
+                            .config()
+                            .member()
                             .hasNoPorts())
                     .isEqualTo(hasNoPorts);
         }
@@ -193,11 +201,11 @@ class NodeSettingsTest {
 
     @Test
     void theImageOpensOnlyThePortOfRedis() throws Exception {
-        Settings image = new NodeSettings(Configs.ofLines(""), true).plan().settings();
+        NodeConfig image = new NodeSettings(Configs.ofLines(""), true).config();
 
-        assertThat(image.isTrue(Setting.PROTECTED_MODE)).isFalse();
-        assertThat(image.text(Setting.HOST)).isEqualTo("127.0.0.1");
-        assertThatThrownBy(() -> new NodeSettings(Configs.ofLines("join http://192.0.2.1:8000"), true).plan())
+        assertThat(image.security().isProtected()).isFalse();
+        assertThat(image.network().host()).isEqualTo("127.0.0.1");
+        assertThatThrownBy(() -> new NodeSettings(Configs.ofLines("join http://192.0.2.1:8000"), true).config())
                 .hasMessageContainingAll("requirepass", "'protected-mode no'");
     }
 
@@ -214,8 +222,7 @@ class NodeSettingsTest {
                 "QUORATE_ZONE", "a");
         Settings settings = new NodeSettings(
                         RedisConf.read(List.of(), environment, InputStream.nullInputStream(), Path.of("/")), false)
-                .plan()
-                .settings();
+                .given();
         Settings expected = settings("zone a");
 
         assertThat(Setting.values())
@@ -242,9 +249,10 @@ class NodeSettingsTest {
                 "--bind,0.0.0.0,::,--appendfsync,everysec,--io-threads,4,--client-output-buffer-limit,pubsub 0 0 0"
             })
     void commonCommandLinesAreAccepted(String arguments) throws Exception {
-        ServePlan plan = new NodeSettings(Configs.ofArguments(Path.of("/"), arguments.split(",", -1)), true).plan();
+        NodeConfig config =
+                new NodeSettings(Configs.ofArguments(Path.of("/"), arguments.split(",", -1)), true).config();
 
-        assertThat(plan.users())
+        assertThat(config.security().users())
                 .isEqualTo(
                         arguments.contains("requirepass") ? List.of(DeclaredUser.withPassword("secret")) : List.of());
     }

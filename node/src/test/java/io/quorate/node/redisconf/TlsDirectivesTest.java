@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.node.config.InvalidSettingsException;
+import io.quorate.node.config.SecurityConfig;
 import io.quorate.platform.tls.TlsOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,7 +14,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TlsDirectivesTest {
     private static TlsOptions options(String lines) throws InvalidSettingsException {
         String port = "tls-port 6380; tls-cert-file c; tls-key-file k; tls-ca-cert-dir d;";
-        return new NodeSettings(Configs.ofLines(port + lines), false).plan().tls();
+        return new NodeSettings(Configs.ofLines(port + lines), false)
+                .config()
+                .security()
+                .certificate()
+                .map(SecurityConfig.Certificate::options)
+                .orElse(TlsOptions.DEFAULT);
     }
 
     @ParameterizedTest

@@ -4,8 +4,6 @@ import io.quorate.acceptance.torture.machine.Network;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
 import io.quorate.node.cluster.ChildCommand;
-import io.quorate.node.cluster.NodePlan;
-import io.quorate.node.config.ControllerGroup;
 import io.quorate.node.config.Role;
 import io.quorate.node.config.Setting;
 import java.net.InetSocketAddress;
@@ -61,7 +59,9 @@ public final class TorturedCluster implements AutoCloseable {
         this.hasSmallDisk = hasSmallDisk;
         this.secure = plan.secure() ? Optional.of(SecureRun.in(plan.directory().resolve("tls"))) : Optional.empty();
         RunPlan.NODES.forEach(id -> {
-            List<String> command = network.inside(id, ChildCommand.of(nodePlan(id), flags(id), RunPlan.WORKERS.size()));
+            List<String> command = network.inside(
+                    id,
+                    ChildCommand.of(isWorker(id) ? Role.WORKER : Role.CONTROLLER, flags(id), RunPlan.WORKERS.size()));
             nodes.put(id, new NodeUnderTest(id, plan.directory().resolve(id), data(id), command, onUnexpectedExit));
         });
     }
@@ -76,29 +76,34 @@ public final class TorturedCluster implements AutoCloseable {
         return (small ? smallDisk(plan) : plan.directory().resolve(id)).resolve("data");
     }
 
-    private NodePlan nodePlan(String id) {
-        int number = Integer.parseInt(id.substring(1));
-        boolean worker = id.startsWith("w");
-        int http = worker ? plan.port() + number : plan.port() + (number - 1) * CONTROLLER_STEP;
-        return new NodePlan(
-                id,
-                worker ? Role.WORKER : Role.CONTROLLER,
-                http,
-                http + PEER_PORT_OFFSET + (worker ? (number - 1) * (plan.loops() - 1) : 0));
+    private static boolean isWorker(String id) {
+        return id.startsWith("w");
+    }
+
+    private static int number(String id) {
+        return Integer.parseInt(id.substring(1));
+    }
+
+    private int httpPort(String id) {
+        return plan.port() + (isWorker(id) ? number(id) : (number(id) - 1) * CONTROLLER_STEP);
+    }
+
+    private int peerPort(String id) {
+        return httpPort(id) + PEER_PORT_OFFSET + (isWorker(id) ? (number(id) - 1) * (plan.loops() - 1) : 0);
     }
 
     private Map<Setting, String> flags(String id) {
-        NodePlan node = nodePlan(id);
+
         EnumMap<Setting, String> flags = new EnumMap<>(Setting.class);
         flags.put(Setting.ID, id);
         flags.put(Setting.HOST, network.host(id));
         flags.put(Setting.PROTECTED_MODE, "no");
         secure.ifPresent(run -> flags.putAll(run.issueCertificate(id, network.host(id))));
         flags.put(Setting.ADDRESS, advertised(id));
-        flags.put(Setting.PORT, Integer.toString(node.httpPort()));
-        flags.put(Setting.PEER_PORT, Integer.toString(node.peerPort()));
+        flags.put(Setting.PORT, Integer.toString(httpPort(id)));
+        flags.put(Setting.PEER_PORT, Integer.toString(peerPort(id)));
         flags.put(Setting.DATA_DIR, data(id).toString());
-        if (node.isWorker()) {
+        if (isWorker(id)) {
             flags.put(
                     Setting.CONTROLLER_ADDRESSES,
                     RunPlan.CONTROLLERS.stream().map(this::advertised).collect(Collectors.joining(",")));
@@ -114,17 +119,15 @@ public final class TorturedCluster implements AutoCloseable {
             flags.put(Setting.PARTITIONS, Integer.toString(RunPlan.PARTITIONS));
             flags.put(Setting.REPLICAS, Integer.toString(REPLICAS));
             flags.put(Setting.WRITE_QUORUM, Integer.toString(WRITE_QUORUM));
-            flags.put(Setting.CONTROLLERS, controllerGroup().format());
+            flags.put(Setting.CONTROLLERS, controllerGroup());
         }
         return flags;
     }
 
-    private ControllerGroup controllerGroup() {
-        return new ControllerGroup(RunPlan.CONTROLLERS.stream()
-                .map(this::nodePlan)
-                .map(node -> new ControllerGroup.Member(
-                        node.id(), network.host(node.id()), node.httpPort(), node.peerPort()))
-                .toList());
+    private String controllerGroup() {
+        return RunPlan.CONTROLLERS.stream()
+                .map(id -> id + "@" + network.host(id) + ":" + httpPort(id) + ":" + peerPort(id))
+                .collect(Collectors.joining(","));
     }
 
     /** Returns the URL at which clients reach a node. */
@@ -157,7 +160,7 @@ public final class TorturedCluster implements AutoCloseable {
     }
 
     public InetSocketAddress redisAddress(String worker) {
-        return new InetSocketAddress(network.host(worker), nodePlan(worker).httpPort() + REDIS_PORT_OFFSET);
+        return new InetSocketAddress(network.host(worker), httpPort(worker) + REDIS_PORT_OFFSET);
     }
 
     public Optional<SecureRun> secure() {
@@ -165,7 +168,7 @@ public final class TorturedCluster implements AutoCloseable {
     }
 
     private String advertised(String id) {
-        return "http://" + network.host(id) + ":" + nodePlan(id).httpPort();
+        return "http://" + network.host(id) + ":" + httpPort(id);
     }
 
     public NodeUnderTest node(String id) {

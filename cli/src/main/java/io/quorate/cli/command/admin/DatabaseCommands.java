@@ -11,7 +11,6 @@ import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.redis.Databases;
 import io.quorate.http.controller.AdminApi;
 import io.quorate.node.config.SettingType;
-import io.quorate.node.config.Settings;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.transfer.admin.AdminClient;
@@ -110,7 +109,8 @@ public final class DatabaseCommands extends CommandGroup {
             require(policy == null || SizeLimit.Policy.parse(policy).isPresent(), "--policy must be " + POLICIES + ".");
             admin.post(
                     ROUTE,
-                    new AdminApi.LimitUpdate(database, isNone ? 0 : Settings.bytes(size), Optional.ofNullable(policy)),
+                    new AdminApi.LimitUpdate(
+                            database, isNone ? 0 : SettingType.Size.bytes(size), Optional.ofNullable(policy)),
                     AdminApi.DatabaseList.class);
             list(admin, out);
         }

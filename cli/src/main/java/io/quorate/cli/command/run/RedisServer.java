@@ -1,15 +1,15 @@
 package io.quorate.cli.command.run;
 
 import io.quorate.cli.command.Output;
-import io.quorate.node.NodeOptions;
 import io.quorate.node.config.InvalidSettingsException;
+import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.Setting;
 import io.quorate.node.redisconf.Daemon;
 import io.quorate.node.redisconf.NodeSettings;
+import io.quorate.node.redisconf.OtherPorts;
 import io.quorate.node.redisconf.OwnSettings;
 import io.quorate.node.redisconf.RedisConf;
 import io.quorate.node.redisconf.ServiceProcess;
-import io.quorate.node.serve.ServePlan;
 import io.quorate.node.wiring.Release;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.platform.failure.StartupException;
@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.Stack;
 import java.util.concurrent.Callable;
-import java.util.stream.IntStream;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.Mixin;
@@ -29,7 +29,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Parameters;
 
-/** {@code quorate redis-server}: {@link Serve} with the configuration of Redis. */
+/** {@code quorate redis-server}: {@code serve} with the configuration of Redis. */
 @Command(
         name = "redis-server",
         preprocessor = RedisServer.Verbatim.class,
@@ -90,9 +90,9 @@ public final class RedisServer implements Callable<Integer> {
         }
         RedisConf config = RedisConf.read(
                 arguments, System.getenv(), System.in, Path.of("").toAbsolutePath());
-        NodeSettings settings = new NodeSettings(config, HostEnvironment.inImage());
+        NodeSettings settings = new NodeSettings(config, Foreground.inImage());
         SettingFlags.configureLogging(settings.given());
-        ServePlan plan = settings.plan();
+        NodeConfig node = settings.config();
         ServiceProcess process = new ServiceProcess(config, System.getenv(), output::line);
         if (process.daemonizes()) {
             return Daemon.start(arguments, config.standardInput(), output::line);
@@ -105,21 +105,18 @@ public final class RedisServer implements Callable<Integer> {
                     Path.of(arguments.getFirst()).toAbsolutePath().toString());
         }
         try {
-            return Serve.run(plan, output, process);
+            return Foreground.run(node, output, process);
         } catch (InvalidSettingsException e) {
             throw new InvalidSettingsException(OwnSettings.withFlags(String.valueOf(e.getMessage())));
         } catch (StartupException e) {
-            String remedy = isAboutOtherPorts(e, plan.port())
-                    ? " It is one of Quorate's HTTP and peer ports; move them with --http-port."
-                    : "";
-            throw new StartupException(OwnSettings.withFlags(e.getMessage() + remedy), e);
+            throw new StartupException(OwnSettings.withFlags(e.getMessage() + OtherPorts.remedy(e, node)), e);
         }
     }
 
-    /** Users of Redis have not chosen these ports, and would try --port. */
-    private static boolean isAboutOtherPorts(StartupException failure, int first) {
-        String message = String.valueOf(failure.getMessage());
-        return IntStream.of(first, first + NodeOptions.PEER_PORT_OFFSET)
-                .anyMatch(port -> message.matches(".*[: ](%d|%d)\\b.*in use.*".formatted(port, port + 1)));
+    /** Runs the command outside of the command line's tree. */
+    static void execute(String... arguments) {
+        CommandLine command = new CommandLine(new RedisServer());
+        addOptions(command.getCommandSpec());
+        command.execute(arguments);
     }
 }

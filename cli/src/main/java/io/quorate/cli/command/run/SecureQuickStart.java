@@ -3,8 +3,9 @@ package io.quorate.cli.command.run;
 import io.quorate.cli.command.Output;
 import io.quorate.node.cluster.ClusterDirectory;
 import io.quorate.node.cluster.ClusterPlan;
-import io.quorate.node.cluster.NodePlan;
+import io.quorate.node.cluster.RunningCluster;
 import io.quorate.node.cluster.SecurityFiles;
+import io.quorate.node.config.NodeConfig;
 import io.quorate.platform.text.ShellLine;
 import io.quorate.platform.text.Urls;
 import java.util.ArrayList;
@@ -18,11 +19,13 @@ final class SecureQuickStart {
     private static final String KEY = "greeting";
 
     private final ClusterPlan plan;
+    private final NodeConfig worker;
     private final ClusterDirectory directory;
     private final SecurityFiles securityFiles;
 
-    SecureQuickStart(ClusterPlan plan, ClusterDirectory directory) {
-        this.plan = plan;
+    SecureQuickStart(RunningCluster cluster, ClusterDirectory directory) {
+        this.plan = cluster.plan();
+        this.worker = cluster.configs().get(plan.controllers());
         this.directory = directory;
         this.securityFiles = directory.securityFiles();
     }
@@ -46,7 +49,7 @@ final class SecureQuickStart {
     }
 
     private List<String> commands() {
-        NodePlan worker = plan.workerNodes().getFirst();
+
         List<String> commands = new ArrayList<>();
         String quorate = System.getenv().getOrDefault("QUORATE_COMMAND", "quorate");
         commands.add(ShellLine.of(
@@ -57,7 +60,7 @@ final class SecureQuickStart {
                 securityFiles.caCertificate().toString(),
                 "-H",
                 "@" + securityFiles.header(),
-                plan.http(worker) + "/kv/" + KEY));
+                plan.http(worker.id().orElseThrow()) + "/kv/" + KEY));
         plan.redis(worker).ifPresent(redis -> commands.add(redisCli(redis)));
         return commands;
     }

@@ -1,16 +1,13 @@
 package io.quorate.cli.command.run;
 
-import io.quorate.node.EmbeddedController;
-import io.quorate.node.EmbeddedWorker;
-import io.quorate.node.EventLoops;
 import io.quorate.node.Node;
-import io.quorate.node.NodeListener;
-import io.quorate.node.NodeOptions;
 import io.quorate.node.config.InvalidSettingsException;
+import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.PropertiesFile;
 import io.quorate.node.config.Role;
 import io.quorate.node.config.Setting;
 import io.quorate.node.config.Settings;
+import io.quorate.node.jvm.EventLoops;
 import io.quorate.node.logging.LogSetup;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.platform.failure.StartupException;
@@ -56,13 +53,9 @@ public final class TestHost implements Callable<Integer> {
     }
 
     private void execute(Vertx vertx, List<String> args) throws InvalidSettingsException, StartupException {
-        NodeListener listener = (_, line) -> System.err.println(line);
         switch (args.getFirst()) {
-            case "worker" ->
-                start(new EmbeddedWorker(vertx, options(Role.WORKER, args).worker(), listener));
-            case "controller" ->
-                start(new EmbeddedController(
-                        vertx, options(Role.CONTROLLER, args).controller(), listener));
+            case "worker" -> start(vertx, Role.WORKER, args);
+            case "controller" -> start(vertx, Role.CONTROLLER, args);
             case "ahead" -> InjectedFaults.advanceClocks(Long.parseLong(args.get(1)));
             case "cut" -> InjectedFaults.setPartitioned(Boolean.parseBoolean(args.get(1)));
             case "end" -> stop();
@@ -71,22 +64,15 @@ public final class TestHost implements Callable<Integer> {
         }
     }
 
-    private void start(Node next) throws StartupException {
-        next.start();
-        node = next;
-    }
-
     private void stop() {
-        if (node instanceof EmbeddedWorker worker) {
-            worker.abort();
-        } else if (node != null) {
-            node.stop();
+        if (node != null) {
+            node.abort();
         }
         node = null;
         InjectedFaults.setPartitioned(false);
     }
 
-    private static NodeOptions options(Role role, List<String> args) throws InvalidSettingsException {
+    private void start(Vertx vertx, Role role, List<String> args) throws InvalidSettingsException, StartupException {
         Map<String, String> variables = new HashMap<>();
         for (String arg : args.subList(1, args.size())) {
             String[] pair = arg.split("=", 2);
@@ -95,8 +81,10 @@ public final class TestHost implements Callable<Integer> {
             }
             variables.put(pair[0], pair[1]);
         }
-        Settings settings = Settings.of(role, Map.of(), variables, PropertiesFile.NONE);
-
-        return new NodeOptions(settings, false);
+        // The extension has reserved one peer port.
+        Settings settings = Settings.of(role, Map.of(Setting.LOOPS, "1"), variables, PropertiesFile.NONE);
+        Node next = Node.sharingProcess(NodeConfig.of(settings, false), vertx, 1, System.err::println);
+        next.start();
+        node = next;
     }
 }

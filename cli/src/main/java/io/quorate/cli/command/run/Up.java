@@ -3,22 +3,24 @@ package io.quorate.cli.command.run;
 import io.quorate.cli.command.DataDirectoryOption;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.ShutdownHook;
-import io.quorate.node.IdleMemory;
-import io.quorate.node.ProtectedMode;
-import io.quorate.node.RequestClasses;
 import io.quorate.node.cluster.ClusterDirectory;
 import io.quorate.node.cluster.ClusterPlan;
 import io.quorate.node.cluster.ClusterRequest;
-import io.quorate.node.cluster.NodePlan;
+import io.quorate.node.cluster.NodeTraining;
 import io.quorate.node.cluster.RunningCluster;
 import io.quorate.node.cluster.TrainingLoad;
 import io.quorate.node.config.InvalidSettingsException;
 import io.quorate.node.config.MemoryBudget;
+import io.quorate.node.config.NodeConfig;
+import io.quorate.node.config.RedisPorts;
 import io.quorate.node.config.Role;
 import io.quorate.node.config.Setting;
 import io.quorate.node.config.Settings;
+import io.quorate.node.jvm.IdleMemory;
+import io.quorate.node.jvm.RequestClasses;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
+import io.quorate.resp.discovery.ServerMode;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,11 +99,7 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
     public Integer call() throws CommandFailedException, InvalidSettingsException {
         Settings settings = SettingFlags.settings(spec.commandLine().getParseResult(), Role.CLUSTER, System.getenv());
         SettingFlags.configureLogging(settings, data.directory().logFile());
-        if (!secure
-                && !settings.isGiven(Setting.TLS_DIR)
-                && data.directory().plan().filter(ClusterPlan::secure).isEmpty()) {
-            ProtectedMode.check(settings, "Add --secure.");
-        }
+
         ClusterRequest request = new ClusterRequest(
                 Optional.ofNullable(controllers),
                 Optional.ofNullable(workers),
@@ -118,10 +116,10 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
                 RequestClasses.initialize();
             }
             cluster.start();
-            printAddresses(data.directory(), cluster.plan());
+            printAddresses(data.directory(), cluster);
             awaitReady(cluster, startNanos);
             if (trainingSeconds != null) {
-                TrainingLoad.run(cluster.plan(), Duration.ofSeconds(trainingSeconds));
+                TrainingLoad.run(cluster.configs(), Duration.ofSeconds(trainingSeconds));
             } else if (!untilReady) {
                 IdleMemory.start();
                 cluster.awaitShutdown(FOREVER);
@@ -130,7 +128,9 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
             cluster.failure().ifPresent(output::note);
             shutDown(cluster);
             if (trainingSeconds != null && cluster.failure().isEmpty()) {
-                return NodeTraining.run(cluster.plan().port(), data.directory().root()) ? ExitCode.OK : ExitCode.FAILED;
+                return NodeTraining.run(cluster.plan().port(), data.directory().root(), RedisServer::execute)
+                        ? ExitCode.OK
+                        : ExitCode.FAILED;
             }
             return cluster.failure().isPresent() ? ExitCode.FAILED : ExitCode.OK;
         } finally {
@@ -140,11 +140,10 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
     }
 
     private void warnIfLowMemory(int workers, Settings settings) throws InvalidSettingsException {
-        MemoryBudget budget = processes
-                ? MemoryBudget.ofProcess(
-                        workers, MemoryBudget.requestedOfProcess(workers, settings.given(Setting.MEMORY)))
-                : MemoryBudget.inThisProcess(workers, settings);
-        HostEnvironment.warnIfLowMemory(settings, budget, processes ? 1 : workers, output);
+        Optional<Long> memory = settings.givenBytes(Setting.MEMORY);
+        MemoryBudget budget =
+                processes ? MemoryBudget.ofProcess(workers, memory) : MemoryBudget.inThisProcess(workers, 1, memory);
+        budget.warning(processes ? 1 : workers, memory).ifPresent(output::note);
     }
 
     private void shutDown(RunningCluster cluster) {
@@ -165,28 +164,31 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
             long millis = (System.nanoTime() - startNanos) / 1_000_000;
             output.print("ready", Map.of("event", "ready", "millis", millis));
             if (cluster.plan().secure()) {
-                new SecureQuickStart(cluster.plan(), data.directory()).print(output, cluster.newPassword());
+                new SecureQuickStart(cluster, data.directory()).print(output, cluster.newPassword());
             }
         }
     }
 
-    private void printAddresses(ClusterDirectory directory, ClusterPlan plan) {
+    private void printAddresses(ClusterDirectory directory, RunningCluster cluster) {
+        ClusterPlan plan = cluster.plan();
         Map<String, String> addresses = new LinkedHashMap<>();
         Map<String, String> redisAddresses = new LinkedHashMap<>();
-        Map<String, String> sentinelAddresses = addresses(plan, Setting.SENTINEL_PORT);
-        Map<String, String> clusterAddresses = addresses(plan, Setting.CLUSTER_PORT);
+        Map<String, String> sentinelAddresses = addresses(cluster, ServerMode.SENTINEL);
+        Map<String, String> clusterAddresses = addresses(cluster, ServerMode.CLUSTER);
         StringBuilder text = new StringBuilder();
-        for (NodePlan node : plan.nodes()) {
-            addresses.put(node.id(), plan.http(node));
-            plan.redis(node).ifPresent(address -> redisAddresses.put(node.id(), address));
-            text.append(node.isWorker() ? "worker     " : "controller ")
-                    .append(String.format("%-4s", node.id()))
-                    .append(plan.http(node))
+        for (NodeConfig node : cluster.configs()) {
+            String id = node.id().orElseThrow();
+            addresses.put(id, plan.http(id));
+            plan.redis(node).ifPresent(address -> redisAddresses.put(id, address));
+            text.append(node.role().hasWorker() ? "worker     " : "controller ")
+                    .append(String.format("%-4s", id))
+                    .append(plan.http(id))
                     .append(plan.redis(node).map(address -> "   " + address).orElse(""))
                     .append(System.lineSeparator());
         }
         if (plan.hasProfile()) {
-            plan.redis(plan.workerNodes().getFirst())
+            redisAddresses.values().stream()
+                    .findFirst()
                     .ifPresent(url -> text.append("redis          %s%n".formatted(url)));
         }
         if (!sentinelAddresses.isEmpty()) {
@@ -220,11 +222,15 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
                         directory.logFile().toString()));
     }
 
-    private static Map<String, String> addresses(ClusterPlan plan, Setting port) {
+    private static Map<String, String> addresses(RunningCluster cluster, ServerMode mode) {
         Map<String, String> addresses = new LinkedHashMap<>();
-        for (NodePlan node : plan.workerNodes()) {
-            Optional.ofNullable(plan.discoveryPorts(node).get(port))
-                    .ifPresent(own -> addresses.put(node.id(), plan.reachableHost() + ":" + own));
+        for (NodeConfig node : cluster.configs()) {
+            RedisPorts ports = node.worker().redisPorts();
+            if (node.role().hasWorker() && ports.discovery().containsKey(mode)) {
+                addresses.put(
+                        node.id().orElseThrow(),
+                        ports.host() + ":" + ports.discovery().get(mode));
+            }
         }
         return addresses;
     }

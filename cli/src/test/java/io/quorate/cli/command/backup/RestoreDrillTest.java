@@ -46,7 +46,7 @@ class RestoreDrillTest implements RunningCluster.Events {
 
         try (RestoreDrill drill = new RestoreDrill(target, BackupSecrets.NONE, newest)) {
             String controller = drill.plan().controllerAddresses().getFirst();
-            String worker = drill.plan().http(drill.plan().node("w1").orElseThrow());
+            String worker = drill.plan().http("w1");
             assertThat(status(ConnectionSecurity.DEFAULT, worker.replace("https:", "http:"), "/kv/k"))
                     .isEqualTo(400);
             ConnectionSecurity anonymous = ConnectionSecurity.of(
@@ -99,7 +99,7 @@ class RestoreDrillTest implements RunningCluster.Events {
                 new AdminClient(cluster.plan().controllerAddresses(), LIMIT, ConnectionSecurity.DEFAULT)) {
             assertThat(cluster.awaitReady(LIMIT)).isEmpty();
             client.worker(
-                    List.of(cluster.plan().http(cluster.plan().node("w1").orElseThrow())),
+                    List.of(cluster.plan().http("w1")),
                     new Http.Request("PUT", "/kv/k?ttl=10h", Optional.of("{\"value\":\"v\"}")));
             String target = root.resolve("backup").toString();
             new BackupOperations(client, _ -> {})

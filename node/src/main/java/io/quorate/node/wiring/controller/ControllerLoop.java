@@ -38,7 +38,7 @@ final class ControllerLoop {
     private final Vertx vertx;
     private final Context context;
     private final ControllerCore core;
-    private final Clock clock;
+
     private final Consumer<String> onFatalError;
     private final Consumer<AccessRules> access;
     private final Map<Long, Consumer<HeartbeatResponse>> heartbeats = new HashMap<>();
@@ -61,13 +61,12 @@ final class ControllerLoop {
             Vertx vertx,
             Context context,
             ControllerCore core,
-            Clock clock,
             Consumer<String> onFatalError,
             Consumer<AccessRules> access) {
         this.vertx = vertx;
         this.context = context;
         this.core = core;
-        this.clock = clock;
+
         this.onFatalError = onFatalError;
         this.access = access;
     }
@@ -117,7 +116,7 @@ final class ControllerLoop {
     }
 
     Now now() {
-        return clock.now();
+        return Clock.SYSTEM.now();
     }
 
     /** Schedules a task on the event loop. */

@@ -20,8 +20,6 @@ import io.quorate.core.port.SalvagePlan;
 import io.quorate.core.port.Survival;
 import io.quorate.node.access.Authenticator;
 import io.quorate.node.access.Secrets;
-import io.quorate.node.config.Role;
-import io.quorate.node.config.Setting;
 import io.quorate.node.peer.PeerIdentity;
 import io.quorate.platform.text.Urls;
 import java.util.LinkedHashMap;
@@ -65,7 +63,7 @@ final class LocalControllerService implements ControllerService {
             // The core of a node without a vote does not know the active controller.
             callback.accept(
                     response instanceof HeartbeatResponse.NotActive(Optional<String> known)
-                                    && options.settings().role() == Role.NODE
+                                    && options.node().hasBothRoles()
                             ? new HeartbeatResponse.NotActive(
                                     activeController.get().or(() -> known))
                             : response);
@@ -136,7 +134,7 @@ final class LocalControllerService implements ControllerService {
 
     @Override
     public boolean wantsProfile() {
-        return options.settings().isTrue(Setting.REDIS_PROFILE);
+        return options.config().wantsProfile();
     }
 
     @Override
@@ -185,9 +183,9 @@ final class LocalControllerService implements ControllerService {
 
     private boolean isOpen() {
         return access().allowsAnonymous()
-                && !options.settings().isTrue(Setting.PROTECTED_MODE)
+                && !options.node().config().security().isProtected()
                 && Stream.concat(
-                                Stream.of(options.host()),
+                                Stream.of(options.network().host()),
                                 loop.core().map().workers().values().stream()
                                         .map(worker -> String.valueOf(Urls.host(worker.http()))))
                         .anyMatch(Authenticator::isExposed);

@@ -24,9 +24,14 @@ public final class WorkerMeters {
     /** The statistics are read at each scrape. */
     public static void bind(Telemetry telemetry, Supplier<WorkerStats> stats) {
         WorkerMeters meters = new WorkerMeters(telemetry, stats);
-        meters.gauge("quorate.partitions.held", "Number of replicas on this worker.", WorkerStats::partitionsHeld);
         meters.gauge(
-                "quorate.partitions.led", "Number of partitions that this worker leads.", WorkerStats::partitionsLed);
+                "quorate.partitions.held",
+                "Number of replicas on this worker.",
+                current -> current.sample().totals().replicas());
+        meters.gauge(
+                "quorate.partitions.led",
+                "Number of partitions that this worker leads.",
+                current -> current.sample().totals().led());
         meters.gauge(
                 "quorate.partitions.damaged",
                 "Number of replicas on this worker with corrupt or unreadable data.",
@@ -39,32 +44,46 @@ public final class WorkerMeters {
                 "quorate.store.read.bytes",
                 "Bytes read while scrubbing the store for corruption.",
                 current -> current.store().bytesRead());
-        meters.gauge("quorate.replica.bytes", "Estimated size of this worker's replicas.", WorkerStats::storedBytes);
+        meters.gauge(
+                "quorate.replica.bytes",
+                "Estimated size of this worker's replicas.",
+                current -> current.sample().totals().storedBytes());
         meters.gauge(
                 "quorate.data.bytes",
                 "Estimated size of the partitions that this worker leads. The sum is the size of the data.",
-                WorkerStats::ledBytes);
-        meters.gauge("quorate.table.bytes", "Size of the memtables and read caches.", WorkerStats::tableBytes);
+                current -> current.sample().totals().ledBytes());
+        meters.gauge(
+                "quorate.table.bytes",
+                "Size of the memtables and read caches.",
+                current -> current.sample().totals().tableBytes());
         meters.gauge(
                 "quorate.remembered",
                 "Number of idempotency keys and client sessions in this worker's replicas.",
-                WorkerStats::idempotencyRecords);
+                current -> current.sample().totals().idempotencyRecords());
         meters.counter(
                 "quorate.snapshots.aborted",
                 "Snapshots that started again because the writes during them did not fit into memory.",
-                WorkerStats::abortedSnapshots);
+                current -> current.sample().totals().abortedSnapshots());
         meters.gauge(
-                "quorate.disk.free.bytes", "Free space on the data directory's file system.", WorkerStats::freeBytes);
+                "quorate.disk.free.bytes",
+                "Free space on the data directory's file system.",
+                current -> current.sample().freeBytes());
         meters.gauge(
                 "quorate.disk.low",
                 "1 while writes that add data are rejected because free space is below DISK_RESERVE.",
-                current -> current.diskLow() ? 1 : 0);
-        meters.gauge("quorate.map.version", "Version of this worker's partition map.", WorkerStats::mapVersion);
+                current -> current.sample().diskLow() ? 1 : 0);
+        meters.gauge(
+                "quorate.map.version",
+                "Version of this worker's partition map.",
+                current -> current.sample().mapVersion());
         meters.gauge(
                 "quorate.clock.stepped.seconds",
                 "Sum of the steps of the wall clock since the worker started; positive is forward.",
-                current -> current.clockSteppedMillis() / 1e3);
-        meters.gauge("quorate.watches", "Number of open watches on this worker.", WorkerStats::watches);
+                current -> current.sample().clockSteppedMillis() / 1e3);
+        meters.gauge(
+                "quorate.watches",
+                "Number of open watches on this worker.",
+                current -> current.watches().open());
         meters.bindThrottle();
         meters.bindCache();
         meters.bindLog();
@@ -75,18 +94,21 @@ public final class WorkerMeters {
         meters.bindMigrations();
         meters.bindTransactions();
         meters.bindSearch();
-        meters.counter("quorate.watch.changes", "Changes sent to watches.", WorkerStats::changesWatched);
+        meters.counter(
+                "quorate.watch.changes",
+                "Changes sent to watches.",
+                current -> current.watches().changes());
     }
 
     private void bindThrottle() {
         gauge(
                 "quorate.store.backlog.ratio",
                 "How far flushes or compactions are behind. Writes are throttled above 0, and stop at 1.",
-                current -> current.backlogPercent() / 100.0);
+                current -> current.sample().totals().backlogPercent() / 100.0);
         counter(
                 "quorate.writes.throttled",
                 "Write requests whose response was delayed because the store of a replica was behind.",
-                WorkerStats::throttledWrites);
+                current -> current.sample().totals().throttledWrites());
     }
 
     private void bindCache() {
@@ -105,23 +127,26 @@ public final class WorkerMeters {
     }
 
     private void bindLog() {
-        gauge("quorate.log.bytes", "Size of the shared write-ahead log on disk.", WorkerStats::logBytes);
+        gauge(
+                "quorate.log.bytes",
+                "Size of the shared write-ahead log on disk.",
+                current -> current.sample().logBytes());
         gauge(
                 "quorate.log.pending.bytes",
                 "Size of the log records that are not yet durable.",
-                current -> current.log().pendingBytes());
+                current -> current.sample().log().pendingBytes());
         counter(
                 "quorate.log.records",
                 "Log records made durable.",
-                current -> current.log().recordsWritten());
+                current -> current.sample().log().recordsWritten());
         counter(
                 "quorate.log.syncs",
                 "Log blocks written and synced.",
-                current -> current.log().syncs());
+                current -> current.sample().log().syncs());
         counter(
                 "quorate.log.sync.seconds",
                 "Time spent writing and syncing log blocks.",
-                current -> current.log().syncNanosTotal() / 1e9);
+                current -> current.sample().log().syncNanosTotal() / 1e9);
     }
 
     private void bindClients() {
@@ -253,62 +278,62 @@ public final class WorkerMeters {
         gauge(
                 "quorate.transactions.open",
                 "Number of intents and decisions of transactions in the partitions that this worker leads.",
-                current -> current.transactions().open());
+                current -> current.sample().transactions().open());
         gauge(
                 "quorate.transactions.locked.keys",
                 "Number of keys that transactions across partitions have locked or reserved.",
-                current -> current.transactions().lockedKeys());
+                current -> current.sample().transactions().lockedKeys());
         gauge(
                 "quorate.transactions.waiting",
                 "Number of requests that wait for a locked key.",
-                current -> current.transactions().waiting());
+                current -> current.sample().transactions().waiting());
         gauge(
                 "quorate.transactions.oldest.seconds",
                 "Age of the oldest intent. It grows while the partition that decides it has no leader.",
-                current -> current.transactions().oldestMillis() / 1e3);
+                current -> current.sample().transactions().oldestMillis() / 1e3);
         counter(
                 "quorate.transactions.completed",
                 "Transactions across partitions that this worker has evaluated, whether or not their conditions held.",
-                current -> current.transactions().completed());
+                current -> current.sample().transactions().completed());
         counter(
                 "quorate.transactions.aborted",
                 "Transactions across partitions that exceeded a limit or could not lock their keys.",
-                current -> current.transactions().aborted());
+                current -> current.sample().transactions().aborted());
         counter(
                 "quorate.transactions.conflicts",
                 "Waits for a locked key, and restarts of transactions.",
-                current -> current.transactions().conflicts());
+                current -> current.sample().transactions().conflicts());
     }
 
     private void bindSearch() {
         gauge(
                 "quorate.search.indexes",
                 "Number of search indexes in this worker's replicas.",
-                current -> current.indexes().indexes());
+                current -> current.sample().indexes().indexes());
         gauge(
                 "quorate.search.indexes.building",
                 "Number of search indexes that are being built or repaired.",
-                current -> current.indexes().building());
+                current -> current.sample().indexes().building());
         gauge(
                 "quorate.search.indexes.failed",
                 "Number of search indexes that have failed, or lack the disk space to be built.",
-                current -> current.indexes().failed());
+                current -> current.sample().indexes().failed());
         gauge(
                 "quorate.search.documents",
                 "Number of documents in this worker's search indexes.",
-                current -> current.indexes().documents());
+                current -> current.sample().indexes().documents());
         gauge(
                 "quorate.search.bytes",
                 "Size of this worker's search indexes.",
-                current -> current.indexes().sizeBytes());
+                current -> current.sample().indexes().sizeBytes());
         gauge(
                 "quorate.search.pending.keys",
                 "Number of changed keys that the indexes do not have yet. A search waits for them.",
-                current -> current.indexLag().keys());
+                current -> current.sample().indexLag().keys());
         gauge(
                 "quorate.search.lag.seconds",
                 "Age of the oldest change that the search indexes lack. Without searches, up to 5 s is normal.",
-                current -> current.indexLag().nanos() / 1e9);
+                current -> current.sample().indexLag().nanos() / 1e9);
     }
 
     private void bindPubSub() {

@@ -3,33 +3,29 @@ package io.quorate.node.wiring.store;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.redis.Databases;
-import io.quorate.node.config.Setting;
-import io.quorate.node.config.Settings;
+import io.quorate.node.config.RedisBehavior;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** The cluster's Redis settings with the overrides of one worker. Its event loop updates them, and any thread may read them. */
 public final class WorkerRedisConfig {
-    /** With the profile, SETBIT and APPEND log at most this much. */
-    private static final int PROFILE_CHUNK_ABOVE_BYTES = 16 << 10;
 
-    private final Settings own;
+    private final RedisBehavior own;
     private volatile RedisConfig effective;
     private volatile List<SizeLimit> sizeLimits = List.of();
     private volatile boolean isKnown;
     private volatile boolean wantsProfile;
 
-    public WorkerRedisConfig(Settings own) {
+    public WorkerRedisConfig(RedisBehavior own) {
         this.own = own;
-        this.wantsProfile = own.isTrue(Setting.REDIS_PROFILE);
+        this.wantsProfile = own.wantsProfile();
         this.effective = override(RedisConfig.NONE, own);
     }
 
-    private static RedisConfig override(RedisConfig stored, Settings own) {
+    private static RedisConfig override(RedisConfig stored, RedisBehavior own) {
         return stored.with(
-                own.givenNumber(Setting.REDIS_DATABASE),
-                own.given(Setting.REDELIVER).map(_ -> false),
-                own.given(Setting.ALLOW_FLUSH).map(_ -> own.isTrue(Setting.ALLOW_FLUSH)));
+                own.database(), own.redeliver().isEmpty() ? Optional.empty() : Optional.of(false), own.allowsFlush());
     }
 
     /** Takes the settings from a controller's response; returns whether that changes the mapping of database 0. */
@@ -73,8 +69,6 @@ public final class WorkerRedisConfig {
     }
 
     public int chunkStringsAboveBytes() {
-        return effective.profile() && !own.isGiven(Setting.CHUNK_STRINGS_ABOVE)
-                ? PROFILE_CHUNK_ABOVE_BYTES
-                : own.number(Setting.CHUNK_STRINGS_ABOVE);
+        return effective.profile() ? own.profileChunkAboveBytes() : own.chunkAboveBytes();
     }
 }

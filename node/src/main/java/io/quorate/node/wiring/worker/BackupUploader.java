@@ -9,7 +9,6 @@ import io.quorate.core.message.BackupMessage;
 import io.quorate.core.message.BackupMessage.Round;
 import io.quorate.core.pacing.BackgroundJob;
 import io.quorate.core.port.CorruptionException;
-import io.quorate.node.config.Setting;
 import io.quorate.node.wiring.store.StoreExecutor;
 import io.quorate.storage.backup.Archive;
 import io.quorate.storage.backup.BackupSecrets;
@@ -64,13 +63,13 @@ final class BackupUploader {
     private long throttleNanos;
 
     BackupUploader(String worker, Path directory, WorkerOptions options, StoreExecutor store) {
-        this.secrets = options.backupSecrets();
+        this.secrets = options.common().backupSecrets();
         this.store = store;
         this.spool = new Spool(
                 directory,
                 secrets,
-                options.settings().bytes(Setting.BACKUP_SPOOL),
-                2 * options.settings().bytes(Setting.DISK_RESERVE));
+                options.config().backupSpoolBytes(),
+                2 * options.config().diskReserveBytes());
         this.uploading = new BackgroundTask(worker, "backup", this::upload);
         this.spooling = new BackgroundTask(worker, "spool", this::flushSpool);
         this.fullBackups = new BackgroundTask(worker, "full backup", this::takeFullBackups);

@@ -8,11 +8,10 @@ import io.quorate.core.replica.rules.WorkerSettings;
 import io.quorate.http.exchange.HttpSettings;
 import io.quorate.http.outgoing.ScanPositionClient;
 import io.quorate.http.worker.WorkerHttp;
-import io.quorate.node.config.Role;
-import io.quorate.node.config.Setting;
-import io.quorate.node.config.Settings;
+import io.quorate.node.config.RedisBehavior;
+import io.quorate.node.config.RedisPorts;
+import io.quorate.node.wiring.NodeContext;
 import io.quorate.node.wiring.SecureLinks;
-import io.quorate.node.wiring.stats.WorkerInstrumentation;
 import io.quorate.node.wiring.stats.WorkerStats;
 import io.quorate.node.wiring.store.WorkerRedisEnvironment;
 import io.quorate.platform.heap.ClientMemory;
@@ -33,9 +32,7 @@ import io.quorate.resp.stats.Migrations;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -82,7 +79,7 @@ final class ClientServers {
             LocalWorkerService service,
             WorkerOptions options,
             SecureLinks secure,
-            WorkerInstrumentation instrumentation,
+            WorkerActivity activity,
             AccessService access,
             SharedState shared,
             RedisParameters parameters) {
@@ -90,31 +87,23 @@ final class ClientServers {
         this.parameters = parameters;
         this.memory = new ClientMemory(
                 clientMemoryBytes(options),
-                options.settings().isGiven(Setting.CLIENT_MEMORY) ? ClientMemory.Reserve.NONE : RESERVE,
+                options.config().clientMemoryBytes().isPresent() ? ClientMemory.Reserve.NONE : RESERVE,
                 (millis, step) -> vertx.setTimer(millis, _ -> step.run()));
         this.migrations = shared.migrations();
         this.pubSub = shared.subscriptions().metrics();
-        HttpSettings settings = new HttpSettings(
-                options.host(),
-                options.httpPort(),
-                options.allowedHosts(),
-                options.settings().millis(Setting.REQUEST_TIMEOUT),
-                options.settings().number(Setting.MAX_VALUE_BYTES),
-                HttpSettings.Limit.DEFAULT,
-                secure::enableHttpTls,
-                access,
-                secure);
+        HttpSettings settings =
+                options.node().http(options.network(), options.config().maxValueBytes(), secure, access);
         this.positions =
-                new ScanPositionClient(vertx, secure.nodes(), options.settings().millis(Setting.REQUEST_TIMEOUT));
-        this.redis = redis(vertx, context, service, options, secure, instrumentation, positions, access, shared);
+                new ScanPositionClient(vertx, secure.nodes(), options.common().requestTimeoutMillis());
+        this.redis = redis(vertx, context, service, options, secure, activity, positions, access, shared);
         this.http = new WorkerHttp(
                 vertx,
                 context,
                 service,
                 settings,
                 memory,
-                instrumentation.scrape(),
-                instrumentation.http(),
+                activity.telemetry::scrape,
+                activity::recordRequest,
                 cursor -> redis.flatMap(server -> server.position(cursor)),
                 options.process().servers());
         options.process()
@@ -140,8 +129,9 @@ final class ClientServers {
      */
     static long clientMemoryBytes(WorkerOptions options) {
         int loops = options.process().loops();
-        if (options.settings().isGiven(Setting.CLIENT_MEMORY)) {
-            return Math.max(ClientMemory.MIN_LIMIT_BYTES, options.settings().bytes(Setting.CLIENT_MEMORY) / loops);
+        Optional<Long> given = options.config().clientMemoryBytes();
+        if (given.isPresent()) {
+            return Math.max(ClientMemory.MIN_LIMIT_BYTES, given.get() / loops);
         }
         long workBytes = options.memory().workBytes();
         double share = Math.min(1.0 / loops, (double) workBytes / WorkerSettings.STANDARD_WORK_BYTES) / HEAP_DIVISOR;
@@ -155,33 +145,39 @@ final class ClientServers {
             LocalWorkerService service,
             WorkerOptions options,
             SecureLinks secure,
-            WorkerInstrumentation instrumentation,
+            WorkerActivity activity,
             ScanPositionClient positions,
             AccessService access,
             SharedState shared) {
-        if (options.redisPort().isEmpty() && !options.settings().isGiven(Setting.REDIS_SOCKET)) {
+        RedisPorts ports = options.config().redisPorts();
+        RedisBehavior behavior = options.config().redis();
+        if (ports.urls().isEmpty()) {
             return Optional.empty();
         }
+        DiscoverySettings discovery = new DiscoverySettings(
+                ports.discovery(),
+                ports.masters(),
+                () -> service.redisConfig().database(),
+                ports.sentinelAuth(),
+                ports.sentinelUser());
         RedisSettings settings = new RedisSettings(
-                options.host(),
-                options.redisPort().orElse(0),
-                options.settings().millis(Setting.REQUEST_TIMEOUT),
-                options.settings().millis(Setting.REDIS_TIMEOUT),
-                options.settings().millis(Setting.REDIS_COMMIT_DELAY),
-                options.settings().number(Setting.MAX_VALUE_BYTES),
-                options.settings().isTrue(Setting.STRICT_MULTIKEY),
+                options.network().host(),
+                ports.first().orElse(0),
+                options.common().requestTimeoutMillis(),
+                behavior.timeoutMillis(),
+                behavior.commitDelayMillis(),
+                options.config().maxValueBytes(),
+                behavior.isStrictMultikey(),
                 service::redisConfig,
-                options.settings().number(Setting.REDIS_KEEPALIVE),
-                options.settings().list(Setting.REDELIVER).stream()
-                        .map(Integer::valueOf)
-                        .toList(),
+                behavior.keepAliveSeconds(),
+                behavior.redeliver(),
                 memory,
                 tlsOfOtherPorts(options, secure),
                 access,
                 secure::userAt,
                 shared,
                 ServerMode.STANDALONE,
-                new Discovery(discovery(options, service), service::map, shared.peers(), service::fitness),
+                new Discovery(discovery, service::map, shared.peers(), service::fitness),
                 serverOptions(options, secure));
 
         return Optional.of(new WorkerRedis(
@@ -189,7 +185,7 @@ final class ClientServers {
                 context,
                 service,
                 settings,
-                instrumentation.redis(),
+                activity::recordCommand,
                 positions::fetch,
                 options.process().redisClients(),
                 RedisLimits.DEFAULT));
@@ -197,67 +193,59 @@ final class ClientServers {
 
     /** With REDIS_TLS_PORT, it depends on REDIS_PORT whether Redis clients may use plaintext. */
     private static Consumer<ChannelPipeline> tlsOfOtherPorts(WorkerOptions options, SecureLinks secure) {
-        if (options.redisTlsPort().isEmpty() || options.settings().isTrue(Setting.REQUIRE_TLS)) {
+        RedisPorts ports = options.config().redisPorts();
+        if (ports.tls().isEmpty() || options.node().config().security().requiresTls()) {
             return secure::enableRedisTls;
         }
-        return options.hasPlainRedisPort() ? secure::offerRedisTls : secure::requireRedisTls;
+        return ports.plain().isPresent() ? secure::offerRedisTls : secure::requireRedisTls;
     }
 
     private ServerOptions serverOptions(WorkerOptions options, SecureLinks secure) {
-        Settings settings = options.settings();
-        boolean isNode = settings.role() == Role.NODE;
-        Path directory = options.process().directory().root().toAbsolutePath().normalize();
+        NodeContext node = options.node();
+        RedisPorts ports = options.config().redisPorts();
+        RedisBehavior behavior = options.config().redis();
         return new ServerOptions(
                 new Listeners(
-                        settings.list(Setting.REDIS_BIND),
-                        options.hasPlainRedisPort(),
-                        options.redisTlsPort(),
+                        ports.bind(),
+                        ports.plain().isPresent(),
+                        ports.tls(),
                         secure::requireRedisTls,
-                        settings.given(Setting.REDIS_SOCKET).map(Path::of),
-                        Integer.parseInt(settings.text(Setting.REDIS_SOCKET_MODE), 8)),
+                        ports.socket(),
+                        ports.socketMode()),
                 Map.of(
-                        "dir", directory.toString(),
-                        "logfile", settings.text(Setting.LOG_FILE),
-                        "protected-mode", settings.isTrue(Setting.PROTECTED_MODE) ? "yes" : "no"),
+                        "dir",
+                                node.directory()
+                                        .root()
+                                        .toAbsolutePath()
+                                        .normalize()
+                                        .toString(),
+                        "logfile", options.common().logFile().orElse(""),
+                        "protected-mode", node.config().security().isProtected() ? "yes" : "no"),
                 Map.of(
-                        ServerOptions.TIMEOUT, settings.number(Setting.REDIS_IDLE_TIMEOUT),
-                        ServerOptions.MAX_CLIENTS, settings.number(Setting.REDIS_MAX_CLIENTS)),
+                        ServerOptions.TIMEOUT,
+                        behavior.idleTimeoutSeconds(),
+                        ServerOptions.MAX_CLIENTS,
+                        behavior.maxClients()),
                 options.process().redisParameters(),
                 parameters,
-                isNode ? Optional.of(() -> options.process().shutdownRequested().complete(true)) : Optional.empty(),
+                node.hasBothRoles()
+                        ? Optional.of(() -> node.link().shutdownRequested().complete(true))
+                        : Optional.empty(),
                 options.process().snapshots());
     }
 
-    private static DiscoverySettings discovery(WorkerOptions options, LocalWorkerService service) {
-        Map<ServerMode, Integer> ports = new EnumMap<>(ServerMode.class);
-        options.sentinelPort().ifPresent(port -> ports.put(ServerMode.SENTINEL, port));
-        options.replicaPort().ifPresent(port -> ports.put(ServerMode.REPLICA, port));
-        options.clusterPort().ifPresent(port -> ports.put(ServerMode.CLUSTER, port));
-        return new DiscoverySettings(
-                ports,
-                options.sentinelMasters(),
-                () -> service.redisConfig().database(),
-                options.sentinelAuth(),
-                options.sentinelUser());
-    }
-
     /** Binds the ports, or fails with a message for the operator. */
-    Future<Bound> start() {
+    Future<Void> start() {
         return http.start()
-                .compose(httpPort -> redis.map(WorkerRedis::start)
-                        .map(started -> started.map(port -> Optional.of(port).filter(bound -> bound > 0)))
-                        .orElseGet(() -> Future.succeededFuture(Optional.empty()))
-                        .map(port -> new Bound(httpPort, port)))
-                .onSuccess(bound -> redisPort = bound.redis().orElse(0));
+                .compose(_ -> redis.map(WorkerRedis::start).orElse(Future.succeededFuture(0)))
+                .onSuccess(port -> redisPort = port)
+                .mapEmpty();
     }
 
     /** Returns empty if the worker has no Redis server. */
     Optional<LoaderConnection> connectLoader(Caller loader) {
         return redis.map(server -> server.connectLoader(loader));
     }
-
-    /** The bound ports. */
-    record Bound(int http, Optional<Integer> redis) {}
 
     /** Stops accepting requests, waits up to the grace period for those in flight, and closes. */
     Future<Void> close(Duration grace) {
@@ -270,7 +258,10 @@ final class ClientServers {
 
     /** Adds the statistics of the servers and the store. Thread-safe. */
     WorkerStats with(
-            WorkerStats stats, int cachedScripts, WorkerRedisEnvironment.Counters ofLeaders, long longRequests) {
+            WorkerStats.Sample sample,
+            int cachedScripts,
+            WorkerRedisEnvironment.Counters ofLeaders,
+            long longRequests) {
         var ofRedis = new WorkerStats.Redis(
                 redisPort,
                 redis.map(WorkerRedis::connections).orElse(0),
@@ -289,6 +280,6 @@ final class ClientServers {
                 redis.map(server -> server.discovery().switches()).orElse(0L),
                 redis.filter(server -> server.discovery().isCutOff()).isPresent(),
                 migrations.state());
-        return stats.with(memory.usage(), http.watches(), ofRedis, pubSub, service.storeStats());
+        return new WorkerStats(sample, http.watches(), memory.usage(), ofRedis, pubSub, service.storeStats());
     }
 }

@@ -1,10 +1,8 @@
 package io.quorate.node.wiring.worker;
 
-import io.quorate.api.Partitioner;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.FeatureLevel;
-import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.NodeController;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.Watermark;
@@ -16,13 +14,11 @@ import io.quorate.core.message.PartitionReport;
 import io.quorate.core.worker.health.HeartbeatSchedule;
 import io.quorate.http.outgoing.HeartbeatClient;
 import io.quorate.node.access.Authenticator;
-import io.quorate.node.config.Setting;
 import io.quorate.node.wiring.ControlLoop;
 import io.quorate.node.wiring.SettingsCopy;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -107,9 +103,9 @@ final class HeartbeatSender {
         this.health = health;
         this.authenticator = authenticator;
         this.software = software;
-        this.schedule = new HeartbeatSchedule(options.settings().millis(Setting.HEARTBEAT_INTERVAL));
+        this.schedule = new HeartbeatSchedule(options.common().heartbeatIntervalMillis());
         this.listener = listener;
-        this.settingsCopy = new SettingsCopy(options.dataDir());
+        this.settingsCopy = new SettingsCopy(options.directory());
     }
 
     void start() {
@@ -117,7 +113,7 @@ final class HeartbeatSender {
     }
 
     private void tick() {
-        long interval = options.settings().millis(Setting.HEARTBEAT_INTERVAL);
+        long interval = options.common().heartbeatIntervalMillis();
         if (compact.hasTimedOut(loop.now().monotonicNanos())) {
             inFlight = false;
         }
@@ -180,7 +176,7 @@ final class HeartbeatSender {
     /** Updates the controller addresses from the active controller. */
     void controllers(List<String> addresses) {
         useClient(() -> client.updateControllers(addresses));
-        Objects.requireNonNull(options.process().controllersListener().get()).accept(addresses);
+        options.node().link().learned(addresses);
         sendNow();
     }
 
@@ -189,7 +185,7 @@ final class HeartbeatSender {
         if (compact.acknowledged(controller, ack) && !stopped) {
             inFlight = false;
             if (ack.idleAllowed()) {
-                authenticator.renewRules(options.settings().millis(Setting.ACCESS_LIFETIME));
+                authenticator.renewRules(options.node().config().security().accessLifetimeMillis());
                 health.markControllerResponded();
             }
             if (resend || !ack.idleAllowed()) {
@@ -221,9 +217,9 @@ final class HeartbeatSender {
                 self.incarnation(),
                 address.withRedis(
                         address.redis().withDatabase(health.redis().current().database())),
-                options.settings().text(Setting.ZONE),
+                options.config().zone(),
                 health.draining(),
-                options.settings().givenNumber(Setting.WRITE_QUORUM),
+                options.config().writeQuorum(),
                 loop.now().wallMillis(),
                 loop.core().map().version(),
                 quietMillis,
@@ -238,7 +234,7 @@ final class HeartbeatSender {
                 authenticator.rules().version(),
                 new Watermark(self.confirmed(), loop.core().durableSequence()),
                 options.process().loops(),
-                options.settings().given(Setting.PARTITIONER).flatMap(Partitioner::parse),
+                options.common().partitioner(),
                 health.monitor().takeReport(!reports.isEmpty()),
                 health.redis().awaitsProfile(),
                 ownController());
@@ -246,10 +242,7 @@ final class HeartbeatSender {
 
     /** Only the first loop speaks for a node. */
     private Optional<NodeController> ownController() {
-        return options.process()
-                .node()
-                .controller()
-                .filter(_ -> LoopId.of(identity.get().worker()).isFirst());
+        return options.node().link().controller().filter(_ -> options.id().isFirst());
     }
 
     private void handleResponse(HeartbeatClient.Reply reply) {
@@ -257,7 +250,7 @@ final class HeartbeatSender {
         if (stopped) {
             return;
         }
-        options.process().node().replied(reply);
+        options.node().link().replied(reply);
         if (!(reply instanceof HeartbeatClient.Reply.Responded(String _, HeartbeatResponse.Accepted _))) {
             loop.core().reports().lost();
             compact.lost();
@@ -337,7 +330,7 @@ final class HeartbeatSender {
 
     private void acknowledged(String controller, HeartbeatResponse.Accepted ack) {
         full = ack.fullReportWanted();
-        options.process().node().acceptedBy(controller);
+        options.node().link().acceptedBy(controller);
         health.monitor().heartbeatAccepted(ack.degraded());
         health.markControllerResponded();
         duplicateSinceNanos = 0;
@@ -355,7 +348,7 @@ final class HeartbeatSender {
             resend = true;
         }
         ack.access().ifPresent(listener::accessChanged);
-        authenticator.renewRules(options.settings().millis(Setting.ACCESS_LIFETIME));
+        authenticator.renewRules(options.node().config().security().accessLifetimeMillis());
         if (!identity.get().equals(identity.get().registered(ack.cluster(), ack.level()))) {
             if (!listener.registered(ack.cluster(), ack.level())) {
                 return;
@@ -371,7 +364,7 @@ final class HeartbeatSender {
             ClusterMap map = ack.map().orElse(loop.core().map());
             settingsCopy.update(ack, map, authenticator.rules());
             if (map.processes() > 1) {
-                options.process().node().hasOthers().complete(true);
+                options.node().link().hasOthers().complete(true);
             }
         }
         loop.input(core -> {
@@ -382,7 +375,7 @@ final class HeartbeatSender {
     }
 
     private void checkWriteQuorum(ClusterMap map) {
-        int given = options.settings().givenNumber(Setting.WRITE_QUORUM).orElse(map.writeQuorum());
+        int given = options.config().writeQuorum().orElse(map.writeQuorum());
         if (!writeQuorumChecked && given != map.writeQuorum()) {
             LOG.warn(
                     "WRITE_QUORUM is {} on this worker but {} in the cluster, whose value applies: unset it, or change the cluster with \"quorate config set write-quorum {}\"",

@@ -2,6 +2,7 @@ package io.quorate.node.wiring.worker;
 
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Incarnation;
+import io.quorate.node.config.StorageKind;
 import java.util.Optional;
 import java.util.UUID;
 

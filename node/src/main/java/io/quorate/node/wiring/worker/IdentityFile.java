@@ -1,6 +1,7 @@
 package io.quorate.node.wiring.worker;
 
 import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.node.config.StorageKind;
 import io.quorate.platform.failure.StartupException;
 import io.quorate.platform.files.IoErrors;
 import io.quorate.platform.files.StateFile;

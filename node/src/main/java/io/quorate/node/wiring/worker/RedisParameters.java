@@ -10,6 +10,7 @@ import io.quorate.http.controller.AdminJson;
 import io.quorate.http.message.MediaTypes;
 import io.quorate.http.outgoing.Dialer;
 import io.quorate.http.outgoing.NodeHttpClient;
+import io.quorate.node.config.MemberConfig.Parameters;
 import io.quorate.resp.command.NotificationConfig;
 import io.quorate.resp.execution.ServerOptions;
 import io.vertx.core.Future;
@@ -27,9 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Changes the parameters of Redis that the cluster stores: the default limit at the active controller, and the keyspace
  * notifications in the partitions. Confined to the worker's event loop.
  */
-public final class RedisParameters implements ServerOptions.DefaultLimit {
-    /** Values of the parameters. As a change, those that are absent stay as they are. */
-    public record Values(Optional<Long> maxBytes, Optional<SizeLimit.Policy> policy, Optional<String> eventFlags) {}
+final class RedisParameters implements ServerOptions.DefaultLimit {
 
     private static final String UNREACHABLE = "no controller is reachable";
     private static final long TIMEOUT_MILLIS = 5_000;
@@ -73,31 +72,38 @@ public final class RedisParameters implements ServerOptions.DefaultLimit {
             callback.accept(Optional.of(UNREACHABLE));
             return;
         }
+        String body = AdminJson.write(new AdminApi.DefaultLimitUpdate(maxBytes, policy.map(SizeLimit.Policy::label)));
+        post(addresses.getFirst(), "/default-limit", body, problem -> {
+            if (problem.isPresent()) {
+                callback.accept(problem);
+            } else {
+                sendHeartbeat.run();
+                awaitLimit(new Parameters(maxBytes, policy, Optional.empty()), MAX_POLLS, callback);
+            }
+        });
+    }
+
+    /** Sends a change to a controller as a node, and calls back with the reason if it was not accepted. */
+    void post(String controller, String path, String json, Consumer<Optional<String>> callback) {
         if (http == null) {
             http = new NodeHttpClient(vertx, dialer, TIMEOUT_MILLIS, MAX_RESPONSE_BYTES);
         }
-        String body = AdminJson.write(new AdminApi.DefaultLimitUpdate(maxBytes, policy.map(SizeLimit.Policy::label)));
         Map<String, String> headers = Map.of("Content-Type", MediaTypes.JSON);
         http.send(
-                new NodeHttpClient.Request(
-                        "POST", addresses.getFirst(), "/default-limit", headers, Bytes.utf8(body), TIMEOUT_MILLIS),
-                result -> {
-                    switch (result) {
-                        case NodeHttpClient.Result.Response response
-                        when response.status() == 200 -> {
-                            sendHeartbeat.run();
-                            awaitLimit(new Values(maxBytes, policy, Optional.empty()), MAX_POLLS, callback);
-                        }
-                        case NodeHttpClient.Result.Response response ->
-                            callback.accept(Optional.of(
-                                    "the controller responded with " + response.status() + response.detail()));
-                        case NodeHttpClient.Result.NotSent _, NodeHttpClient.Result.Lost _ ->
-                            callback.accept(Optional.of(UNREACHABLE));
-                    }
-                });
+                new NodeHttpClient.Request("POST", controller, path, headers, Bytes.utf8(json), TIMEOUT_MILLIS),
+                result -> callback.accept(
+                        switch (result) {
+                            case NodeHttpClient.Result.Response response ->
+                                response.status() / 100 == 2
+                                        ? Optional.empty()
+                                        : Optional.of("the controller responded with " + response.status()
+                                                + response.detail());
+                            case NodeHttpClient.Result.NotSent _, NodeHttpClient.Result.Lost _ ->
+                                Optional.of(UNREACHABLE);
+                        }));
     }
 
-    private void awaitLimit(Values wanted, int polls, Consumer<Optional<String>> callback) {
+    private void awaitLimit(Parameters wanted, int polls, Consumer<Optional<String>> callback) {
         var config = health.redis().current();
         if (polls == 0 || config.equals(config.withDefaultLimit(wanted.maxBytes(), wanted.policy()))) {
             callback.accept(Optional.empty());
@@ -106,32 +112,25 @@ public final class RedisParameters implements ServerOptions.DefaultLimit {
         }
     }
 
-    /**
-     * Makes a change on behalf of the node, and completes with all current values. After a failure, it may be repeated. The
-     * result stays incomplete if the worker stops. Thread-safe.
-     */
-    public CompletableFuture<Values> apply(Values change) {
-        CompletableFuture<Values> result = new CompletableFuture<>();
-        loop.post(_ -> {
-            if (change.maxBytes().isEmpty() && change.policy().isEmpty()) {
-                changeNotifications(change.eventFlags(), result);
-            } else {
-                change(
-                        change.maxBytes(),
-                        change.policy(),
-                        problem -> problem.ifPresentOrElse(
-                                text -> result.completeExceptionally(new IOException(text)),
-                                () -> changeNotifications(change.eventFlags(), result)));
-            }
-        });
-        return result;
+    /** Makes a change on behalf of the node, and completes with all current values. After a failure, it may be repeated. */
+    void apply(Parameters change, CompletableFuture<Optional<Parameters>> result) {
+        if (change.maxBytes().isEmpty() && change.policy().isEmpty()) {
+            changeNotifications(change.eventFlags(), result);
+        } else {
+            change(
+                    change.maxBytes(),
+                    change.policy(),
+                    problem -> problem.ifPresentOrElse(
+                            text -> result.completeExceptionally(new IOException(text)),
+                            () -> changeNotifications(change.eventFlags(), result)));
+        }
     }
 
-    private void changeNotifications(Optional<String> flags, CompletableFuture<Values> result) {
+    private void changeNotifications(Optional<String> flags, CompletableFuture<Optional<Parameters>> result) {
         Consumer<String> complete = current -> {
             SizeLimit limit = health.redis().current().defaultLimit();
-            result.complete(
-                    new Values(Optional.of(limit.maxBytes()), Optional.of(limit.policy()), Optional.of(current)));
+            result.complete(Optional.of(
+                    new Parameters(Optional.of(limit.maxBytes()), Optional.of(limit.policy()), Optional.of(current))));
         };
         int partitions = loop.core().map().partitions();
         if (partitions == 0) {

@@ -9,10 +9,8 @@ import io.quorate.core.pacing.PressureGauge;
 import io.quorate.core.replica.resource.DiskReserve;
 import io.quorate.core.replica.resource.DiskSpace;
 import io.quorate.core.worker.ReplicaTotals;
-import io.quorate.node.config.Setting;
 import io.quorate.node.wiring.stats.WorkerStats;
 import io.quorate.node.wiring.store.StoreExecutor;
-import io.quorate.node.wiring.store.StoreStats;
 import io.quorate.platform.threads.ForegroundThread;
 import io.quorate.storage.log.SegmentInfo;
 import io.vertx.core.Vertx;
@@ -79,7 +77,7 @@ final class ResourceMonitor {
     private Compaction compaction = Compaction.NONE;
     private long checkpointNanos = System.nanoTime();
     private long discardNanos = System.nanoTime();
-    private volatile WorkerStats stats = WorkerStats.NONE;
+    private volatile WorkerStats.Sample stats = WorkerStats.NONE.sample();
 
     ResourceMonitor(
             Vertx vertx,
@@ -94,7 +92,7 @@ final class ResourceMonitor {
         this.store = store;
         this.options = options;
         this.health = health;
-        this.reserve = new DiskReserve(options.settings().bytes(Setting.DISK_RESERVE));
+        this.reserve = new DiskReserve(options.config().diskReserveBytes());
     }
 
     /** @param afterCheck runs after each periodic check */
@@ -121,7 +119,7 @@ final class ResourceMonitor {
     }
 
     private void checkSnapshots() {
-        if (totals.abortedSnapshots() > stats.abortedSnapshots()) {
+        if (totals.abortedSnapshots() > stats.totals().abortedSnapshots()) {
             LOG.warn(
                     "Worker {} starts a snapshot again, because the writes during it did not fit into memory. If this"
                             + " repeats, reduce the writes or enlarge the heap; see docs/operations.md#large-replicas.",
@@ -180,7 +178,7 @@ final class ResourceMonitor {
         disk.store().diskSpace(freeBytes, reclaimChecksLeft > 0);
         disk.log().retainSpares(reclaimChecksLeft > 0 || disk.store().isCompacting() ? 0 : checkpointLogBytes());
         boolean full =
-                !disk.log().hasCapacity() || logBytes() > options.settings().bytes(Setting.LOG_MAX_BYTES);
+                !disk.log().hasCapacity() || logBytes() > options.config().logMaxBytes();
         loop.input(core -> {
             core.disk(space, full);
             core.compactionBacklog(disk.store().compactionBacklog());
@@ -251,7 +249,7 @@ final class ResourceMonitor {
     }
 
     private long checkpointLogBytes() {
-        return options.settings().bytes(Setting.LOG_MAX_BYTES) / 2;
+        return options.config().logMaxBytes() / 2;
     }
 
     private long flushBytes() {
@@ -268,33 +266,19 @@ final class ResourceMonitor {
     }
 
     /** The statistics from the last check. Thread-safe. */
-    WorkerStats stats() {
+    WorkerStats.Sample stats() {
         return stats;
     }
 
-    private WorkerStats currentStats() {
-        return new WorkerStats(
-                totals.replicas(),
-                totals.led(),
-                totals.storedBytes(),
-                totals.ledBytes(),
-                totals.tableBytes(),
-                totals.idempotencyRecords(),
-                totals.abortedSnapshots(),
-                totals.throttledWrites(),
-                totals.backlogPercent(),
+    private WorkerStats.Sample currentStats() {
+        return new WorkerStats.Sample(
+                totals,
                 logBytes(),
                 freeBytes,
                 health.diskLow(),
                 loop.core().map().version(),
                 clock.steppedMillis(),
                 disk.log().stats(),
-                0,
-                0,
-                WorkerStats.NONE.clients(),
-                WorkerStats.NONE.redis(),
-                WorkerStats.NONE.pubSub(),
-                StoreStats.NONE,
                 loop.core().transactions(loop.now()),
                 disk.search().usage(),
                 loop.core().indexLag(loop.now()));
@@ -321,10 +305,7 @@ final class ResourceMonitor {
         CountDownLatch reached = new CountDownLatch(1);
         loop.post(_ -> poll(condition, reached, limitNanos / POLL_MILLIS / 1_000_000));
         try {
-            boolean inTime = reached.await(limitNanos, TimeUnit.NANOSECONDS);
-            if (!inTime) {
-                return;
-            }
+            var _ = reached.await(limitNanos, TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -17,6 +17,7 @@ import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.wire.KeyRecordsV1;
 import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
 import io.quorate.core.worker.ReplicaBackupService;
+import io.quorate.node.config.StorageKind;
 import io.quorate.node.wiring.store.SnapshotReader;
 import io.quorate.storage.backup.Archive;
 import io.quorate.storage.backup.BackupException;
@@ -91,8 +92,8 @@ final class RestoreRunner {
         this.loop = loop;
         this.disk = disk;
         this.snapshots = snapshots;
-        this.secrets = options.backupSecrets();
-        this.storage = options.storage();
+        this.secrets = options.common().backupSecrets();
+        this.storage = options.config().storage();
         this.controller = controller;
         this.task = new BackgroundTask(disk.member().worker(), "restore", () -> stage.ifPresent(this::work));
     }

@@ -7,7 +7,7 @@ import io.quorate.core.activity.WorkerSample;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.port.WorkerService;
-import io.quorate.node.wiring.stats.WorkerInstrumentation;
+import io.quorate.node.telemetry.Telemetry;
 import io.quorate.node.wiring.stats.WorkerStats;
 import io.quorate.redis.LeaderCommands;
 import java.nio.file.Path;
@@ -17,13 +17,15 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
-/** Observes a worker's client requests for the web console and {@code quorate top}. Confined to the event loop. */
+/** Observes a worker's client requests for its metrics, the web console and {@code quorate top}. Confined to the event loop. */
 final class WorkerActivity {
     /** Watches are left out, because they last as long as the client wants. */
     private static final Set<String> DATA_ROUTES = Set.of("/kv", "/batch", "/collections", "/replicate", "/sessions");
 
     /** The Redis errors that correspond to an HTTP status of 500 or above. */
     private static final Set<String> SERVER_ERRORS = Set.of("loading", "misconf", "noreplicas", "tryagain", "unknown");
+
+    final Telemetry telemetry;
 
     private final WorkerLoop loop;
     private final Supplier<WorkerStats> stats;
@@ -34,11 +36,13 @@ final class WorkerActivity {
     private final HotKeys hotKeys;
 
     WorkerActivity(
+            Telemetry telemetry,
             WorkerLoop loop,
             Supplier<WorkerStats> stats,
             Supplier<Optional<Instant>> imminentExpiry,
             Path dataDirectory,
             long incarnation) {
+        this.telemetry = telemetry;
         this.loop = loop;
         this.stats = stats;
         this.imminentExpiry = imminentExpiry;
@@ -50,20 +54,16 @@ final class WorkerActivity {
                 loop.now().monotonicNanos());
     }
 
-    /** Returns hooks that also count the traffic. */
-    WorkerInstrumentation observing(WorkerInstrumentation metrics) {
-        return new WorkerInstrumentation(
-                metrics.scrape(),
-                (route, method, status, nanos) -> {
-                    metrics.http().record(route, method, status, nanos);
-                    if (DATA_ROUTES.contains(route)) {
-                        traffic.record(nanos, status >= Problem.INTERNAL.httpStatus());
-                    }
-                },
-                (family, outcome, nanos) -> {
-                    metrics.redis().record(family, outcome, nanos);
-                    traffic.record(nanos, !outcome.equals("ok") && SERVER_ERRORS.contains(outcome));
-                });
+    void recordRequest(String route, String method, int status, long nanos) {
+        telemetry.recordRequest(route, method, status, nanos);
+        if (DATA_ROUTES.contains(route)) {
+            traffic.record(nanos, status >= Problem.INTERNAL.httpStatus());
+        }
+    }
+
+    void recordCommand(String family, String outcome, long nanos) {
+        telemetry.recordCommand(family, outcome, nanos);
+        traffic.record(nanos, !outcome.equals("ok") && SERVER_ERRORS.contains(outcome));
     }
 
     void count(ClientRequest request) {
@@ -86,10 +86,10 @@ final class WorkerActivity {
         return new WorkerSample(
                 incarnation,
                 traffic.totals(),
-                now.storedBytes(),
-                now.ledBytes(),
-                now.logBytes(),
-                now.freeBytes(),
+                now.sample().totals().storedBytes(),
+                now.sample().totals().ledBytes(),
+                now.sample().logBytes(),
+                now.sample().freeBytes(),
                 diskBytes,
                 imminentExpiry.get().map(Instant::toEpochMilli),
                 new WorkerSample.Redis(
@@ -103,8 +103,8 @@ final class WorkerActivity {
                         Optional.of(redis.redelivered()),
                         Optional.of((long) redis.trackingClients()),
                         Optional.of(redis.migrations())),
-                now.transactions(),
+                now.sample().transactions(),
                 Optional.of(now.store().cache()),
-                Optional.of((long) now.backlogPercent()));
+                Optional.of((long) now.sample().totals().backlogPercent()));
     }
 }

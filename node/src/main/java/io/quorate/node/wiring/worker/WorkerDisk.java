@@ -8,7 +8,6 @@ import io.quorate.core.cluster.ProcessId;
 import io.quorate.core.port.KeyValueStore;
 import io.quorate.core.replica.state.Recovery;
 import io.quorate.core.wire.LogRecordCodecV1;
-import io.quorate.node.config.Setting;
 import io.quorate.node.directory.DataDirectory;
 import io.quorate.node.wiring.SettingsCopy;
 import io.quorate.platform.failure.StartupException;
@@ -81,7 +80,7 @@ public final class WorkerDisk {
                 new LuceneSearch.Settings(
                         HeapLimits.MAX_ARGUMENT_BYTES,
                         HeapLimits.SEARCH_BYTES,
-                        options.settings().bytes(Setting.DISK_RESERVE)),
+                        options.config().diskReserveBytes()),
                 BackgroundThreads.named(identity.worker() + "-index"));
         this.lock = lock;
         this.identityFile = identityFile;
@@ -199,8 +198,8 @@ public final class WorkerDisk {
     private static void startEmpty(WorkerOptions options, DataDirectory directory, Identity identity, String reason)
             throws IOException, StartupException {
         boolean isOnlyCopy = identity.cluster().isPresent()
-                && options.process().node().controller().isPresent()
-                && !new SettingsCopy(options.process().directory()).exists();
+                && options.node().hasBothRoles()
+                && !new SettingsCopy(options.node().directory()).exists();
         if (isOnlyCopy) {
             throw new StartupException(
                     reason + " The data is corrupt, and stays in place, because no other node has a copy.");
@@ -215,18 +214,21 @@ public final class WorkerDisk {
     private static Identity identify(IdentityFile file, WorkerOptions options) throws StartupException {
         Optional<Identity> stored = file.read();
         if (stored.isEmpty()) {
-            LoopId id =
-                    options.id().isPresent() ? options.id().get() : new LoopId(storedOrNewId(options.directory()), 1);
-            return new Identity(id.toString(), UUID.randomUUID(), 0, Optional.empty(), options.storage());
+            return new Identity(
+                    options.id().toString(),
+                    UUID.randomUUID(),
+                    0,
+                    Optional.empty(),
+                    options.config().storage());
         }
         Identity identity = stored.get();
-        if (options.id().filter(id -> !id.toString().equals(identity.worker())).isPresent()) {
+        if (!options.id().toString().equals(identity.worker())) {
             throw new StartupException(
                     "The data directory " + options.directory().root() + " belongs to worker "
-                            + identity.worker() + ", not " + options.id().orElseThrow()
+                            + identity.worker() + ", not " + options.id()
                             + ". Correct ID, or choose another directory with --data-dir or DATA_DIR.");
         }
-        if (identity.storage() != options.storage()) {
+        if (identity.storage() != options.config().storage()) {
             throw new StartupException(
                     "The data directory " + options.directory().root() + " was created with STORAGE="
                             + identity.storage().name().toLowerCase(java.util.Locale.ROOT)
@@ -236,7 +238,7 @@ public final class WorkerDisk {
     }
 
     private static KeyValueStore openStore(DataDirectory directory, WorkerOptions options) throws StoreOpenException {
-        return switch (options.storage()) {
+        return switch (options.config().storage()) {
             case ROCKSDB -> {
                 RocksSettings settings = RocksSettings.within(options.memory().storeBytes())
                         .withDescriptors(DescriptorBudget.PROCESS.storeFiles());
@@ -274,12 +276,15 @@ public final class WorkerDisk {
         }
     }
 
-    /** Closes and quarantines a stale disk. The worker must then be restarted. */
-    void closeAndQuarantine() throws IOException {
-        try (lock) {
-            log.close();
-            store.close();
+    /** Quarantines a stale disk that has been closed. */
+    void quarantine() throws StartupException {
+        try (var _ = directory.lockForOneRole()) {
             quarantine(directory, identity);
+        } catch (IOException e) {
+            throw new StartupException(
+                    "Could not quarantine the stale data in " + directory.root() + " (" + e.getMessage()
+                            + "). Move the directory away and restart the worker.",
+                    e);
         }
     }
 

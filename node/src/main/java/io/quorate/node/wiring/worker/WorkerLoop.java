@@ -49,7 +49,7 @@ final class WorkerLoop implements StoreExecutor.Core {
     private final WorkerCore core;
     private final WorkerDisk disk;
     private final RequestIds requestIds;
-    private final Clock clock;
+
     private final Consumer<Throwable> onFatal;
     private final Map<Long, PendingRequest> requests = new HashMap<>();
     private final Map<Long, Consumer<WorkerService.PullReport>> pulls = new HashMap<>();
@@ -77,14 +77,13 @@ final class WorkerLoop implements StoreExecutor.Core {
      */
     private record PendingRequest(String user, Consumer<ClientReply> callback) {}
 
-    WorkerLoop(
-            Vertx vertx, Context context, WorkerCore core, WorkerDisk disk, Clock clock, Consumer<Throwable> onFatal) {
+    WorkerLoop(Vertx vertx, Context context, WorkerCore core, WorkerDisk disk, Consumer<Throwable> onFatal) {
         this.vertx = vertx;
         this.context = context;
         this.core = core;
         this.disk = disk;
         this.requestIds = new RequestIds(disk.identity().disk(), disk.identity().incarnation());
-        this.clock = clock;
+
         this.onFatal = onFatal;
         core.attachClients(new Clients());
     }
@@ -119,7 +118,7 @@ final class WorkerLoop implements StoreExecutor.Core {
     }
 
     Now now() {
-        return clock.now();
+        return Clock.SYSTEM.now();
     }
 
     WorkerCore core() {

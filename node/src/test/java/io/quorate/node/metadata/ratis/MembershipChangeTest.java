@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.node.metadata.ControllerPeer;
-import io.quorate.node.metadata.GroupTls;
 import io.quorate.node.metadata.MetadataLogException;
 import io.quorate.node.metadata.MetadataLogSettings;
 import io.quorate.node.metadata.disk.MetadataDirectory;
 import io.quorate.node.metadata.disk.TornTail;
+import io.quorate.node.wiring.GroupPolicy;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -54,7 +55,11 @@ class MembershipChangeTest {
                     joins,
                     false);
             try {
-                return RatisMetadataLog.open(settings, GroupTls.NONE, listener, failure -> ended.put(id, failure));
+                return RatisMetadataLog.open(
+                        settings,
+                        new GroupPolicy(Optional.empty(), false),
+                        listener,
+                        failure -> ended.put(id, failure));
             } catch (MetadataLogException refused) {
                 throw new IllegalStateException(refused);
             }

@@ -5,11 +5,13 @@ import io.quorate.node.metadata.ControllerPeer;
 import io.quorate.node.metadata.GroupTls;
 import io.quorate.node.metadata.MetadataLogException;
 import io.quorate.node.metadata.MetadataLogSettings;
+import io.quorate.node.wiring.GroupPolicy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Settings for groups of controllers on free ports of the loopback address. */
@@ -33,7 +35,7 @@ final class RatisGroups {
     }
 
     static MetadataLog open(MetadataLogSettings settings, RecordingListener listener) {
-        return open(settings, GroupTls.NONE, listener);
+        return open(settings, new GroupPolicy(Optional.empty(), false), listener);
     }
 
     static MetadataLog open(MetadataLogSettings settings, GroupTls tls, RecordingListener listener) {

@@ -7,16 +7,17 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.quorate.api.Bytes;
 import io.quorate.core.controller.MetadataLog;
 import io.quorate.node.metadata.ControllerPeer;
-import io.quorate.node.metadata.GroupTls;
 import io.quorate.node.metadata.MetadataLogException;
 import io.quorate.node.metadata.MetadataLogLimits;
 import io.quorate.node.metadata.MetadataLogSettings;
+import io.quorate.node.wiring.GroupPolicy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -42,8 +43,8 @@ class RatisMetadataDirectoryTest {
 
     private static void assertRejected(MetadataLogSettings settings, String... words) {
         assertThatExceptionOfType(MetadataLogException.class)
-                .isThrownBy(
-                        () -> RatisMetadataLog.open(settings, GroupTls.NONE, new RecordingListener(), failure -> {}))
+                .isThrownBy(() -> RatisMetadataLog.open(
+                        settings, new GroupPolicy(Optional.empty(), false), new RecordingListener(), failure -> {}))
                 .satisfies(refused ->
                         assertThat(refused.getMessage()).contains(words).doesNotContain("\n"));
     }
@@ -216,7 +217,8 @@ class RatisMetadataDirectoryTest {
     void aSnapshotWhoseDigestCannotBeWrittenFailsTheLog() throws Exception {
         CompletableFuture<Throwable> failure = new CompletableFuture<>();
         MetadataLogSettings settings = RatisGroups.settings(directory, "c1", RatisGroups.peers(1), 4);
-        try (RatisMetadataLog log = RatisMetadataLog.open(settings, GroupTls.NONE, listener, failure::complete);
+        try (RatisMetadataLog log = RatisMetadataLog.open(
+                        settings, new GroupPolicy(Optional.empty(), false), listener, failure::complete);
                 Stream<Path> files = Files.walk(directory)) {
             Eventually.holds("it is active", () -> log.activity().active());
             Path snapshots =

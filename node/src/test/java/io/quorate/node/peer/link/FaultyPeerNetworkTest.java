@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.node.peer.LinkState;
 import io.quorate.node.peer.PeerNetwork;
 import io.quorate.node.peer.PeerSettings;
-import io.quorate.node.peer.PeerTls;
+import io.quorate.node.wiring.PeerPolicy;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -21,7 +21,11 @@ class FaultyPeerNetworkTest extends PeerNetworkContract {
 
     private static PeerNetwork faulty(Loop onLoop, int lostAfterReconnect) {
         return new FaultyPeerNetwork(
-                new TcpPeerNetwork(onLoop.vertx(), PeerSettings.standard(), new Random(2), PeerTls.NONE),
+                new TcpPeerNetwork(
+                        onLoop.vertx(),
+                        PeerSettings.standard(),
+                        new Random(2),
+                        new PeerPolicy(Optional.empty(), false)),
                 onLoop.vertx(),
                 new Random(1),
                 lostAfterReconnect);

@@ -2,13 +2,15 @@ package io.quorate.node.peer.link;
 
 import io.quorate.node.peer.PeerNetwork;
 import io.quorate.node.peer.PeerSettings;
-import io.quorate.node.peer.PeerTls;
+import io.quorate.node.wiring.PeerPolicy;
+import java.util.Optional;
 import java.util.Random;
 
 /** Nodes that share a {@code Vertx} communicate in memory. */
 class MemoryPeerNetworkTest extends PeerNetworkContract {
     @Override
     PeerNetwork network(Loop onLoop) {
-        return new TcpPeerNetwork(onLoop.vertx(), PeerSettings.standard(), new Random(1), PeerTls.NONE);
+        return new TcpPeerNetwork(
+                onLoop.vertx(), PeerSettings.standard(), new Random(1), new PeerPolicy(Optional.empty(), false));
     }
 }

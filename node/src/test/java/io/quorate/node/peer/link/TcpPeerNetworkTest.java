@@ -2,12 +2,14 @@ package io.quorate.node.peer.link;
 
 import io.quorate.node.peer.PeerNetwork;
 import io.quorate.node.peer.PeerSettings;
-import io.quorate.node.peer.PeerTls;
+import io.quorate.node.wiring.PeerPolicy;
+import java.util.Optional;
 import java.util.Random;
 
 class TcpPeerNetworkTest extends PeerNetworkContract {
     @Override
     PeerNetwork network(Loop onLoop) {
-        return new TcpPeerNetwork(onLoop.vertx(), PeerSettings.standard(), new Random(1), PeerTls.NONE, false);
+        return new TcpPeerNetwork(
+                onLoop.vertx(), PeerSettings.standard(), new Random(1), new PeerPolicy(Optional.empty(), false), false);
     }
 }

@@ -12,9 +12,9 @@ import io.quorate.core.worker.health.HealthMonitor;
 import io.quorate.http.outgoing.Dialer;
 import io.quorate.http.outgoing.HeartbeatClient;
 import io.quorate.http.outgoing.HeartbeatClient.Reply;
+import io.quorate.node.access.AuditFile;
 import io.quorate.node.access.AuditLog;
 import io.quorate.node.access.Authenticator;
-import io.quorate.node.directory.AuditFile;
 import io.quorate.node.wiring.Clock;
 import io.quorate.node.wiring.Release;
 import io.quorate.node.wiring.store.WorkerRedisConfig;
@@ -75,7 +75,7 @@ class HeartbeatSenderTest {
         Context context = vertx.getOrCreateContext();
         WorkerOptions options = WorkerDiskTest.options(directory);
         WorkerDisk disk = WorkerDisk.open(options, new LogRelay());
-        try (AuditLog audit = new AuditLog(new AuditFile(directory.resolve("audit")), options.audit())) {
+        try (AuditLog audit = new AuditLog(new AuditFile(directory.resolve("audit")), AuditLog.Scope.OFF)) {
             var core = new WorkerCore(
                     disk.member(),
                     1,
@@ -88,9 +88,9 @@ class HeartbeatSenderTest {
             CompletableFuture<Throwable> fatal = new CompletableFuture<>();
             var sender = new HeartbeatSender(
                     vertx,
-                    new HeartbeatClient(vertx, dialer, options.controllers(), 1_000),
+                    new HeartbeatClient(vertx, dialer, options.node().controllers(), 1_000),
                     new CompactHeartbeats((_, _) -> false),
-                    new WorkerLoop(vertx, context, core, disk, Clock.SYSTEM, fatal::complete),
+                    new WorkerLoop(vertx, context, core, disk, fatal::complete),
                     options,
                     new WorkerAddress("http://w1", "w1"),
                     () -> {
@@ -99,8 +99,8 @@ class HeartbeatSenderTest {
                     },
                     new WorkerHealth(
                             new HealthMonitor("w1", core, Clock.SYSTEM.now()),
-                            new WorkerRedisConfig(options.settings())),
-                    Authenticator.on(vertx, context, audit, options.host()),
+                            new WorkerRedisConfig(options.config().redis())),
+                    Authenticator.on(vertx, context, audit, options.network().host()),
                     () -> Release.SOFTWARE,
                     new Unheard());
             context.runOnContext(_ -> sender.start());

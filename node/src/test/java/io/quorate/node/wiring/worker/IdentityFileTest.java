@@ -3,6 +3,7 @@ package io.quorate.node.wiring.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.node.config.StorageKind;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,25 +2,22 @@ package io.quorate.node.wiring.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.port.ReplicaMeta;
-import io.quorate.node.access.AuditLog;
-import io.quorate.node.config.MemoryBudget;
-import io.quorate.node.config.PropertiesFile;
+import io.quorate.node.access.StartupGate;
+import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.Role;
-import io.quorate.node.config.Settings;
+import io.quorate.node.config.TestConfigs;
 import io.quorate.node.directory.DataDirectory;
 import io.quorate.node.directory.TestDirectories;
-import io.quorate.storage.backup.BackupSecrets;
+import io.quorate.node.wiring.NodeContext;
+import io.quorate.node.wiring.NodeLink;
 import io.quorate.storage.log.LogListener;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,25 +42,17 @@ class WorkerDiskTest {
     }
 
     private static WorkerOptions options(DataDirectory directory) throws Exception {
-        return new WorkerOptions(
-                Settings.of(Role.WORKER, Map.of(), Map.of(), PropertiesFile.NONE),
-                Optional.of(LoopId.of("w1")),
+        NodeConfig config =
+                TestConfigs.of(Role.WORKER, Map.of("ID", "w1", "MEMORY", "16MiB", "CONTROLLER", "http://127.0.0.1:1"));
+        NodeContext node = new NodeContext(
+                config,
                 directory,
-                List.of("http://127.0.0.1:1"),
-                "127.0.0.1",
-                0,
-                0,
-                OptionalInt.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                StorageKind.ROCKSDB,
-                new MemoryBudget(16 << 20, 16 << 20, 16 << 20, 16 << 20, 1 << 20, 0),
-                Set.of(),
                 Optional.empty(),
-                Optional.empty(),
-                AuditLog.Scope.OFF,
-                BackupSecrets.NONE,
-                new WorkerOptions.Shared(directory, 1));
+                new StartupGate(),
+                new NodeLink());
+        return WorkerOptions.ofLoops(node, 1).getFirst();
     }
 
     @Test
@@ -103,7 +92,9 @@ class WorkerDiskTest {
         DataDirectory directory = TestDirectories.node(root);
         assertThat(WorkerDisk.hasBeenUsed(directory)).isFalse();
 
-        WorkerDisk.open(options(directory), NOBODY).closeAndQuarantine();
+        WorkerDisk disk = WorkerDisk.open(options(directory), NOBODY);
+        disk.close();
+        disk.quarantine();
 
         assertThat(Stream.of(others.split(" ")).map(root::resolve)).allMatch(Files::exists);
         assertThat(List.of(directory.identity(), directory.log(), directory.keys()))

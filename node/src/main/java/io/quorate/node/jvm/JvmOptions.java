@@ -1,0 +1,40 @@
+package io.quorate.node.jvm;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import java.lang.management.ManagementFactory;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The options of the running JVM. Any release of the JDK may rename or remove one, and other JVMs have none of HotSpot's. */
+public final class JvmOptions {
+    private JvmOptions() {}
+
+    /** Returns empty if the JVM has no such option. */
+    public static Optional<String> value(String name) {
+        return ask(jvm -> jvm.getVMOption(name).getValue());
+    }
+
+    /** Does nothing if the JVM refuses the change. */
+    public static void change(String name, String value) {
+        var _ = ask(jvm -> {
+            jvm.setVMOption(name, value);
+            return value;
+        });
+    }
+
+    /** The JVM silently ignores a cache that does not fit it or the jars, and then shares no classes. */
+    public static boolean usesAotCache() {
+        return System.getProperty("java.vm.info", "").contains("sharing")
+                && ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                        .anyMatch(option -> option.startsWith("-XX:AOTCache="));
+    }
+
+    private static Optional<String> ask(Function<HotSpotDiagnosticMXBean, String> call) {
+        try {
+            return Optional.ofNullable(ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class))
+                    .map(call);
+        } catch (IllegalArgumentException unsupported) {
+            return Optional.empty();
+        }
+    }
+}

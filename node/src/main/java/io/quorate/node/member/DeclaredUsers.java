@@ -1,0 +1,134 @@
+package io.quorate.node.member;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.access.AccessRules;
+import io.quorate.core.access.Declarations;
+import io.quorate.core.controller.state.DeclarationV1;
+import io.quorate.node.access.DeclaredUser;
+import io.quorate.node.access.NodeAccess;
+import io.quorate.node.directory.NodeState;
+import io.quorate.node.directory.NodeState.Section;
+import java.io.IOException;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Brings the password and the users of a node's configuration into the cluster's access rules, and then lets clients in.
+ *
+ * <p>The nodes of a cluster may disagree, for example while they are restarted one by one with a new password. So a node
+ * changes the cluster only if its own configuration has changed since its last start, which its {@link NodeState}
+ * records. A node that merely restarts never brings an old password back.
+ */
+final class DeclaredUsers {
+    private static final Logger LOG = LoggerFactory.getLogger(DeclaredUsers.class);
+    private static final long RETRY_MILLIS = 100;
+
+    /** How long the rules that the controller has committed may take to reach this node. */
+    private static final long ARRIVAL_MILLIS = 2_000;
+
+    /** A new cluster refuses changes for a moment, so a refusal is logged only after this many attempts. */
+    private static final int QUIET_ATTEMPTS = 30;
+
+    /** Sends a declaration to the active controller. */
+    interface Sender {
+        /** Returns why it was not accepted. It is accepted only for the rules that have its version. */
+        Optional<String> send(AccessRules declaration);
+    }
+
+    private final List<DeclaredUser> users;
+    private final NodeState state;
+    private final Optional<AccessRules> earlier;
+    private final NodeAccess access;
+
+    DeclaredUsers(List<DeclaredUser> users, NodeState state, NodeAccess access) {
+        this.users = users;
+        this.state = state;
+        this.access = access;
+        this.earlier = state.get(Section.USERS)
+                .map(fields ->
+                        DeclarationV1.decode(Bytes.wrap(Base64.getDecoder().decode(fields.get("declaration")))));
+    }
+
+    /** Blocks until the node is settled, or the thread is interrupted. */
+    void apply(Sender sender) throws InterruptedException {
+        AccessRules own = DeclaredUser.declaration(users, earlier.orElse(Declarations.EMPTY));
+        boolean hasChanged = earlier.isPresent() && !earlier.get().equals(own);
+        Optional<AccessRules> latest = Optional.empty();
+        while (latest.isEmpty()) {
+            latest = access.awaitNewer(-1, ARRIVAL_MILLIS);
+        }
+        AccessRules rules = latest.get();
+        long comparedVersion = -1;
+        for (int attempts = 1; ; attempts++) {
+            if (!wanted(rules, own).equals(rules) && comparedVersion != rules.version()) {
+                // The cluster may have the same passwords with other salts.
+                own = DeclaredUser.declaration(users, rules.withUsersOf(own));
+                comparedVersion = rules.version();
+            }
+            AccessRules wanted = wanted(rules, own);
+            if (wanted.equals(rules) || !overrides(rules, wanted, hasChanged)) {
+                finish(rules, own, wanted.equals(rules));
+                return;
+            }
+            Optional<String> refusal = sender.send(change(own).succeeding(rules));
+            if (refusal.isPresent()
+                    && attempts % QUIET_ATTEMPTS == 0
+                    && Integer.bitCount(attempts / QUIET_ATTEMPTS) == 1) {
+                LOG.warn("Serving no client until the cluster has this node's password and users. {}", refusal.get());
+            }
+            rules = access.awaitNewer(rules.version(), refusal.isPresent() ? RETRY_MILLIS : ARRIVAL_MILLIS)
+                    .orElseThrow();
+        }
+    }
+
+    private AccessRules change(AccessRules own) {
+        return Declarations.replacing(earlier.orElse(Declarations.EMPTY), own);
+    }
+
+    private AccessRules wanted(AccessRules rules, AccessRules own) {
+        return Declarations.apply(rules, change(own));
+    }
+
+    /**
+     * An unchanged configuration never opens a cluster. It applies to one that it closes, that has no declared users yet,
+     * or that lacks an administrator.
+     */
+    private static boolean overrides(AccessRules rules, AccessRules wanted, boolean hasChanged) {
+        if (hasChanged || rules.allowsAnonymous() != wanted.allowsAnonymous()) {
+            return hasChanged || rules.allowsAnonymous();
+        }
+        return !Declarations.areIn(rules) || (!rules.hasAdministrator() && wanted.hasAdministrator());
+    }
+
+    private void finish(AccessRules rules, AccessRules own, boolean agrees) {
+        if (!agrees) {
+            LOG.warn("The cluster keeps its password and users, which differ from this node's. A node changes them only"
+                    + " when it is restarted with a changed configuration.");
+        } else if (declaresDefault(earlier.orElse(own)) && !declaresDefault(own) && !rules.allowsAnonymous()) {
+            LOG.warn(
+                    "This node no longer has a password, but the cluster keeps it. To open the cluster to everyone, run"
+                            + " 'quorate config set security off' with that password.");
+        }
+        try {
+            state.put(
+                    Section.USERS,
+                    Map.of(
+                            "declaration",
+                            Base64.getEncoder()
+                                    .encodeToString(DeclarationV1.encode(own).toArray())));
+        } catch (IOException e) {
+            LOG.warn(
+                    "Cannot record the users ({}). The next start will apply this node's password again.",
+                    e.toString());
+        }
+        access.settle(rules.version());
+    }
+
+    private static boolean declaresDefault(AccessRules declaration) {
+        return declaration.users().containsKey(AccessRules.DEFAULT_USER);
+    }
+}

@@ -1,9 +1,0 @@
-package io.quorate.node.wiring.worker;
-
-/** The storage engine for committed state. */
-public enum StorageKind {
-    /** All keys in one RocksDB database. */
-    ROCKSDB,
-    /** One JSON file for each key. */
-    JSON
-}

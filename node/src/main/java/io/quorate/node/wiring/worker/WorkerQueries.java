@@ -1,0 +1,103 @@
+package io.quorate.node.wiring.worker;
+
+import io.quorate.core.cluster.RedisConfig;
+import io.quorate.core.message.KeyCounts;
+import io.quorate.node.config.MemberConfig;
+import io.quorate.node.wiring.Supervisor;
+import io.quorate.resp.LoaderConnection;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+
+/** What a node asks of its worker during the start. Each call blocks for a limited time, and copes with a worker that has stopped. */
+public final class WorkerQueries {
+    private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration PARAMETERS_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration LOADER_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration FLUSH_TIMEOUT = Duration.ofMinutes(10);
+
+    private static final String NO_ANSWER = "the worker has not answered";
+
+    private final List<Supervisor<WorkerNode>> loops;
+
+    WorkerQueries(List<Supervisor<WorkerNode>> loops) {
+        this.loops = loops;
+    }
+
+    /** Runs the question on the first event loop. */
+    private <T> T ask(Duration timeout, T fallback, BiConsumer<WorkerNode, CompletableFuture<T>> question) {
+        CompletableFuture<T> answer = new CompletableFuture<>();
+        loops.getFirst()
+                .instance()
+                .ifPresentOrElse(
+                        node -> node.loop.post(_ -> question.accept(node, answer)), () -> answer.complete(fallback));
+        return answer.completeOnTimeout(fallback, timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+    }
+
+    /** Returns the checks of {@code /rolloutz} that fail. */
+    public List<String> unmetChecks() {
+        return ask(
+                CHECK_TIMEOUT,
+                List.of("worker is running"),
+                (node, answer) -> answer.complete(node.service.rolloutChecks().entrySet().stream()
+                        .filter(check -> !check.getValue())
+                        .map(Map.Entry::getKey)
+                        .toList()));
+    }
+
+    /** Whether the worker knows enough of its cluster to route requests, even if its own replicas are behind. */
+    public boolean canRoute() {
+        return ask(CHECK_TIMEOUT, false, (node, answer) -> answer.complete(node.canRoute()));
+    }
+
+    /** Connects the loader of the node's gate; empty if the worker is not running, or Redis is disabled. */
+    public Optional<LoaderConnection> connectLoader() {
+        return ask(LOADER_TIMEOUT, Optional.empty(), (node, answer) -> answer.complete(node.connectLoader()));
+    }
+
+    /** Returns the Redis settings that the worker knows; empty if it is not running. */
+    public Optional<RedisConfig> redisConfig() {
+        return loops.getFirst().instance().map(node -> node.service.redisConfig());
+    }
+
+    /** Counts the databases of a cluster that has only this worker, with all acknowledged writes; empty if that is not possible now. */
+    public Optional<List<KeyCounts>> countDatabases() {
+        for (Supervisor<WorkerNode> loop : loops) {
+            // A count includes only the pages in the store, and the first checkpoint may have begun earlier.
+            loop.instance().ifPresent(node -> {
+                node.monitor.awaitFlushed(FLUSH_TIMEOUT.toNanos());
+                node.monitor.awaitFlushed(FLUSH_TIMEOUT.toNanos());
+            });
+        }
+        return ask(LOADER_TIMEOUT, Optional.empty(), (node, answer) -> node.service.countDatabases(answer::complete));
+    }
+
+    /** Sends a change to a controller, and returns the reason if it was not accepted. */
+    public Optional<String> post(String controller, String path, String json) {
+        return ask(
+                PARAMETERS_TIMEOUT,
+                Optional.of(NO_ANSWER),
+                (node, answer) -> node.parameters.post(controller, path, json, answer::complete));
+    }
+
+    /** Changes the Redis parameters of the cluster, and returns their values. After a failure, it may be repeated. */
+    public MemberConfig.Parameters apply(MemberConfig.Parameters change) throws IOException {
+        try {
+            return this.<Optional<MemberConfig.Parameters>>ask(
+                            PARAMETERS_TIMEOUT,
+                            Optional.empty(),
+                            (node, answer) -> node.parameters.apply(change, answer))
+                    .orElseThrow(() -> new IOException(NO_ANSWER));
+        } catch (CompletionException e) {
+            throw new IOException(Objects.requireNonNull(e.getCause()).getMessage(), e);
+        }
+    }
+}
