@@ -2,14 +2,13 @@ package io.quorate.cli.command;
 
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.transfer.admin.AdminClient;
-import io.quorate.transfer.admin.RequestFailedException;
 
 /** A command that uses the admin API of a running cluster. */
 public abstract class AdminCommand extends RemoteCommand {
-    protected abstract void run(AdminClient admin, Output out) throws RequestFailedException, CommandFailedException;
+    protected abstract void run(AdminClient admin, Output out) throws CommandFailedException;
 
     @Override
-    protected void execute(ControllerOption cluster, Output out) throws RequestFailedException, CommandFailedException {
+    protected void execute(ControllerOption cluster, Output out) throws CommandFailedException {
         try (AdminClient admin = cluster.client()) {
             run(admin, out);
         }

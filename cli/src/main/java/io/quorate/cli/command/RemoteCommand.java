@@ -19,8 +19,7 @@ public abstract class RemoteCommand implements Callable<Integer> {
         return controller.directory();
     }
 
-    protected abstract void execute(ControllerOption cluster, Output out)
-            throws RequestFailedException, CommandFailedException;
+    protected abstract void execute(ControllerOption cluster, Output out) throws CommandFailedException;
 
     @Override
     public Integer call() throws CommandFailedException {

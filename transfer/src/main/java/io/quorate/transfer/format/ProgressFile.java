@@ -2,7 +2,6 @@ package io.quorate.transfer.format;
 
 import io.quorate.api.Bytes;
 import io.quorate.platform.failure.CommandFailedException;
-import io.quorate.platform.files.Directories;
 import io.quorate.platform.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,8 +14,7 @@ import tools.jackson.databind.json.JsonMapper;
 public record ProgressFile<T>(Path path, Class<T> type) {
     /** Replaces the file atomically and durably. */
     public void save(T progress) throws IOException {
-        DurableFiles.replace(path, Bytes.utf8(JsonMapper.shared().writeValueAsString(progress) + "\n"));
-        Directories.sync(path.toAbsolutePath().resolveSibling(""));
+        DurableFiles.replaceDurably(path, Bytes.utf8(JsonMapper.shared().writeValueAsString(progress) + "\n"));
     }
 
     /** Returns the saved progress, or {@code start} if there is none. */

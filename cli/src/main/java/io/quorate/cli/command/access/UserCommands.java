@@ -71,7 +71,7 @@ public final class UserCommands extends CommandGroup {
         private boolean discardOld;
 
         @Override
-        protected void run(AdminClient admin, Output out) throws RequestFailedException, CommandFailedException {
+        protected void run(AdminClient admin, Output out) throws CommandFailedException {
             RoleCommands.require(
                     roles.size() <= AccessRules.MAX_LIST_LENGTH,
                     "A user can have at most " + AccessRules.MAX_LIST_LENGTH + " roles.");

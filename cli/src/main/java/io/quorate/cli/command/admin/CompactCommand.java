@@ -30,7 +30,7 @@ public final class CompactCommand extends AdminCommand {
     private List<String> ids = List.of();
 
     @Override
-    protected void run(AdminClient admin, Output out) throws RequestFailedException, CommandFailedException {
+    protected void run(AdminClient admin, Output out) throws CommandFailedException {
         List<AdminApi.Worker> workers = selected(admin.workers(), ids);
         for (AdminApi.Worker worker : workers) {
             out.note("compacting " + worker.id() + "…");

@@ -78,7 +78,7 @@ public final class ConfigCommand extends AdminCommand {
         private boolean plan;
 
         @Override
-        protected void run(AdminClient admin, Output out) throws RequestFailedException, CommandFailedException {
+        protected void run(AdminClient admin, Output out) throws CommandFailedException {
             Optional<AdminApi.RedisSettings> redis = redisUpdate();
             if (redis.isPresent()) {
                 rejectPlan();

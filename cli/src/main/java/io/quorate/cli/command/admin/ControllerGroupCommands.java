@@ -44,7 +44,7 @@ public final class ControllerGroupCommands {
         private String address = "";
 
         @Override
-        protected void run(AdminClient admin, Output out) throws RequestFailedException, CommandFailedException {
+        protected void run(AdminClient admin, Output out) throws CommandFailedException {
             requireAddress(address);
             print(add(admin, address), out);
         }
@@ -56,7 +56,7 @@ public final class ControllerGroupCommands {
         private String id = "";
 
         @Override
-        protected void run(AdminClient admin, Output out) throws RequestFailedException, CommandFailedException {
+        protected void run(AdminClient admin, Output out) throws CommandFailedException {
             requireMember(admin, id);
             print(remove(admin, id), out);
         }
@@ -72,7 +72,7 @@ public final class ControllerGroupCommands {
         private String address = "";
 
         @Override
-        protected void run(AdminClient admin, Output out) throws RequestFailedException, CommandFailedException {
+        protected void run(AdminClient admin, Output out) throws CommandFailedException {
             int sizeBefore = requireMember(admin, id);
             requireAddress(address);
             String advice = "finish with 'quorate controller remove " + id + "'.";
@@ -91,8 +91,7 @@ public final class ControllerGroupCommands {
     }
 
     /** Returns the size of the group. The client also learns the other addresses, as it may be connected to this member. */
-    private static int requireMember(AdminClient admin, String id)
-            throws RequestFailedException, CommandFailedException {
+    private static int requireMember(AdminClient admin, String id) throws CommandFailedException {
         List<String> ids = retry(admin::group, ELECTION_TIMEOUT).controllers().stream()
                 .map(member -> member.id())
                 .toList();

@@ -34,7 +34,7 @@ public final class DemoCommand extends AdminCommand {
     private static final long POLL_MILLIS = 200;
 
     @Override
-    protected void run(AdminClient admin, Output out) throws RequestFailedException, CommandFailedException {
+    protected void run(AdminClient admin, Output out) throws CommandFailedException {
         ClusterControl cluster = new ClusterControl(directory());
         Steps steps = new Steps(admin, out);
         steps.showHealth();
@@ -69,7 +69,7 @@ public final class DemoCommand extends AdminCommand {
             show("1. Health of the cluster", "health", admin.health());
         }
 
-        KeyRoute showMapping() throws RequestFailedException, CommandFailedException {
+        KeyRoute showMapping() throws CommandFailedException {
             KeyRoute map = admin.route(KEY);
             show("2. Replicas of '" + KEY + "'", "map", map);
             if (map.primaryId().isEmpty()) {

@@ -46,7 +46,7 @@ public final class DrainCommand extends AdminCommand {
     private @Nullable String zone;
 
     @Override
-    protected void run(AdminClient admin, Output out) throws RequestFailedException, CommandFailedException {
+    protected void run(AdminClient admin, Output out) throws CommandFailedException {
         if (workers.isEmpty() == (zone == null) || (plan ? cancel : zone != null)) {
             throw CommandFailedException.usage(
                     "Use 'quorate drain [--plan | --cancel] ID...' or 'quorate drain --plan --lost-zone ZONE'.");
@@ -62,7 +62,7 @@ public final class DrainCommand extends AdminCommand {
     }
 
     /** Shows the progress until the drain is complete, and returns the final line. */
-    private String follow(AdminClient admin, Output out) throws RequestFailedException, CommandFailedException {
+    private String follow(AdminClient admin, Output out) throws CommandFailedException {
         DrainProgress progress = new DrainProgress();
         for (int polls = 0; polls < MAX_POLLS_WITHOUT_PROGRESS; polls++) {
             try {
@@ -89,7 +89,7 @@ public final class DrainCommand extends AdminCommand {
     }
 
     /** Returns the workers that cannot be stopped yet. */
-    private List<String> needed(AdminClient admin) throws RequestFailedException, CommandFailedException {
+    private List<String> needed(AdminClient admin) throws CommandFailedException {
         AdminApi.Summary summary = admin.partitions().summary();
         List<String> needed = new ArrayList<>(workers);
         needed.retainAll(admin.workers().stream().map(AdminApi.Worker::id).toList());

@@ -69,7 +69,7 @@ public final class BackupCommands extends CommandGroup {
         private @Nullable String rate;
 
         @Override
-        protected void run(AdminClient admin, Output out) throws RequestFailedException, CommandFailedException {
+        protected void run(AdminClient admin, Output out) throws CommandFailedException {
             AdminApi.StartBackup body = new AdminApi.StartBackup(
                     BackupSecretOptions.absolute(target),
                     every == null ? Optional.empty() : Optional.of((int) (millis("--every", every) / 1_000)),
@@ -99,7 +99,7 @@ public final class BackupCommands extends CommandGroup {
         private @Nullable String maxLag;
 
         @Override
-        protected void run(AdminClient admin, Output out) throws RequestFailedException, CommandFailedException {
+        protected void run(AdminClient admin, Output out) throws CommandFailedException {
             if (maxLag != null && !check) {
                 throw CommandFailedException.usage("--max-lag requires --check.");
             }

@@ -47,7 +47,7 @@ public final class BackupOperations {
     }
 
     /** Starts a backup, and returns its status once it has a restore point later than its start. */
-    public BackupStatus start(AdminApi.StartBackup request) throws RequestFailedException, CommandFailedException {
+    public BackupStatus start(AdminApi.StartBackup request) throws CommandFailedException {
         Instant started =
                 time(admin.post(BACKUP, request, BackupStatus.class).backup().map(Backup::started));
         return await(
@@ -97,8 +97,7 @@ public final class BackupOperations {
     }
 
     /** Restores the cluster to a restore point, and returns once it serves the restored data. */
-    public void restore(String target, RestorePoint.Location point)
-            throws RequestFailedException, CommandFailedException {
+    public void restore(String target, RestorePoint.Location point) throws CommandFailedException {
         StartRestore request =
                 new StartRestore(target, Optional.of(point.page()), Optional.of(point.number()), Optional.empty());
         Optional<Long> term = admin.post("/admin/restore", request, BackupStatus.class)
@@ -133,7 +132,7 @@ public final class BackupOperations {
     }
 
     private BackupStatus await(Predicate<BackupStatus> done, Function<BackupStatus, String> progress, String advice)
-            throws RequestFailedException, CommandFailedException {
+            throws CommandFailedException {
         String printed = "";
         String reached = "";
         int failedPolls = 0;

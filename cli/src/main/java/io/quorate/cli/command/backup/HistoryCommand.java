@@ -13,7 +13,6 @@ import io.quorate.storage.backup.Catalog;
 import io.quorate.storage.backup.KeyVersions;
 import io.quorate.storage.backup.RestorePoints;
 import io.quorate.transfer.admin.AdminClient;
-import io.quorate.transfer.admin.RequestFailedException;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,7 +51,7 @@ public final class HistoryCommand extends AdminCommand {
     private BackupSecretOptions secrets = new BackupSecretOptions();
 
     @Override
-    protected void run(AdminClient admin, Output out) throws RequestFailedException, CommandFailedException {
+    protected void run(AdminClient admin, Output out) throws CommandFailedException {
         if (limit < 1 || limit > MAX_LIMIT) {
             throw CommandFailedException.usage("--limit must be between 1 and " + MAX_LIMIT + ", not " + limit + ".");
         }

@@ -17,7 +17,6 @@ import io.quorate.storage.backup.Catalog;
 import io.quorate.storage.backup.Replay;
 import io.quorate.storage.backup.RestorePoints;
 import io.quorate.transfer.admin.AdminClient;
-import io.quorate.transfer.admin.RequestFailedException;
 import io.quorate.transfer.cluster.Cluster;
 import io.quorate.transfer.cluster.DatabaseMarkers;
 import io.quorate.transfer.importer.ImportCounts;
@@ -89,14 +88,13 @@ public final class RestoreCommand extends RemoteCommand {
     private boolean users;
 
     @Override
-    protected void execute(ControllerOption cluster, Output out) throws RequestFailedException, CommandFailedException {
+    protected void execute(ControllerOption cluster, Output out) throws CommandFailedException {
         try (AdminClient admin = cluster.client()) {
             restore(cluster, admin, out);
         }
     }
 
-    private void restore(ControllerOption cluster, AdminClient admin, Output out)
-            throws RequestFailedException, CommandFailedException {
+    private void restore(ControllerOption cluster, AdminClient admin, Output out) throws CommandFailedException {
         if (prefix == null && (overwrite || !keyPrefix.isEmpty())) {
             throw CommandFailedException.usage(
                     "--overwrite and --prefix-with require --prefix. Use --prefix '' for all keys.");
@@ -142,8 +140,7 @@ public final class RestoreCommand extends RemoteCommand {
     }
 
     /** A user who may restore need not be allowed to list keys. */
-    private static boolean isEmpty(ControllerOption cluster, Output out)
-            throws RequestFailedException, CommandFailedException {
+    private static boolean isEmpty(ControllerOption cluster, Output out) throws CommandFailedException {
         try (QuorateClient client = BulkClient.open(cluster, out::note)) {
             return client.page(ListOptions.of("").pageSize(1)) instanceof PageResult.Page page
                     && page.items().isEmpty()
@@ -154,7 +151,7 @@ public final class RestoreCommand extends RemoteCommand {
     /** Returns the failure if everything that could be restored is, but that is nothing, or incomplete. */
     private Optional<CommandFailedException> write(
             Catalog catalog, RestorePoints.Restorable point, Bytes keys, ControllerOption cluster, Output out)
-            throws RequestFailedException, CommandFailedException {
+            throws CommandFailedException {
         ProgressMeter meter = new ProgressMeter(out, " It is safe to run the restore again.");
         ImportOptions options = new ImportOptions(keyPrefix, !overwrite, false, false, false, acceptsLoss);
         Warnings warnings = new Warnings(out::note);

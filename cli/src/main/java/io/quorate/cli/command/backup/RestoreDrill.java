@@ -156,7 +156,7 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
      * A new cluster is unauthenticated until it has an administrator. Verifies that no other client gained access in
      * that time.
      */
-    static void requireExclusive(AdminClient client) throws RequestFailedException, CommandFailedException {
+    static void requireExclusive(AdminClient client) throws CommandFailedException {
         AdminApi.Access access = client.put(
                 "/admin/users",
                 SecurityFiles.ADMINISTRATOR,

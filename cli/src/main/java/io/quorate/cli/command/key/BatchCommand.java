@@ -53,7 +53,7 @@ public final class BatchCommand extends KeyClientCommand {
     private boolean atomic;
 
     @Override
-    void run(KeyClient client, Output out) throws RequestFailedException, CommandFailedException {
+    void run(KeyClient client, Output out) throws CommandFailedException {
         ValueFile.Repeatable content = new ValueFile(file).repeatable();
         long requests = BatchInput.validate(content, atomic);
         if (idempotencyKey != null && requests > 1) {

@@ -6,7 +6,6 @@ import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.redis.Databases;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.transfer.admin.AdminClient;
-import io.quorate.transfer.admin.RequestFailedException;
 import io.quorate.transfer.cluster.Cluster;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -19,7 +18,7 @@ final class DatabaseOption {
     private int stored;
 
     /** Asks the cluster which database the number stands for. Call it first. */
-    void resolve(ControllerOption cluster) throws RequestFailedException, CommandFailedException {
+    void resolve(ControllerOption cluster) throws CommandFailedException {
         if (number == null) {
             return;
         }

@@ -44,7 +44,7 @@ public final class DeletePrefixCommand extends RemoteCommand {
     private DatabaseOption database = new DatabaseOption();
 
     @Override
-    protected void execute(ControllerOption cluster, Output out) throws RequestFailedException, CommandFailedException {
+    protected void execute(ControllerOption cluster, Output out) throws CommandFailedException {
         if (!yes) {
             throw CommandFailedException.usage("This deletes every key of one database that starts with '" + prefix
                     + "'. Add --yes to confirm; 'quorate scan --count' shows how many there are.");
@@ -88,8 +88,7 @@ public final class DeletePrefixCommand extends RemoteCommand {
     }
 
     /** A wrong address fails immediately. Any other error is left to the first deletion, which retries. */
-    private static void requireReachable(ControllerOption cluster)
-            throws RequestFailedException, CommandFailedException {
+    private static void requireReachable(ControllerOption cluster) throws CommandFailedException {
         try (AdminClient controllers = cluster.client()) {
             controllers.json("/map");
         } catch (RequestFailedException failure) {

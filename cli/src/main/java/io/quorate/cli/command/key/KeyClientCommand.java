@@ -25,10 +25,10 @@ abstract class KeyClientCommand extends RemoteCommand {
     DatabaseOption database = new DatabaseOption();
 
     /** Sends the requests and prints the result. */
-    abstract void run(KeyClient client, Output out) throws RequestFailedException, CommandFailedException;
+    abstract void run(KeyClient client, Output out) throws CommandFailedException;
 
     /** Runs the command with a client that has the default settings. */
-    void run(ControllerOption controller, Output out) throws RequestFailedException, CommandFailedException {
+    void run(ControllerOption controller, Output out) throws CommandFailedException {
         try (KeyClient client = new KeyClient(client(controller, builder -> {
             if (transfersFile()) {
                 builder.deadline(FILE_TIMEOUT.multipliedBy(2)).attemptTimeout(FILE_TIMEOUT);
@@ -43,13 +43,12 @@ abstract class KeyClientCommand extends RemoteCommand {
     }
 
     QuorateClient client(ControllerOption controller, Consumer<QuorateClientBuilder> settings)
-            throws RequestFailedException, CommandFailedException {
+            throws CommandFailedException {
         return worker.client(controller, settings);
     }
 
     @Override
-    protected void execute(ControllerOption controller, Output out)
-            throws RequestFailedException, CommandFailedException {
+    protected void execute(ControllerOption controller, Output out) throws CommandFailedException {
         try {
             database.resolve(controller);
             run(controller, out);

@@ -44,7 +44,7 @@ public final class KeyCommands {
         private @Nullable String file;
 
         @Override
-        void run(KeyClient client, Output out) throws RequestFailedException, CommandFailedException {
+        void run(KeyClient client, Output out) throws CommandFailedException {
             ReadResult result = client.read(keyBytes(), flags.options());
             if (file == null && result instanceof ReadResult.NotServed(Refusal why) && why.is(Problem.BAD_REQUEST)) {
                 CollectionPrinter.print(client, keyBytes(), firstPage(client, why), out);
@@ -123,7 +123,7 @@ public final class KeyCommands {
         private @Nullable String prefixArgument;
 
         @Override
-        protected void run(AdminClient client, Output out) throws RequestFailedException, CommandFailedException {
+        protected void run(AdminClient client, Output out) throws CommandFailedException {
             if (prefixOption != null && prefixArgument != null) {
                 throw CommandFailedException.usage("Specify the prefix either as an argument or with --prefix.");
             }

@@ -8,7 +8,6 @@ import io.quorate.cli.command.ShutdownHook;
 import io.quorate.client.lock.Lease;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
-import io.quorate.transfer.admin.RequestFailedException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -69,7 +68,7 @@ public final class LockCommand extends KeyClientCommand {
     }
 
     @Override
-    void run(KeyClient client, Output out) throws RequestFailedException, CommandFailedException {
+    void run(KeyClient client, Output out) throws CommandFailedException {
         Duration timeToLive = ttl == null ? Lease.DEFAULT_TTL : duration("--ttl", ttl);
         Duration wait = timeout == null ? ChronoUnit.FOREVER.getDuration() : duration("--timeout", timeout);
         try (Lease lease = client.lock(name, timeToLive, wait)) {

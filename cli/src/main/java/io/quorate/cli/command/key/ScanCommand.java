@@ -72,7 +72,7 @@ public final class ScanCommand extends KeyClientCommand {
     private CommandSpec spec = CommandSpec.create();
 
     @Override
-    void run(ControllerOption controller, Output out) throws RequestFailedException, CommandFailedException {
+    void run(ControllerOption controller, Output out) throws CommandFailedException {
         if (limit != null && limit < 1) {
             throw CommandFailedException.usage("--limit must be at least 1.");
         }

@@ -47,8 +47,7 @@ public final class SearchCommands {
         private int database;
 
         @Override
-        protected void execute(ControllerOption cluster, Output out)
-                throws RequestFailedException, CommandFailedException {
+        protected void execute(ControllerOption cluster, Output out) throws CommandFailedException {
             try (AdminClient client = cluster.client()) {
                 JsonNode list = client.json("/ui/api/indexes?db=" + database);
                 Table table = new Table("INDEX", "ON", "PREFIXES", "DOCUMENTS", "SIZE", "PENDING", "FAILURES", "STATE");
@@ -146,8 +145,7 @@ public final class SearchCommands {
         private String vectorType = "FLOAT32";
 
         @Override
-        protected void execute(ControllerOption cluster, Output out)
-                throws RequestFailedException, CommandFailedException {
+        protected void execute(ControllerOption cluster, Output out) throws CommandFailedException {
             String body = body();
             try (AdminClient client = cluster.client(TIMEOUT)) {
                 var response = client.toController("POST", "/ui/api/search?db=" + database, Optional.of(body));

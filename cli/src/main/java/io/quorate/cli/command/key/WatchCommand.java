@@ -65,8 +65,7 @@ public final class WatchCommand extends RemoteCommand {
     private volatile @Nullable String position;
 
     @Override
-    protected void execute(ControllerOption controller, Output out)
-            throws RequestFailedException, CommandFailedException {
+    protected void execute(ControllerOption controller, Output out) throws CommandFailedException {
         database.resolve(controller);
         WatchOptions options = new WatchOptions(database.storedKey(prefix), Optional.ofNullable(from), !withoutValues);
         try (QuorateClient client = worker.client(controller, _ -> {})) {

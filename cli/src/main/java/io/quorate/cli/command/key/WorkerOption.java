@@ -24,7 +24,7 @@ final class WorkerOption {
      * @param settings overrides the client's defaults
      */
     QuorateClient client(ControllerOption controller, Consumer<QuorateClientBuilder> settings)
-            throws RequestFailedException, CommandFailedException {
+            throws CommandFailedException {
         QuorateClientBuilder builder = QuorateClient.builder().maxResponseBytes(ValueFile.MAX_BYTES);
         try {
             if (worker == null) {

@@ -33,7 +33,7 @@ public final class WriteCommands {
 
         /** Marks a Redis database before its first key, as the write of a Redis client does. */
         @Override
-        void run(ControllerOption controller, Output out) throws RequestFailedException, CommandFailedException {
+        void run(ControllerOption controller, Output out) throws CommandFailedException {
             database.requireInside(key);
             if (database.stored() > 0) {
                 try (QuorateClient client = client(controller, _ -> {})) {
@@ -102,7 +102,7 @@ public final class WriteCommands {
         private @Nullable String ttl;
 
         @Override
-        void run(KeyClient client, Output out) throws RequestFailedException, CommandFailedException {
+        void run(KeyClient client, Output out) throws CommandFailedException {
             Lifetime lifetime = ttl == null ? Lifetime.FOREVER : WriteFlags.parseTtl(ttl);
             Applied applied =
                     client.write(new Command.Put(keyBytes(), value(), flags.condition(), lifetime), flags.options());
