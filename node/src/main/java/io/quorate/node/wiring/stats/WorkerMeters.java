@@ -25,46 +25,6 @@ public final class WorkerMeters {
     public static void bind(Telemetry telemetry, Supplier<WorkerStats> stats) {
         WorkerMeters meters = new WorkerMeters(telemetry, stats);
         meters.gauge(
-                "quorate.partitions.held",
-                "Number of replicas on this worker.",
-                current -> current.sample().totals().replicas());
-        meters.gauge(
-                "quorate.partitions.led",
-                "Number of partitions that this worker leads.",
-                current -> current.sample().totals().led());
-        meters.gauge(
-                "quorate.partitions.damaged",
-                "Number of replicas on this worker with corrupt or unreadable data.",
-                current -> current.store().corrupted());
-        meters.gauge(
-                "quorate.store.read.through.time.seconds",
-                "Unix time at which the last scrub of the store completed, or 0 if none has.",
-                current -> current.store().scrubbedAtMillis() / 1e3);
-        meters.counter(
-                "quorate.store.read.bytes",
-                "Bytes read while scrubbing the store for corruption.",
-                current -> current.store().bytesRead());
-        meters.gauge(
-                "quorate.replica.bytes",
-                "Estimated size of this worker's replicas.",
-                current -> current.sample().totals().storedBytes());
-        meters.gauge(
-                "quorate.data.bytes",
-                "Estimated size of the partitions that this worker leads. The sum is the size of the data.",
-                current -> current.sample().totals().ledBytes());
-        meters.gauge(
-                "quorate.table.bytes",
-                "Size of the memtables and read caches.",
-                current -> current.sample().totals().tableBytes());
-        meters.gauge(
-                "quorate.remembered",
-                "Number of idempotency keys and client sessions in this worker's replicas.",
-                current -> current.sample().totals().idempotencyRecords());
-        meters.counter(
-                "quorate.snapshots.aborted",
-                "Snapshots that started again because the writes during them did not fit into memory.",
-                current -> current.sample().totals().abortedSnapshots());
-        meters.gauge(
                 "quorate.disk.free.bytes",
                 "Free space on the data directory's file system.",
                 current -> current.sample().freeBytes());
@@ -84,6 +44,7 @@ public final class WorkerMeters {
                 "quorate.watches",
                 "Number of open watches on this worker.",
                 current -> current.watches().open());
+        meters.bindReplicas();
         meters.bindThrottle();
         meters.bindCache();
         meters.bindLog();
@@ -98,6 +59,49 @@ public final class WorkerMeters {
                 "quorate.watch.changes",
                 "Changes sent to watches.",
                 current -> current.watches().changes());
+    }
+
+    private void bindReplicas() {
+        gauge(
+                "quorate.partitions.held",
+                "Number of replicas on this worker.",
+                current -> current.sample().totals().replicas());
+        gauge(
+                "quorate.partitions.led",
+                "Number of partitions that this worker leads.",
+                current -> current.sample().totals().led());
+        gauge(
+                "quorate.partitions.damaged",
+                "Number of replicas on this worker with corrupt or unreadable data.",
+                current -> current.store().corrupted());
+        gauge(
+                "quorate.store.read.through.time.seconds",
+                "Unix time at which the last scrub of the store completed, or 0 if none has.",
+                current -> current.store().scrubbedAtMillis() / 1e3);
+        counter(
+                "quorate.store.read.bytes",
+                "Bytes read while scrubbing the store for corruption.",
+                current -> current.store().bytesRead());
+        gauge(
+                "quorate.replica.bytes",
+                "Estimated size of this worker's replicas.",
+                current -> current.sample().totals().storedBytes());
+        gauge(
+                "quorate.data.bytes",
+                "Estimated size of the partitions that this worker leads. The sum is the size of the data.",
+                current -> current.sample().totals().ledBytes());
+        gauge(
+                "quorate.table.bytes",
+                "Size of the memtables and read caches.",
+                current -> current.sample().totals().tableBytes());
+        gauge(
+                "quorate.remembered",
+                "Number of idempotency keys and client sessions in this worker's replicas.",
+                current -> current.sample().totals().idempotencyRecords());
+        counter(
+                "quorate.snapshots.aborted",
+                "Snapshots that started again because the writes during them did not fit into memory.",
+                current -> current.sample().totals().abortedSnapshots());
     }
 
     private void bindThrottle() {
@@ -346,15 +350,12 @@ public final class WorkerMeters {
                 "Pub/sub messages sent to subscribers.",
                 current -> current.pubSub().messages());
         for (PubSubMetrics.Reason reason : PubSubMetrics.Reason.values()) {
-            FunctionCounter.builder(
-                            "quorate.redis.subscribers.disconnected",
-                            stats,
-                            supplier -> supplier.get().pubSub().disconnected(reason))
-                    .description(
-                            "Subscribers disconnected for not reading, for missed messages or for lost permissions.")
-                    .tag("reason", reason.name().toLowerCase(Locale.ROOT))
-                    .tags(telemetry.tags())
-                    .register(telemetry.registry());
+            counter(
+                    "quorate.redis.subscribers.disconnected",
+                    "Subscribers disconnected for not reading, for missed messages or for lost permissions.",
+                    current -> current.pubSub().disconnected(reason),
+                    "reason",
+                    reason.name().toLowerCase(Locale.ROOT));
         }
     }
 
@@ -366,8 +367,9 @@ public final class WorkerMeters {
                 .register(telemetry.registry());
     }
 
-    private void counter(String name, String description, ToDoubleFunction<WorkerStats> value) {
+    private void counter(String name, String description, ToDoubleFunction<WorkerStats> value, String... tags) {
         FunctionCounter.builder(name, stats, supplier -> value.applyAsDouble(supplier.get()))
+                .tags(tags)
                 .description(description)
                 .tags(telemetry.tags())
                 .register(telemetry.registry());
