@@ -1,5 +1,6 @@
 package io.quorate.benchmarks;
 
+import io.quorate.acceptance.harness.ToolCommand;
 import io.quorate.benchmarks.command.CommandsCommand;
 import io.quorate.benchmarks.command.CostsCommand;
 import io.quorate.benchmarks.command.JobsCommand;
@@ -65,9 +66,6 @@ public final class BenchMain {
     }
 
     static CommandLine commandLine() {
-        return new CommandLine(new BenchMain())
-                .setExpandAtFiles(false)
-                .setExecutionExceptionHandler(CANNOT_RUN)
-                .setUsageHelpAutoWidth(true);
+        return ToolCommand.commandLine(new BenchMain()).setExecutionExceptionHandler(CANNOT_RUN);
     }
 }

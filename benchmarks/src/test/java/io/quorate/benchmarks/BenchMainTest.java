@@ -44,8 +44,8 @@ class BenchMainTest {
         }
         assertThat(run("load", "--load", "put:1")).isEqualTo(2);
         assertThat(run("peers", "--only", "mysql")).isEqualTo(2);
-        assertThat(run("redis", "--only", "set", "--rounds", "0")).isEqualTo(2);
-        assertThat(run("redis", "--baseline", "no-such-build")).isEqualTo(2);
+        assertThat(run("peers", "--only", "set", "--rounds", "0")).isEqualTo(2);
+        assertThat(run("peers", "--baseline", "no-such-build")).isEqualTo(2);
         assertThat(run("peers", "--with", "mysql")).isEqualTo(2);
         assertThat(run("peers", "--native", "--only", "lock")).isEqualTo(2);
         assertThat(run("costs", "--only", "lock")).isEqualTo(2);
@@ -58,7 +58,7 @@ class BenchMainTest {
         assertThat(run("search", "--dimensions", "4096")).isEqualTo(2);
         assertThat(run("startup", "--rounds", "0")).isEqualTo(2);
         assertThat(run("jobs", "--faults", "0")).isEqualTo(2);
-        assertThat(printed.toString()).contains("--keys must be at least 1.", "no-such-build does not.");
+        assertThat(printed.toString()).contains("--rounds must be at least 1.", "no-such-build does not.");
     }
 
     private int load(LoopbackStore store, String load) {

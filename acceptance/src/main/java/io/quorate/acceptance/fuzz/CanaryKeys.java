@@ -1,9 +1,11 @@
 package io.quorate.acceptance.fuzz;
 
-import io.quorate.acceptance.torture.cluster.ControllerView;
+import io.quorate.acceptance.harness.ControllerView;
+import io.quorate.acceptance.harness.Polling;
 import io.quorate.transfer.admin.Http;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -13,7 +15,7 @@ import java.util.function.Consumer;
  *
  * @param violations receives each violation
  */
-record CanaryKeys(Http http, int controller, List<Integer> workers, Consumer<String> violations) {
+record CanaryKeys(Http http, ControllerView controller, List<Integer> workers, Consumer<String> violations) {
     private static final int KEYS = 200;
     private static final Duration HEALTHY_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
@@ -22,7 +24,10 @@ record CanaryKeys(Http http, int controller, List<Integer> workers, Consumer<Str
         for (int i = 0; i < KEYS; i++) {
             String value = "{\"value\":\"" + value(generation, i) + "\"}";
             int worker = workers.get(i % workers.size());
-            Http.Reply reply = send(worker, "PUT", "/kv/" + key(i), value);
+            Http.Reply reply = http.send(
+                    "http://127.0.0.1:" + worker,
+                    new Http.Request("PUT", "/kv/" + key(i), Optional.of(value)),
+                    REQUEST_TIMEOUT);
             if (!reply.isSuccess()) {
                 violations.accept("the write of " + key(i) + " failed with " + reply);
             }
@@ -45,17 +50,11 @@ record CanaryKeys(Http http, int controller, List<Integer> workers, Consumer<Str
 
     /** Resets the settings that fuzzed requests may have changed, and waits until the cluster is healthy. */
     void resetAndAwaitHealthy() {
-        String settings = "{\"replicas\":3,\"writeQuorum\":2}";
+        Map<String, Integer> settings = Map.of("replicas", 3, "writeQuorum", 2);
         await(
                 "the settings are accepted",
-                () -> send(controller, "POST", "/admin/settings", settings).isSuccess());
-        await("every partition is healthy", () -> {
-            Http.Reply reply = get(controller, "/partitions");
-            return reply.isSuccess()
-                    && List.of("underReplicated", "leaderless", "moving").stream()
-                            .allMatch(each ->
-                                    reply.json().path("summary").path(each).asInt(-1) == 0);
-        });
+                () -> controller.post("/admin/settings", settings).isSuccess());
+        await("every partition is healthy", () -> controller.status().isHealthy(0));
         workers.forEach(worker -> await(
                 "the worker on port " + worker + " is ready",
                 () -> get(worker, "/readyz").isSuccess()));
@@ -65,13 +64,8 @@ record CanaryKeys(Http http, int controller, List<Integer> workers, Consumer<Str
         return http.get("http://127.0.0.1:" + port, target, REQUEST_TIMEOUT);
     }
 
-    private Http.Reply send(int port, String method, String target, String json) {
-        return http.send(
-                "http://127.0.0.1:" + port, new Http.Request(method, target, Optional.of(json)), REQUEST_TIMEOUT);
-    }
-
     private void await(String what, BooleanSupplier condition) {
-        if (!ControllerView.await(HEALTHY_TIMEOUT, condition)) {
+        if (!Polling.until(HEALTHY_TIMEOUT, condition)) {
             violations.accept("timed out after " + HEALTHY_TIMEOUT.toSeconds() + " s waiting until " + what);
         }
     }

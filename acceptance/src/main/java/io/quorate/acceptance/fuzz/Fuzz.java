@@ -1,5 +1,6 @@
 package io.quorate.acceptance.fuzz;
 
+import io.quorate.acceptance.harness.ControllerView;
 import io.quorate.transfer.admin.Http;
 import java.io.IOException;
 import java.util.List;
@@ -39,9 +40,10 @@ final class Fuzz {
     FuzzReport run(long first, long requests) {
         List<Integer> ports = cluster.ports();
         long startNanos = System.nanoTime();
-        try (Http http = new Http()) {
+        try (Http http = new Http();
+                ControllerView controller = new ControllerView("http://127.0.0.1:" + ports.getFirst())) {
             CanaryKeys canaries =
-                    new CanaryKeys(http, ports.getFirst(), ports.subList(1, ports.size()), statistics::violation);
+                    new CanaryKeys(http, controller, ports.subList(1, ports.size()), statistics::violation);
             canaries.resetAndAwaitHealthy();
             canaries.write("before");
             sendAll(generator(canaries, ports), ports, new AtomicLong(first), requests);

@@ -1,11 +1,13 @@
 package io.quorate.acceptance.fuzz;
 
+import io.quorate.acceptance.harness.Tasks;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.util.concurrent.CompletableFuture;
 
 /** Sends each burst over a new connection. */
 final class FuzzConnection {
@@ -27,20 +29,16 @@ final class FuzzConnection {
             // Close with a reset to avoid TIME_WAIT.
             socket.setSoLinger(true, 0);
             socket.setTcpNoDelay(true);
-            Thread reader = null;
+            if (burst.ending() == Burst.Ending.RESET) {
+                write(socket, burst.bytes());
+                return new Received(new byte[0], false);
+            }
             ByteArrayOutputStream received = new ByteArrayOutputStream();
-            boolean[] closed = {false};
-            if (burst.ending() != Burst.Ending.RESET) {
-                reader = Thread.ofVirtual().start(() -> closed[0] = read(socket, burst, received));
-            }
+            var isClosed =
+                    CompletableFuture.supplyAsync(() -> read(socket, burst, received), Thread.ofVirtual()::start);
             write(socket, burst.bytes());
-            if (reader != null) {
-                reader.join();
-            }
-            return new Received(received.toByteArray(), closed[0]);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return new Received(new byte[0], true);
+            boolean closed = Tasks.join(isClosed);
+            return new Received(received.toByteArray(), closed);
         }
     }
 

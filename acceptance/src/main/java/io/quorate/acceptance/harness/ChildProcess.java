@@ -1,7 +1,6 @@
 package io.quorate.acceptance.harness;
 
 import io.quorate.node.cluster.NodeProcess;
-import io.quorate.platform.threads.Pause;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,7 +16,7 @@ import java.util.stream.Stream;
 /** A process that writes its output to a log file. Thread-safe. */
 public final class ChildProcess implements AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
-    private static final long POLL_MILLIS = 50;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final String name;
     private final Process process;
@@ -67,15 +66,13 @@ public final class ChildProcess implements AutoCloseable {
      * @throws IllegalStateException if it exits or the timeout expires
      */
     public void await(Duration timeout, BooleanSupplier ready) {
-        long deadlineNanos = System.nanoTime() + timeout.toNanos();
-        while (!ready.getAsBoolean()) {
-            if (!process.isAlive()) {
-                throw new IllegalStateException("%s exited: %s".formatted(name, lastLine()));
-            }
-            if (System.nanoTime() - deadlineNanos > 0 || !Pause.millis(POLL_MILLIS)) {
-                throw new IllegalStateException(
-                        "%s is not ready after %d s: %s".formatted(name, timeout.toSeconds(), lastLine()));
-            }
+        await(timeout, POLL_INTERVAL, ready);
+    }
+
+    public void await(Duration timeout, Duration interval, BooleanSupplier ready) {
+        if (!Polling.value(timeout, interval, ready::getAsBoolean, isReady -> isReady || !process.isAlive())) {
+            String state = process.isAlive() ? "is not ready after " + timeout.toSeconds() + " s" : "exited";
+            throw new IllegalStateException("%s %s: %s".formatted(name, state, lastLine()));
         }
     }
 

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Runs an operating system command with a timeout. */
@@ -53,12 +54,17 @@ public final class SystemCommand {
 
     /** Throws {@link IllegalStateException} if the program is not on the PATH. */
     public static void requireProgram(String name) {
-        String path = System.getenv("PATH");
-        if (path == null
-                || Arrays.stream(path.split(File.pathSeparator))
-                        .noneMatch(directory -> Files.isExecutable(Path.of(directory, name)))) {
+        if (find(name).isEmpty()) {
             throw new IllegalStateException("the program '" + name + "' is not on the PATH");
         }
+    }
+
+    /** Returns the program with this name on the PATH. */
+    public static Optional<Path> find(String name) {
+        return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+                .map(directory -> Path.of(directory, name))
+                .filter(Files::isExecutable)
+                .findFirst();
     }
 
     public static boolean isRoot() {

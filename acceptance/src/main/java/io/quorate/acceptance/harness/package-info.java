@@ -1,4 +1,4 @@
-/** The processes and connections that the torture test, the acceptance tests and the benchmarks share. */
+/** The processes, clients and command lines that the torture test, the fuzzer, the acceptance tests and the benchmarks share. */
 @NullMarked
 package io.quorate.acceptance.harness;
 

@@ -1,9 +1,11 @@
 package io.quorate.acceptance.torture;
 
+import io.quorate.acceptance.harness.ClientThreads;
+import io.quorate.acceptance.harness.ControllerView;
+import io.quorate.acceptance.harness.Polling;
 import io.quorate.acceptance.torture.client.CheckedWorkloads;
 import io.quorate.acceptance.torture.client.HistoryRecorder;
 import io.quorate.acceptance.torture.client.RestoredState;
-import io.quorate.acceptance.torture.cluster.ControllerView;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.acceptance.torture.fault.FaultScheduler;
@@ -14,7 +16,6 @@ import io.quorate.client.QuorateClient;
 import io.quorate.node.config.InvalidSettingsException;
 import io.quorate.node.logging.LogSetup;
 import io.quorate.platform.failure.CommandFailedException;
-import io.quorate.platform.threads.Pause;
 import io.quorate.simulation.history.Result;
 import io.quorate.storage.backup.Archive;
 import io.quorate.storage.backup.BackupSecrets;
@@ -60,7 +61,7 @@ final class RunBackup {
     private final long afterOriginNanos = System.nanoTime();
 
     private volatile Instant newest = Instant.EPOCH;
-    private volatile boolean stopped;
+    private final ClientThreads samplers = new ClientThreads(Thread.ofVirtual());
     private long fromMillis;
     private long toMillis;
     private long collectionsChecked;
@@ -76,22 +77,18 @@ final class RunBackup {
     /** Starts the backup and waits for its first restore point. */
     void start() {
         Map<String, Object> request = Map.of("target", target, "everySeconds", FULL_BACKUP_SECONDS);
-        if (!ControllerView.await(FaultScheduler.HEALTHY_TIMEOUT, () -> view.startBackup(request))
+        if (!Polling.until(
+                        FaultScheduler.HEALTHY_TIMEOUT,
+                        () -> view.post("/admin/backup", request).isSuccess())
                 || !awaitCurrentRestorePoint()) {
             throw new IllegalStateException("The backup did not start. See the logs in " + plan.directory() + ".");
         }
         fromMillis = System.currentTimeMillis();
         // Two threads, so that sampling continues while no controller responds.
-        repeat(this::pollNewest);
-        repeat(() -> lagsMillis.add(Duration.between(newest, Instant.now()).toMillis()));
-    }
-
-    private void repeat(Runnable step) {
-        Thread.ofVirtual().start(() -> {
-            while (Pause.millis(SAMPLE_MILLIS) && !stopped) {
-                step.run();
-            }
-        });
+        samplers.repeat(SAMPLE_MILLIS, this::pollNewest);
+        samplers.repeat(
+                SAMPLE_MILLIS,
+                () -> lagsMillis.add(Duration.between(newest, Instant.now()).toMillis()));
     }
 
     private Instant pollNewest() {
@@ -101,14 +98,13 @@ final class RunBackup {
 
     private boolean awaitCurrentRestorePoint() {
         Instant now = Instant.now();
-        return ControllerView.await(
-                FaultScheduler.HEALTHY_TIMEOUT, () -> pollNewest().isAfter(now));
+        return Polling.until(FaultScheduler.HEALTHY_TIMEOUT, () -> pollNewest().isAfter(now));
     }
 
     /** Waits until the backup covers all writes. Call it after the clients have stopped. */
     void catchUp() {
-        stopped = true;
         toMillis = System.currentTimeMillis();
+        samplers.interrupt();
         if (!awaitCurrentRestorePoint()) {
             violations.violation(
                     "the backup did not catch up after the last fault: its newest restore point is " + newest);
@@ -184,8 +180,7 @@ final class RunBackup {
                             each.key().asUtf8().orElseThrow(),
                             new Result.ReadValue(
                                     each.value().orElseThrow().bytes().asUtf8(), Optional.of(each.revision()))));
-            collectionsChecked += workloads.collections().check(name, client, startNanos, endNanos);
-            workloads.transfers().check(name, client);
+            collectionsChecked += workloads.checkRestore(name, client, startNanos, endNanos);
         }
         return new RestoredState(name, startNanos, endNanos, served);
     }

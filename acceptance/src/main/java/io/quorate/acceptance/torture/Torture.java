@@ -1,5 +1,7 @@
 package io.quorate.acceptance.torture;
 
+import io.quorate.acceptance.harness.ControllerView;
+import io.quorate.acceptance.harness.Tasks;
 import io.quorate.acceptance.torture.client.Availability;
 import io.quorate.acceptance.torture.client.CheckedWorkloads;
 import io.quorate.acceptance.torture.client.ClientWorkload;
@@ -9,7 +11,6 @@ import io.quorate.acceptance.torture.client.HistoryRecorder;
 import io.quorate.acceptance.torture.client.HistoryVerdict;
 import io.quorate.acceptance.torture.client.KvClient;
 import io.quorate.acceptance.torture.client.MastersCheck;
-import io.quorate.acceptance.torture.cluster.ControllerView;
 import io.quorate.acceptance.torture.cluster.FaultType;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TortureEnvironment;
@@ -17,6 +18,7 @@ import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.acceptance.torture.fault.FaultInjector;
 import io.quorate.acceptance.torture.fault.FaultScheduler;
+import io.quorate.acceptance.torture.machine.Namespaces;
 import io.quorate.acceptance.torture.machine.RunCleanup;
 import io.quorate.acceptance.torture.machine.StallDetector;
 import java.io.IOException;
@@ -31,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
@@ -39,7 +42,6 @@ import tools.jackson.databind.json.JsonMapper;
 final class Torture {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
-    private static final JsonMapper MAPPER = new JsonMapper();
 
     private final RunPlan plan;
     private final Consumer<String> events;
@@ -73,44 +75,42 @@ final class Torture {
         Availability availability = new Availability(RunPlan.PARTITIONS);
         HistoryRecorder recorder = new HistoryRecorder(plan.history());
         CheckedWorkloads checked = new CheckedWorkloads(plan, cluster, violations);
-        StallDetector stalls = StallDetector.start();
+        StallDetector stalls = new StallDetector();
         FaultScheduler scheduler;
         Optional<BackupReport> restores;
         HttpClient.Builder unauthenticated =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
         HttpClient.Builder http =
                 cluster.secure().map(run -> run.authenticated(unauthenticated)).orElse(unauthenticated);
-        try (HttpClient adminHttp = http.build();
-                HttpClient clientHttp = http.build();
+        try (HttpClient clientHttp = http.build();
                 stalls;
                 recorder) {
-            ControllerView view = new ControllerView(cluster, adminHttp);
+            ControllerView view = cluster.view();
             KvClient kv = new KvClient(cluster::address, clientHttp);
             events.accept("starting " + cluster.nodes().size() + " processes, seed " + plan.seed());
             cluster.startAll();
-            awaitStart(view);
+            awaitStart(cluster);
             Optional<RunBackup> backup = plan.restores() > 0
                     ? Optional.of(new RunBackup(plan, view, checked, violations))
                     : Optional.empty();
             backup.ifPresent(RunBackup::start);
             ClientWorkload workload = new ClientWorkload(kv, recorder, availability);
             FaultInjector faults =
-                    new FaultInjector(cluster, view, environment.network(), environment.smallDisk(), violations);
+                    new FaultInjector(cluster, environment.network(), environment.smallDisk(), violations);
             scheduler = new FaultScheduler(
-                    faults, enabledFaults(environment), view, workload, availability, violations, events);
+                    faults, enabledFaults(environment), cluster, workload, availability, violations, events);
             try (workload;
                     checked) {
                 checked.start(plan.seed());
                 workload.start(plan.seed(), plan.clients());
-                Optional<Thread> modeSwitcher = cluster.secure()
-                        .map(run ->
-                                Thread.ofVirtual().start(() -> run.switchModes(view, plan.faultDuration(), events)));
-                scheduler.run(plan.seed(), plan.faultDuration(), new MastersCheck(cluster, view, violations));
-                modeSwitcher.ifPresent(Torture::join);
+                Optional<CompletableFuture<Void>> modeSwitcher = cluster.secure()
+                        .map(run -> Tasks.run(() -> run.switchModes(view, plan.faultDuration(), events)));
+                scheduler.run(plan.seed(), plan.faultDuration(), new MastersCheck(cluster, violations));
+                modeSwitcher.ifPresent(Tasks::join);
             }
             backup.ifPresent(RunBackup::catchUp);
             events.accept("healed; reading " + workload.allKeys().size() + " keys from all their replicas");
-            finish(environment, view, new FinalCheck(kv, recorder, view, violations), workload.allKeys());
+            finish(environment, new FinalCheck(kv, recorder, view, violations), workload.allKeys());
             checked.check();
             kv.unexpectedResponses()
                     .forEach((response, times) -> violations.violation(times + " unexpected responses: " + response));
@@ -122,35 +122,26 @@ final class Torture {
         return report(environment, operations, scheduler, stalls, restores);
     }
 
-    private static void join(Thread thread) {
-        try {
-            thread.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
     private Set<FaultType> enabledFaults(TortureEnvironment environment) {
         Set<FaultType> enabled = new TreeSet<>(plan.faults());
         enabled.removeAll(environment.unsupportedFaults().keySet());
         return enabled;
     }
 
-    private void awaitStart(ControllerView view) {
-        String problem = view.awaitHealthy(START_TIMEOUT);
-        if (!problem.isEmpty()) {
-            throw new IllegalStateException("The cluster is not ready after " + START_TIMEOUT.toSeconds() + " s ("
-                    + problem + "). See the logs in " + plan.directory() + ".");
-        }
+    private void awaitStart(TorturedCluster cluster) {
+        cluster.awaitHealthy(START_TIMEOUT).ifPresent(problem -> {
+            throw new IllegalStateException("The cluster is not ready after %d s (%s). See the logs in %s."
+                    .formatted(START_TIMEOUT.toSeconds(), problem, plan.directory()));
+        });
     }
 
-    private void finish(TortureEnvironment environment, ControllerView view, FinalCheck check, List<String> keys) {
+    private void finish(TortureEnvironment environment, FinalCheck check, List<String> keys) {
         environment.heal();
-        String problem = view.awaitHealthy(FaultScheduler.HEALTHY_TIMEOUT);
-        if (!problem.isEmpty()) {
-            violations.violation("the cluster is not healthy " + FaultScheduler.HEALTHY_TIMEOUT.toSeconds()
-                    + " s after the last fault: " + problem);
-        }
+        environment
+                .cluster()
+                .awaitHealthy(FaultScheduler.HEALTHY_TIMEOUT)
+                .ifPresent(problem -> violations.violation("the cluster is not healthy "
+                        + FaultScheduler.HEALTHY_TIMEOUT.toSeconds() + " s after the last fault: " + problem));
         check.run(keys, plan.clients() + RunPlan.PARTITIONS);
     }
 
@@ -165,7 +156,7 @@ final class Torture {
         return new Report(
                 plan.seed(),
                 command(),
-                environment.network().supportsPartitions() ? "network namespaces" : "loopback",
+                environment.network() instanceof Namespaces ? "network namespaces" : "loopback",
                 stalls.longestPauseMillis(),
                 operations,
                 scheduler.reports(),
@@ -179,15 +170,15 @@ final class Torture {
 
     private static Map<String, String> skippedFaults(TortureEnvironment environment, FaultScheduler scheduler) {
         Map<String, String> reasons = new TreeMap<>();
-        environment.unsupportedFaults().forEach((kind, why) -> reasons.put(kind.cliName(), why));
-        scheduler.notInjected().forEach(kind -> reasons.put(kind.cliName(), "the run ended before its turn"));
+        environment.unsupportedFaults().forEach((kind, why) -> reasons.put(kind.toString(), why));
+        scheduler.notInjected().forEach(kind -> reasons.put(kind.toString(), "the run ended before its turn"));
         return reasons;
     }
 
     private String command() {
         String all = Arrays.stream(FaultType.values())
                 .filter(plan.faults()::contains)
-                .map(FaultType::cliName)
+                .map(FaultType::toString)
                 .collect(Collectors.joining(","));
         return "./quorate torture --minutes %s --seed %d --clients %d --faults %s%s%s%s%s"
                 .formatted(
@@ -205,7 +196,7 @@ final class Torture {
         try {
             Files.writeString(
                     plan.directory().resolve("report.json"),
-                    MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(report.json()) + "\n");
+                    JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(report.json()) + "\n");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,51 +1,37 @@
 package io.quorate.acceptance.torture;
 
-import io.quorate.acceptance.CommandLines;
+import io.quorate.acceptance.harness.ToolCommand;
 import io.quorate.acceptance.torture.client.HistoryCheck;
 import io.quorate.acceptance.torture.client.HistoryVerdict;
 import io.quorate.acceptance.torture.cluster.FaultType;
 import io.quorate.acceptance.torture.cluster.RunPlan;
-import io.quorate.cli.command.Output;
+import io.quorate.platform.failure.ExitCode;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The entry point of {@code quorate torture}. */
 @Command(
         name = "quorate torture",
-        mixinStandardHelpOptions = true,
         description = {
             "Starts a multi-process cluster, injects faults under load, and checks linearizability,"
                     + " durability and recovery.",
             "Exit codes: 0 no violations, 1 could not run, 2 usage error, 3 violations found."
         })
-public final class TortureMain implements Callable<Integer> {
-    /** The exit code of a run that found violations. */
-    public static final int VIOLATION = 3;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
+public final class TortureMain extends ToolCommand {
 
     @Option(
             names = "--minutes",
             paramLabel = "M",
-            defaultValue = "3",
-            description = "How long faults are injected, at least until each has had its turn. Default: 3.")
-    private double minutes;
+            description = "How long faults are injected, at least until each has had its turn.")
+    private double minutes = 3;
 
     @Option(
             names = "--seed",
@@ -54,28 +40,22 @@ public final class TortureMain implements Callable<Integer> {
                     "The random seed, which determines the faults, their targets and their timing. Default: random.")
     private @Nullable Long seed;
 
-    @Option(
-            names = "--clients",
-            paramLabel = "C",
-            defaultValue = "24",
-            description = "The number of clients, 1 to 500. Default: 24.")
-    private int clients;
+    @Option(names = "--clients", paramLabel = "C", description = "The number of clients, 1 to 500.")
+    private int clients = 24;
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            defaultValue = "quorate-data/torture",
-            description = "The cluster directory. Data of an earlier run is deleted. Default: ./quorate-data/torture.")
-    private Path data = Path.of("");
+            description = "The cluster directory. Data of an earlier run is deleted.")
+    private Path data = Path.of("quorate-data/torture");
 
     @Option(
             names = "--faults",
             paramLabel = "KIND,…",
             split = ",",
-            description =
-                    "The faults to inject: kill, kill-all, kill-controller, pause, pause-controller, lose-disk,"
-                            + " old-disk, restart, cut, fill-disk, slow-disk, packet-loss, and (with --backup) target-away. Default: all.")
-    private List<String> faults = new ArrayList<>();
+            showDefaultValue = Visibility.NEVER,
+            description = "Some of ${COMPLETION-CANDIDATES}. Default: all, but target-away only with --backup.")
+    private List<FaultType> faults = List.of();
 
     @Option(
             names = "--history",
@@ -87,10 +67,9 @@ public final class TortureMain implements Callable<Integer> {
     @Option(
             names = "--port",
             paramLabel = "PORT",
-            defaultValue = "18000",
             description = "The HTTP port of the first controller. Workers use the following ports; peer ports are 1000"
-                    + " higher, and Redis ports 1000 lower. Default: 18000.")
-    private int port;
+                    + " higher, and Redis ports 1000 lower.")
+    private int port = 18_000;
 
     @Option(
             names = "--secure",
@@ -107,16 +86,13 @@ public final class TortureMain implements Callable<Integer> {
             paramLabel = "N",
             arity = "0..1",
             fallbackValue = "20",
+            showDefaultValue = Visibility.NEVER,
             description = "Runs a continuous backup, then restores and verifies N random restore points. N"
                     + " defaults to 20.")
     private int restores;
 
-    @Option(
-            names = "--loops",
-            paramLabel = "N",
-            defaultValue = "1",
-            description = "The event loops of each worker, 1 to 4. Default: 1.")
-    private int loops;
+    @Option(names = "--loops", paramLabel = "N", description = "The event loops of each worker, 1 to 4.")
+    private int loops = 1;
 
     @Option(
             names = "--check",
@@ -124,15 +100,12 @@ public final class TortureMain implements Callable<Integer> {
             description = "Only checks whether the history in FILE is linearizable.")
     private @Nullable Path check;
 
-    @Mixin
-    private Output output = new Output();
-
     public static void main(String[] arguments) {
         System.exit(commandLine().execute(arguments));
     }
 
     public static CommandLine commandLine() {
-        return CommandLines.of(new TortureMain());
+        return commandLine(new TortureMain());
     }
 
     @Override
@@ -141,11 +114,11 @@ public final class TortureMain implements Callable<Integer> {
         if (recorded != null) {
             HistoryVerdict verdict = HistoryCheck.of(recorded);
             output.print(checked(verdict), verdict);
-            return verdict.violations().isEmpty() ? 0 : VIOLATION;
+            return verdict.violations().isEmpty() ? ExitCode.OK : ExitCode.VIOLATION;
         }
         Report report = new Torture(plan(), this::event).run();
         output.print(report.text(), report.json());
-        return report.isClean() ? 0 : VIOLATION;
+        return report.isClean() ? ExitCode.OK : ExitCode.VIOLATION;
     }
 
     private static String checked(HistoryVerdict verdict) {
@@ -157,50 +130,28 @@ public final class TortureMain implements Callable<Integer> {
     }
 
     private RunPlan plan() {
-        if (minutes < 0 || minutes > 24 * 60 || clients < 1 || clients > 500) {
-            throw new ParameterException(
-                    spec.commandLine(), "--minutes must be between 0 and 1440, and --clients between 1 and 500.");
+        requireBetween("--minutes", minutes, 0, 24 * 60);
+        requireBetween("--clients", clients, 1, 500);
+        requireBetween("--loops", loops, 1, 4);
+        requireAtLeast("--backup", restores, faults.contains(FaultType.TARGET_AWAY) ? 1 : 0);
+        Set<FaultType> kinds = faults.isEmpty() ? EnumSet.allOf(FaultType.class) : EnumSet.copyOf(faults);
+        if (restores == 0) {
+            kinds.remove(FaultType.TARGET_AWAY);
         }
-        if (restores < 0 || (restores == 0 && faults.contains(FaultType.TARGET_AWAY.cliName()))) {
-            throw new ParameterException(
-                    spec.commandLine(), "--backup must be positive, and the fault target-away requires it.");
-        }
-        if (loops < 1 || loops > 4) {
-            throw new ParameterException(spec.commandLine(), "--loops must be between 1 and 4.");
-        }
-        Long givenSeed = seed;
         Path file = history;
         Path directory = data.toAbsolutePath().normalize();
         return new RunPlan(
-                givenSeed == null ? System.nanoTime() & Integer.MAX_VALUE : givenSeed,
+                orRandom(seed),
                 Duration.ofMillis((long) (minutes * 60_000)),
                 clients,
                 directory,
                 file == null ? directory.resolve("history.jsonl") : file.toAbsolutePath(),
-                kinds(),
+                kinds,
                 port,
                 secure,
                 longRequests,
                 restores,
                 loops);
-    }
-
-    private Set<FaultType> kinds() {
-        if (faults.isEmpty()) {
-            return restores > 0
-                    ? EnumSet.allOf(FaultType.class)
-                    : EnumSet.complementOf(EnumSet.of(FaultType.TARGET_AWAY));
-        }
-        return faults.stream()
-                .map(text -> FaultType.named(text)
-                        .orElseThrow(() -> new ParameterException(
-                                spec.commandLine(),
-                                "Unknown fault '" + text + "'. Valid faults: "
-                                        + Arrays.stream(FaultType.values())
-                                                .map(FaultType::cliName)
-                                                .collect(Collectors.joining(", "))
-                                        + ".")))
-                .collect(Collectors.toCollection(() -> EnumSet.noneOf(FaultType.class)));
     }
 
     private void event(String line) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.torture.client.HistoryCheck;
 import io.quorate.acceptance.torture.client.HistoryCodec;
+import io.quorate.platform.failure.ExitCode;
 import io.quorate.simulation.history.Call;
 import io.quorate.simulation.history.Operation;
 import io.quorate.simulation.history.Result;
@@ -31,7 +32,7 @@ class HistoryCheckTest {
 
     @Test
     void aStaleReadIsAViolation() throws IOException {
-        assertThat(checked(history("key-1", "v0"))).isEqualTo(TortureMain.VIOLATION);
+        assertThat(checked(history("key-1", "v0"))).isEqualTo(ExitCode.VIOLATION);
     }
 
     @Test

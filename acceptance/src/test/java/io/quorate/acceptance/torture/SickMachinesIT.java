@@ -7,8 +7,8 @@ import io.quorate.acceptance.cluster.NetworkLock;
 import io.quorate.acceptance.cluster.PortBlock;
 import io.quorate.acceptance.cluster.Prerequisites;
 import io.quorate.acceptance.cluster.Quorate;
+import io.quorate.acceptance.harness.ControllerView;
 import io.quorate.acceptance.torture.client.MastersCheck;
-import io.quorate.acceptance.torture.cluster.ControllerView;
 import io.quorate.acceptance.torture.cluster.FaultType;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TortureEnvironment;
@@ -65,7 +65,7 @@ class SickMachinesIT {
     private final TorturedCluster cluster = environment.cluster();
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private final ControllerView view = new ControllerView(cluster, http);
+    private final ControllerView view = cluster.view();
     private final PacedCounters load = new PacedCounters(cluster);
 
     @BeforeEach
@@ -74,7 +74,7 @@ class SickMachinesIT {
                 environment.unsupportedFaults().isEmpty(),
                 environment.unsupportedFaults().toString());
         cluster.startAll();
-        assertThat(view.awaitHealthy(TIMEOUT)).isEmpty();
+        assertThat(cluster.awaitHealthy(TIMEOUT)).isEmpty();
         load.awaitPrompt(PROMPT);
         RunPlan.WORKERS.forEach(worker ->
                 await().atMost(TIMEOUT).until(() -> get(worker, "/trafficz").statusCode() == 200));
@@ -142,7 +142,7 @@ class SickMachinesIT {
         long startNanos = System.nanoTime();
         await().atMost(TIMEOUT).until(() -> get(worker, "/trafficz").statusCode() == 503);
         load.awaitPrompt(limit, worker);
-        assertRecoveredInTime(startNanos, view.degraded().toString());
+        assertRecoveredInTime(startNanos, view.status().degraded().toString());
 
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(
@@ -154,7 +154,7 @@ class SickMachinesIT {
             assertThat(get(each, "/trafficz").statusCode()).isEqualTo(each.equals(worker) ? 503 : 200);
         }
         assertThat(get(worker, "/rolloutz").statusCode()).isEqualTo(200);
-        new MastersCheck(cluster, view, violations).run();
+        new MastersCheck(cluster, violations).run();
     }
 
     private static void assertRecoveredInTime(long startNanos, String fault) {
@@ -164,7 +164,7 @@ class SickMachinesIT {
     }
 
     private void awaitRecovery(String worker) {
-        await().atMost(TIMEOUT).until(() -> view.partitionHealth().leaders().containsValue(worker));
+        await().atMost(TIMEOUT).until(() -> view.status().leaders().containsValue(worker));
         load.awaitPrompt(PROMPT);
     }
 

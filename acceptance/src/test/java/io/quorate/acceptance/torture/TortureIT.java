@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.cluster.NetworkLock;
 import io.quorate.acceptance.cluster.PortBlock;
 import io.quorate.acceptance.cluster.Prerequisites;
+import io.quorate.platform.failure.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -57,7 +58,7 @@ class TortureIT {
                 .containsPattern("search +[1-9]\\d* applied.* [1-9]\\d* results compared")
                 .containsPattern("script +[1-9]\\d* applied")
                 .containsPattern("[1-9]\\d* collections compared");
-        assertThat(torture("--check=" + changed(directory)).exitCode()).isEqualTo(TortureMain.VIOLATION);
+        assertThat(torture("--check=" + changed(directory)).exitCode()).isEqualTo(ExitCode.VIOLATION);
 
         // A run continues until each fault has had its turn. Two that overlap share one description.
         JsonNode report = report(directory);

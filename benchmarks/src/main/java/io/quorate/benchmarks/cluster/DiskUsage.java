@@ -1,13 +1,8 @@
 package io.quorate.benchmarks.cluster;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.FileVisitResult;
-import java.nio.file.Files;
+import java.io.File;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /** Measures the files of a running cluster. */
 public final class DiskUsage {
@@ -15,23 +10,13 @@ public final class DiskUsage {
 
     /** Returns the total size of the files, ignoring any that are deleted concurrently. */
     public static long bytes(Path directory) {
-        AtomicLong sum = new AtomicLong();
-        try {
-            Files.walkFileTree(directory, new SimpleFileVisitor<>() {
-                @Override
-                public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                    sum.addAndGet(attributes.size());
-                    return FileVisitResult.CONTINUE;
-                }
+        return bytes(directory.toFile());
+    }
 
-                @Override
-                public FileVisitResult visitFileFailed(Path file, IOException removed) {
-                    return FileVisitResult.CONTINUE;
-                }
-            });
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return sum.get();
+    private static long bytes(File file) {
+        File[] children = file.listFiles();
+        return children == null
+                ? file.length()
+                : Stream.of(children).mapToLong(DiskUsage::bytes).sum();
     }
 }

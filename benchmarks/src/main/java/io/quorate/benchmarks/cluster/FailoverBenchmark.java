@@ -1,7 +1,6 @@
 package io.quorate.benchmarks.cluster;
 
 import io.quorate.benchmarks.load.Load;
-import io.quorate.benchmarks.load.LostWriteException;
 import io.quorate.benchmarks.stores.QuorateStore;
 import io.quorate.benchmarks.stores.Workspace;
 import java.util.ArrayList;
@@ -26,10 +25,9 @@ public final class FailoverBenchmark {
      */
     public static List<Outage> kill(Workspace workspace, int kills, Consumer<Outage> onOutage) {
         List<Outage> outages = new ArrayList<>();
-        try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, "--processes");
-                ClusterProbe probe = new ClusterProbe(cluster.controller())) {
+        try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, "--processes")) {
             cluster.generator().fill();
-            LeaderKiller killer = new LeaderKiller(cluster, probe);
+            LeaderKiller killer = new LeaderKiller(cluster);
             try (SteadyLoad load = new SteadyLoad(cluster, WRITES)) {
                 for (int i = 0; i < kills; i++) {
                     Outage outage = killer.killLeader(i * STEP);

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.cluster;
 
+import io.quorate.acceptance.harness.Polling;
 import io.quorate.benchmarks.stores.BullMq;
 import io.quorate.benchmarks.stores.FaultTarget;
 import io.quorate.benchmarks.stores.Workspace;
@@ -19,7 +20,7 @@ public final class JobLossBenchmark {
     private static final Duration MIN_FAULT = Duration.ofSeconds(5);
 
     private static final Duration FAILOVER_TIMEOUT = Duration.ofMinutes(2);
-    private static final long POLL_MILLIS = 100;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /** The faults, in the order in which they repeat. A follower that has clients is their gateway. */
     private enum Fault {
@@ -82,13 +83,9 @@ public final class JobLossBenchmark {
     }
 
     private int awaitLeader(Predicate<Integer> acceptable) {
-        long deadlineNanos = System.nanoTime() + FAILOVER_TIMEOUT.toNanos();
-        do {
-            Optional<Integer> leader = store.leader().filter(acceptable);
-            if (leader.isPresent()) {
-                return leader.get();
-            }
-        } while (System.nanoTime() - deadlineNanos < 0 && Pause.millis(POLL_MILLIS));
-        throw new IllegalStateException("There is no leader after %d s.".formatted(FAILOVER_TIMEOUT.toSeconds()));
+        return Polling.value(
+                        FAILOVER_TIMEOUT, POLL_INTERVAL, () -> store.leader().filter(acceptable), Optional::isPresent)
+                .orElseThrow(() -> new IllegalStateException(
+                        "There is no leader after %d s.".formatted(FAILOVER_TIMEOUT.toSeconds())));
     }
 }

@@ -5,7 +5,6 @@ import io.quorate.benchmarks.load.LoadResult;
 import io.quorate.benchmarks.load.MeasurementListener;
 import io.quorate.benchmarks.load.Timing;
 import io.quorate.benchmarks.stores.QuorateStore;
-import io.quorate.benchmarks.stores.ResourceUsage;
 import io.quorate.benchmarks.stores.Workspace;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -25,19 +24,18 @@ public final class KeyCountBenchmark {
      * @param flags additional flags for {@code quorate up}
      */
     public static KeyCountResult measure(Workspace workspace, Consumer<String> events, String... flags) {
-        try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, flags);
-                ClusterProbe probe = new ClusterProbe(cluster.controller())) {
+        try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, flags)) {
             long startNanos = System.nanoTime();
             cluster.generator().fill(FILL);
             double fillSeconds = (System.nanoTime() - startNanos) / 1e9;
             events.accept("%,d keys written in %.1f s".formatted(workspace.keys(), fillSeconds));
             LoadResult writes = load(cluster, WRITES, events);
             LoadResult reads = load(cluster, READS, events);
-            ResourceUsage usage = new ResourceUsage(cluster.processes());
-            long memoryBytes = usage.memoryBytes();
-            usage.awaitIdle();
+
+            long memoryBytes = cluster.memoryBytes();
+            cluster.awaitIdle();
             long diskBytes = DiskUsage.bytes(cluster.data());
-            Outage outage = new LeaderKiller(cluster, probe).killLeader(0);
+            Outage outage = new LeaderKiller(cluster).killLeader(0);
             events.accept(outage.text());
             cluster.restart();
             double startSeconds = cluster.startTime().toMillis() / 1e3;

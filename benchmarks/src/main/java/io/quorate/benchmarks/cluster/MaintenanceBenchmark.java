@@ -1,5 +1,7 @@
 package io.quorate.benchmarks.cluster;
 
+import io.quorate.acceptance.harness.ClusterStatus;
+import io.quorate.acceptance.harness.Tasks;
 import io.quorate.benchmarks.load.Load;
 import io.quorate.benchmarks.load.LoadGenerator;
 import io.quorate.benchmarks.load.LoadResult;
@@ -8,76 +10,128 @@ import io.quorate.benchmarks.load.Timing;
 import io.quorate.benchmarks.report.SummaryRow;
 import io.quorate.benchmarks.stores.QuorateStore;
 import io.quorate.benchmarks.stores.Workspace;
+import io.quorate.benchmarks.wire.Content;
 import io.quorate.node.cluster.ClusterControl;
-import io.quorate.node.cluster.ClusterDirectory;
-import io.quorate.platform.failure.CommandFailedException;
-import io.quorate.platform.threads.Pause;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Measures backup, drain and restore on a cluster of four workers. */
+/** Measures re-replication, backup, drain and restore on a cluster of four workers, which the workspace stops. */
 public final class MaintenanceBenchmark {
-    /** What docs/upgrade.md allows a restarted worker. */
-    private static final long WARM_UP_MILLIS = 25_000;
-
     private static final int WORKERS = 4;
-    private static final String DRAINED = "w" + WORKERS;
+
+    /** The worker that is lost or drained. It has no clients. */
+    private static final String LAST = "w" + WORKERS;
+
     private static final Load WRITES = Load.parse("put:64");
     private static final Load FILL = Load.parse("put:64x16");
-    private static final Duration BASELINE = Duration.ofSeconds(15);
-    private static final Duration TIMEOUT = Duration.ofMinutes(20);
+    private static final Duration REPAIR_BASELINE = Duration.ofSeconds(10);
+    private static final Duration TASK_BASELINE = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = ClusterOperator.TIMEOUT;
 
-    private final LoadGenerator clients;
+    private final Workspace workspace;
     private final double perSecond;
     private final Consumer<String> events;
-    private final List<SummaryRow> summaryRows = new ArrayList<>();
+    private final QuorateStore cluster;
+    private final ClusterOperator operator;
+    private final LoadGenerator clients;
 
-    private MaintenanceBenchmark(LoadGenerator clients, double perSecond, Consumer<String> events) {
-        this.clients = clients;
-        this.perSecond = perSecond;
-        this.events = events;
-    }
+    /** The size of all keys and values, and of those on the last worker. */
+    private final double mebibytes;
+
+    private final double lastMebibytes;
 
     /**
-     * Starts and fills a cluster, then measures a backup and a drain under write load.
+     * Starts and fills the cluster.
      *
      * @param perSecond the total write rate; 0 for unlimited
      * @param events receives progress messages
      */
-    public static List<SummaryRow> measure(Workspace workspace, double perSecond, Consumer<String> events) {
-        try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, "--processes");
-                ClusterProbe probe = new ClusterProbe(cluster.controller())) {
-            events.accept("Filling four workers…");
-            cluster.generator().fill();
-            ClusterStatus before = probe.await("healthy", TIMEOUT, now -> now.isHealthy(WORKERS));
-            MaintenanceBenchmark benchmark =
-                    new MaintenanceBenchmark(cluster.viaFirstWorkers(WORKERS - 1), perSecond, events);
-            // The first one includes compiling the code for backups.
-            for (String which : List.of("first", "second")) {
-                benchmark.measureTask(
-                        which + " backup",
-                        RereplicationBenchmark.mebibytes(workspace),
-                        () -> probe.perform(
-                                "/admin/backup",
-                                Map.of("target", target(workspace) + "-" + which),
-                                TIMEOUT,
-                                probe::isBackedUp));
-                cluster.run(TIMEOUT, "backup", "stop");
-            }
-            benchmark.measureTask(
-                    "drain",
-                    RereplicationBenchmark.copiedMebibytes(workspace, before, DRAINED),
-                    () -> probe.perform(
-                            "/admin/drain",
-                            Map.of("workers", List.of(DRAINED)),
-                            TIMEOUT,
-                            () -> probe.status().worker(DRAINED).orElseThrow().replicas() == 0));
-            benchmark.clients.verify("Quorate");
-            return benchmark.summaryRows;
+    public MaintenanceBenchmark(Workspace workspace, double perSecond, Consumer<String> events) {
+        this.workspace = workspace;
+        this.perSecond = perSecond;
+        this.events = events;
+        cluster = new QuorateStore(workspace, WORKERS, "--processes");
+        operator = new ClusterOperator(cluster);
+        clients = cluster.viaFirstWorkers(WORKERS - 1);
+        events.accept("Filling four workers…");
+        cluster.generator().fill();
+        ClusterStatus status = operator.awaitHealthy();
+        mebibytes = (double) workspace.keys()
+                * (Content.KEY_BYTES + workspace.content().valueBytes())
+                / (1 << 20);
+        lastMebibytes = mebibytes * status.worker(LAST).orElseThrow().replicas() / status.count("partitions");
+    }
+
+    /** Kills a worker, and measures from when the controller has declared it down. */
+    public TransferResult rereplicate() {
+        LoadResult baseline = baseline("re-replication", REPAIR_BASELINE);
+        events.accept("Killing " + LAST + " and waiting until it is declared down…");
+        operator.run(ClusterControl::kill, LAST);
+        operator.await(
+                "without " + LAST,
+                status -> status.worker(LAST)
+                        .filter(worker -> worker.status().equals("down"))
+                        .isPresent());
+        events.accept("Re-replicating…");
+        TransferResult transfer = measure(
+                lastMebibytes,
+                baseline,
+                () -> operator.await("healthy again", status -> status.isHealthy(WORKERS - 1)));
+        clients.verify("Quorate");
+        return transfer;
+    }
+
+    public List<SummaryRow> backUpAndDrain() {
+        List<SummaryRow> rows = new ArrayList<>();
+        // The first one includes compiling the code for backups.
+        for (String which : List.of("first", "second")) {
+            Map<String, Object> request = Map.of("target", target(workspace) + "-" + which);
+            BooleanSupplier isDone = () -> cluster.view().newestRestorePoint().isPresent();
+            rows.addAll(
+                    measure(which + " backup", mebibytes, () -> operator.perform("/admin/backup", request, isDone)));
+            cluster.run(TIMEOUT, "backup", "stop");
         }
+        Map<String, Object> request = Map.of("workers", List.of(LAST));
+        BooleanSupplier isDone =
+                () -> cluster.view().status().worker(LAST).orElseThrow().replicas() == 0;
+        rows.addAll(measure("drain", lastMebibytes, () -> operator.perform("/admin/drain", request, isDone)));
+        clients.verify("Quorate");
+        return rows;
+    }
+
+    private List<SummaryRow> measure(String task, double size, Runnable work) {
+        TransferResult transfer = measure(size, baseline(task, TASK_BASELINE), work);
+        events.accept(transfer.during().text());
+        return List.of(
+                new SummaryRow(
+                        "Speed of the %s of %.0f MiB".formatted(task, size),
+                        transfer.megabytesPerSecond(),
+                        "%.0f MB/s"),
+                new SummaryRow(
+                        "p99 write latency during the " + task + ", relative to the baseline",
+                        transfer.slowdown(),
+                        "%.2f times"));
+    }
+
+    private LoadResult baseline(String task, Duration duration) {
+        events.accept("Measuring writes before and during the " + task + "…");
+        LoadResult baseline = clients.run(WRITES, new Timing(duration, duration, perSecond), MeasurementListener.NONE);
+        events.accept(baseline.text());
+        return baseline;
+    }
+
+    /** Keeps the clients writing until the work is done. */
+    private TransferResult measure(double size, LoadResult baseline, Runnable work) {
+        long startNanos = System.nanoTime();
+        CompletableFuture<Double> seconds = Tasks.run(work).thenApply(_ -> (System.nanoTime() - startNanos) / 1e9);
+        LoadResult during = clients.run(
+                WRITES, new Timing(Duration.ZERO, TIMEOUT, perSecond), MeasurementListener.until(seconds::isDone));
+        return new TransferResult(size, Tasks.join(seconds), baseline, during);
     }
 
     /** Backs up the workspace's keys and measures their restore into a new cluster. */
@@ -99,43 +153,7 @@ public final class MaintenanceBenchmark {
         }
     }
 
-    /** Restarts each worker of {@code up --processes} in turn, as in a rolling upgrade. */
-    public static void restartWorkers(QuorateStore cluster) {
-        ClusterControl control = new ClusterControl(new ClusterDirectory(cluster.data()));
-        try (ClusterProbe probe = new ClusterProbe(cluster.controller())) {
-            for (int worker = 1; worker <= cluster.workers(); worker++) {
-                control.stop("w" + worker);
-                control.start("w" + worker);
-                ClusterProbe.poll(
-                        "The restart of w" + worker,
-                        TIMEOUT,
-                        () -> probe.status().isHealthy(cluster.workers()));
-                Pause.millis(WARM_UP_MILLIS);
-            }
-        } catch (CommandFailedException e) {
-            throw new IllegalStateException(e.getMessage(), e);
-        }
-    }
-
     private static String target(Workspace workspace) {
         return workspace.directory().resolve("backup").toString();
-    }
-
-    private void measureTask(String name, double mebibytes, Runnable work) {
-        events.accept("Measuring writes before and during the " + name + "…");
-        LoadResult baseline = clients.run(WRITES, new Timing(BASELINE, BASELINE, perSecond), MeasurementListener.NONE);
-        events.accept(baseline.text());
-        TransferResult transfer = TransferResult.measure(
-                mebibytes,
-                baseline,
-                listener -> clients.run(WRITES, new Timing(Duration.ZERO, TIMEOUT, perSecond), listener),
-                work);
-        events.accept(transfer.during().text());
-        summaryRows.add(new SummaryRow(
-                "Speed of the %s of %.0f MiB".formatted(name, mebibytes), transfer.megabytesPerSecond(), "%.0f MB/s"));
-        summaryRows.add(new SummaryRow(
-                "p99 write latency during the " + name + ", relative to the baseline",
-                transfer.slowdown(),
-                "%.2f times"));
     }
 }

@@ -1,16 +1,13 @@
 package io.quorate.benchmarks.cluster;
 
-import io.quorate.api.Bytes;
+import io.quorate.acceptance.harness.ClusterStatus;
 import io.quorate.api.Partitioning;
 import io.quorate.benchmarks.stores.FaultTarget;
 import io.quorate.benchmarks.stores.QuorateStore;
 import io.quorate.benchmarks.stores.Workspace;
+import io.quorate.core.redis.Databases;
 import io.quorate.node.cluster.ClusterControl;
-import io.quorate.node.cluster.ClusterDirectory;
 import io.quorate.node.cluster.Signals.Signal;
-import io.quorate.platform.failure.CommandFailedException;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -18,18 +15,14 @@ import java.util.stream.IntStream;
 /** A controller and three workers, each in a process of its own. */
 public final class QuorateFaultTarget implements FaultTarget {
     private static final int WORKERS = 3;
-    private static final Duration HEALTHY_TIMEOUT = Duration.ofMinutes(10);
-    private static final Bytes DATABASE_1 = Bytes.copyOf("{redis:1}".getBytes(StandardCharsets.US_ASCII));
 
     private final QuorateStore cluster;
-    private final ClusterProbe probe;
-    private final ClusterControl control;
+    private final ClusterOperator operator;
 
     /** Starts the cluster. */
     public QuorateFaultTarget(Workspace workspace) {
         cluster = new QuorateStore(workspace, WORKERS, "--processes");
-        probe = new ClusterProbe(cluster.controller());
-        control = new ClusterControl(new ClusterDirectory(cluster.data()));
+        operator = new ClusterOperator(cluster);
     }
 
     @Override
@@ -51,11 +44,10 @@ public final class QuorateFaultTarget implements FaultTarget {
 
     @Override
     public Optional<Integer> leader() {
-        ClusterStatus status = probe.status();
-        Optional<String> leader = status.leader(new Partitioning(Math.max(1, status.partitionCount())).of(DATABASE_1));
-        return servers().stream()
-                .filter(server -> leader.equals(Optional.of(id(server))))
-                .findFirst();
+        ClusterStatus status = cluster.view().status();
+        int partition = new Partitioning(Math.max(1, status.count("partitions"))).of(Databases.prefix(1));
+        String leader = status.leaders().get(partition);
+        return servers().stream().filter(server -> id(server).equals(leader)).findFirst();
     }
 
     private String id(int server) {
@@ -64,35 +56,27 @@ public final class QuorateFaultTarget implements FaultTarget {
 
     @Override
     public void signal(int server, Signal signal) {
-        try {
-            switch (signal) {
-                case TERM -> control.stop(id(server));
-                case KILL -> control.kill(id(server));
-                case STOP -> control.pause(id(server));
-                case CONT -> control.resume(id(server));
-            }
-        } catch (CommandFailedException e) {
-            throw new IllegalStateException(e.getMessage(), e);
+        switch (signal) {
+            case TERM -> operator.run(ClusterControl::stop, id(server));
+            case KILL -> operator.run(ClusterControl::kill, id(server));
+            case STOP -> operator.run(ClusterControl::pause, id(server));
+            case CONT -> operator.run(ClusterControl::resume, id(server));
         }
     }
 
     @Override
     public void restart(int server) {
-        try {
-            control.start(id(server));
-        } catch (CommandFailedException e) {
-            throw new IllegalStateException(e.getMessage(), e);
-        }
+        operator.run(ClusterControl::start, id(server));
     }
 
     @Override
     public void awaitHealthy() {
-        probe.await("healthy", HEALTHY_TIMEOUT, now -> now.isHealthy(WORKERS));
+        operator.awaitHealthy();
     }
 
     @Override
     public void close() {
-        probe.close();
+
         cluster.close();
     }
 }

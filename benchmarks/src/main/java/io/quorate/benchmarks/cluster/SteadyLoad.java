@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.cluster;
 
+import io.quorate.acceptance.harness.Tasks;
 import io.quorate.benchmarks.load.Load;
 import io.quorate.benchmarks.load.LostServerException;
 import io.quorate.benchmarks.load.MeasurementListener;
@@ -7,18 +8,17 @@ import io.quorate.benchmarks.load.Timing;
 import io.quorate.benchmarks.stores.QuorateStore;
 import io.quorate.platform.threads.Pause;
 import java.time.Duration;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.CompletableFuture;
 
 /** A background load that survives the loss of a worker by reconnecting to the remaining ones. */
-final class SteadyLoad implements MeasurementListener, AutoCloseable {
+final class SteadyLoad implements AutoCloseable {
     private static final Timing LONG = new Timing(Duration.ZERO, Duration.ofHours(1), 0);
     private static final int MAX_RECONNECTS = 10_000;
     private static final long PAUSE_MILLIS = 20;
 
     private final QuorateStore cluster;
     private final Load load;
-    private final FutureTask<Boolean> task = new FutureTask<>(this::runUntilClosed, true);
+    private final CompletableFuture<Void> task;
     private volatile boolean reconnect;
     private volatile boolean closed;
 
@@ -26,14 +26,14 @@ final class SteadyLoad implements MeasurementListener, AutoCloseable {
     SteadyLoad(QuorateStore cluster, Load load) {
         this.cluster = cluster;
         this.load = load;
-        Thread.ofPlatform().daemon().name("bench-load").start(task);
+        this.task = Tasks.run(this::runUntilClosed);
     }
 
     private void runUntilClosed() {
         for (int i = 0; i < MAX_RECONNECTS && !closed; i++) {
             reconnect = false;
             try {
-                cluster.throughLiveWorkers().run(load, LONG, this);
+                cluster.throughLiveWorkers().run(load, LONG, MeasurementListener.until(() -> reconnect || closed));
             } catch (LostServerException lost) {
                 Pause.millis(PAUSE_MILLIS);
             }
@@ -45,21 +45,10 @@ final class SteadyLoad implements MeasurementListener, AutoCloseable {
         reconnect = true;
     }
 
-    @Override
-    public boolean shouldStop() {
-        return reconnect || closed;
-    }
-
     /** Stops the load and waits for all responses. */
     @Override
     public void close() {
         closed = true;
-        try {
-            task.get();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("The load generator failed: " + e.getCause(), e);
-        }
+        Tasks.join(task);
     }
 }

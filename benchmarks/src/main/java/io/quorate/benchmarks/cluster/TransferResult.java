@@ -1,11 +1,7 @@
 package io.quorate.benchmarks.cluster;
 
 import io.quorate.benchmarks.load.LoadResult;
-import io.quorate.benchmarks.load.MeasurementListener;
 import java.util.Locale;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.function.Function;
 
 /**
  * The measurement of a data transfer under write load.
@@ -16,30 +12,6 @@ import java.util.function.Function;
  */
 public record TransferResult(double mebibytes, double seconds, LoadResult baseline, LoadResult during) {
     private static final double MEGA_PER_MEBI = 1.048576;
-
-    /** Runs the transfer and keeps the clients writing until it completes. */
-    static TransferResult measure(
-            double mebibytes, LoadResult baseline, Function<MeasurementListener, LoadResult> clients, Runnable work) {
-        long startNanos = System.nanoTime();
-        CompletableFuture<Double> seconds = CompletableFuture.supplyAsync(() -> {
-            work.run();
-            return (System.nanoTime() - startNanos) / 1e9;
-        });
-        LoadResult during = clients.apply(new Until(seconds));
-        try {
-            return new TransferResult(mebibytes, seconds.join(), baseline, during);
-        } catch (CompletionException e) {
-            throw new IllegalStateException("The data transfer failed: " + e.getCause(), e);
-        }
-    }
-
-    /** Stops a load when the future completes. */
-    private record Until(CompletableFuture<?> done) implements MeasurementListener {
-        @Override
-        public boolean shouldStop() {
-            return done.isDone();
-        }
-    }
 
     /** Returns the throughput in MB/s (decimal megabytes). */
     public double megabytesPerSecond() {

@@ -1,10 +1,10 @@
 package io.quorate.benchmarks.command;
 
+import io.quorate.acceptance.harness.ToolCommand;
 import io.quorate.benchmarks.stores.Machine;
 import io.quorate.benchmarks.stores.PeersWorkload;
 import io.quorate.benchmarks.stores.Workspace;
 import io.quorate.benchmarks.wire.Content;
-import io.quorate.cli.command.Output;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,21 +12,11 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** A subcommand that starts its own clusters in a temporary directory. */
-abstract class ClusterCommand implements Callable<Integer> {
-    @Mixin
-    Output output = new Output();
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
+abstract class ClusterCommand extends ToolCommand {
 
     @Option(
             names = "--data",
@@ -41,10 +31,6 @@ abstract class ClusterCommand implements Callable<Integer> {
 
     void progress(String line) {
         output.event("progress", line);
-    }
-
-    ParameterException usageError(String message) {
-        return new ParameterException(spec.commandLine(), message);
     }
 
     /** Returns the launcher of the build that an option names. */

@@ -18,12 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Option;
 
 /** {@code quorate bench commands}: the time of every Redis command, beside Valkey's. */
 @Command(
         name = "commands",
-        mixinStandardHelpOptions = true,
         description = {
             "Runs every Redis command on 'quorate serve' and on Valkey, which both sync every write.",
             "Reports the ratios of their times, the worst first."
@@ -34,34 +34,31 @@ public final class CommandsCommand extends ClusterCommand {
     private static final int MAX_SIZE = 1_000_000;
     private static final int VALUE_BYTES = 100;
 
-    @Option(names = "--nodes", paramLabel = "1|3", defaultValue = "1", description = "With 3, Valkey has two replicas.")
-    private int nodes;
+    @Option(names = "--nodes", paramLabel = "1|3", description = "With 3, Valkey has two replicas.")
+    private int nodes = 1;
 
-    @Option(names = "--only", paramLabel = "COMMAND", split = ",", description = "Commands, or 'connect'.")
+    @Option(
+            names = "--only",
+            paramLabel = "COMMAND",
+            split = ",",
+            showDefaultValue = Visibility.NEVER,
+            description = "Commands, or 'connect'.")
     private List<String> only = List.of();
 
     @Option(names = "--sent", paramLabel = "HOW", split = ",", description = "Some of ${COMPLETION-CANDIDATES}.")
     private List<Shape> shapes = List.of(Shape.values());
 
-    @Option(
-            names = "--size",
-            paramLabel = "N",
-            defaultValue = "100000",
-            description = "Elements of a large collection.")
-    private int size;
+    @Option(names = "--size", paramLabel = "N", description = "Elements of a large collection.")
+    private int size = 100_000;
 
-    @Option(
-            names = "--calls",
-            paramLabel = "N",
-            defaultValue = "300",
-            description = "The most calls in a batch. Default: 300.")
-    private int calls;
+    @Option(names = "--calls", paramLabel = "N", description = "The most calls in a batch.")
+    private int calls = 300;
 
-    @Option(names = "--rounds", paramLabel = "N", defaultValue = "3", description = "Default: 3.")
-    private int rounds;
+    @Option(names = "--rounds", paramLabel = "N")
+    private int rounds = 3;
 
-    @Option(names = "--warm-ups", paramLabel = "N", defaultValue = "6", description = "Unreported passes. Default: 6.")
-    private int warmUps;
+    @Option(names = "--warm-ups", paramLabel = "N", description = "Unreported passes.")
+    private int warmUps = 6;
 
     @Override
     public Integer call() throws IOException, GeneralSecurityException, InvalidCertificateException {
@@ -75,15 +72,13 @@ public final class CommandsCommand extends ClusterCommand {
                         || samples.stream().anyMatch(sample -> sample.command().equals(name)))) {
             throw usageError("--only must name commands that have a line in samples.txt, or 'connect'.");
         }
-        if ((nodes != 1 && nodes != 3)
-                || size < MIN_SIZE
-                || size > MAX_SIZE
-                || rounds < 1
-                || calls < 1
-                || warmUps < 0) {
-            throw usageError("--nodes must be 1 or 3, --size between %d and %d, and --rounds and --calls at least 1."
-                    .formatted(MIN_SIZE, MAX_SIZE));
+        if (nodes != 1 && nodes != 3) {
+            throw usageError("--nodes must be 1 or 3.");
         }
+        requireBetween("--size", size, MIN_SIZE, MAX_SIZE);
+        requireAtLeast("--rounds", rounds, 1);
+        requireAtLeast("--calls", calls, 1);
+        requireAtLeast("--warm-ups", warmUps, 0);
         List<Row> rows = new ArrayList<>();
         List<String> failures = samples.isEmpty() ? List.of() : sweep(samples, rows);
         if (wanted.isEmpty() || wanted.contains(CONNECT)) {

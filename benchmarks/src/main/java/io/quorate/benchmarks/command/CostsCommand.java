@@ -9,7 +9,6 @@ import io.quorate.platform.failure.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +18,6 @@ import picocli.CommandLine.Option;
 /** {@code quorate bench costs}: what one operation costs the servers. */
 @Command(
         name = "costs",
-        mixinStandardHelpOptions = true,
         description = {
             "Reports the allocation, garbage collections, system calls, disk writes and CPU time of 'quorate up' per operation.",
             "BullMQ needs Node.js and npm. Counting all system calls needs perf, usually as root."
@@ -28,28 +26,18 @@ public final class CostsCommand extends ClusterCommand {
     private static final int KEYS = 100_000;
     private static final int VALUE_BYTES = 100;
 
-    @Option(
-            names = "--seconds",
-            paramLabel = "S",
-            defaultValue = "20",
-            description = "Seconds to measure each workload. Default: 20.")
-    private int seconds;
+    @Option(names = "--seconds", paramLabel = "S", description = "Seconds to measure each workload.")
+    private int seconds = 20;
 
-    @Option(
-            names = "--warm-up",
-            paramLabel = "S",
-            defaultValue = "20",
-            description = "Seconds to run each workload before it is measured. Default: 20.")
-    private int warmUp;
+    @Option(names = "--warm-up", paramLabel = "S", description = "Seconds to run each workload before it is measured.")
+    private int warmUp = 20;
 
     @Option(
             names = "--only",
             paramLabel = "NAME,…",
             split = ",",
-            defaultValue = "set-64x16,get-64x16,bullmq",
-            description =
-                    "The workloads, in order. Default: ${DEFAULT-VALUE}. The others are set, get, set-512 and set-100kb.")
-    private List<PeersWorkload> only = new ArrayList<>();
+            description = "The workloads, in order. Others are set, get, set-512 and set-100kb.")
+    private List<PeersWorkload> only = List.of(PeersWorkload.SET_64X16, PeersWorkload.GET_64X16, PeersWorkload.BULLMQ);
 
     @Option(names = "--spread", description = "Spreads the connections over all workers. Default: all go to one.")
     private boolean spread;
@@ -62,9 +50,8 @@ public final class CostsCommand extends ClusterCommand {
 
     @Override
     public Integer call() throws IOException {
-        if (seconds < 1 || warmUp < 0) {
-            throw usageError("--seconds must be at least 1, and --warm-up at least 0.");
-        }
+        requireAtLeast("--seconds", seconds, 1);
+        requireAtLeast("--warm-up", warmUp, 0);
         requireAmong(CostsBenchmark.WORKLOADS, only);
         Optional<Path> launcher = Optional.ofNullable(build).map(directory -> launcher("--build", directory));
         Timing timing = new Timing(Duration.ofSeconds(warmUp), Duration.ofSeconds(seconds), 0);

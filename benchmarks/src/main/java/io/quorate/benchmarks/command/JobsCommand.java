@@ -8,7 +8,6 @@ import io.quorate.benchmarks.stores.SentinelGroup;
 import io.quorate.benchmarks.stores.Workspace;
 import io.quorate.benchmarks.wire.Content;
 import io.quorate.platform.failure.ExitCode;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
@@ -17,7 +16,6 @@ import picocli.CommandLine.Option;
 /** {@code quorate bench jobs}: counts the BullMQ jobs that are lost in failovers. */
 @Command(
         name = "jobs",
-        mixinStandardHelpOptions = true,
         description = {
             "Runs BullMQ jobs while servers are killed and paused, on Quorate and on Valkey or Redis with Sentinel."
                     + " Counts the acknowledged jobs that never ran, and exits with 3 if Quorate has one.",
@@ -27,37 +25,20 @@ public final class JobsCommand extends ClusterCommand {
     private static final int SHORT_JOBS = 1_000;
     private static final int SHORT_FAULTS = 4;
 
-    /** The stores to compare. */
+    /** The values of {@code --only}. */
     enum StoreType {
-        QUORATE,
-        REDIS;
-
-        @Override
-        public String toString() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        quorate,
+        redis
     }
 
-    @Option(
-            names = "--jobs",
-            paramLabel = "N",
-            defaultValue = "100000",
-            description = "The minimum number of jobs. Default: 100000.")
-    private int jobs;
+    @Option(names = "--jobs", paramLabel = "N", description = "The minimum number of jobs.")
+    private int jobs = 100_000;
 
-    @Option(
-            names = "--faults",
-            paramLabel = "N",
-            defaultValue = "8",
-            description = "The number of faults, of four kinds in turn. Default: 8.")
-    private int faults;
+    @Option(names = "--faults", paramLabel = "N", description = "The number of faults, of four kinds in turn.")
+    private int faults = 8;
 
-    @Option(
-            names = "--only",
-            paramLabel = "NAME,…",
-            split = ",",
-            description = "The stores, from ${COMPLETION-CANDIDATES}. Default: both.")
-    private List<StoreType> only = new ArrayList<>();
+    @Option(names = "--only", paramLabel = "NAME,…", split = ",", description = "The stores to compare.")
+    private List<StoreType> only = List.of(StoreType.values());
 
     @Option(names = "--short", description = "Injects each kind of fault once, with few jobs. Overrides the counts.")
     private boolean shortRun;
@@ -68,12 +49,11 @@ public final class JobsCommand extends ClusterCommand {
             jobs = SHORT_JOBS;
             faults = SHORT_FAULTS;
         }
-        if (jobs < 1 || faults < 1) {
-            throw usageError("--jobs and --faults must be at least 1.");
-        }
+        requireAtLeast("--jobs", jobs, 1);
+        requireAtLeast("--faults", faults, 1);
         int exitCode = ExitCode.OK;
-        for (StoreType storeType : only.isEmpty() ? List.of(StoreType.values()) : only) {
-            boolean ours = storeType == StoreType.QUORATE;
+        for (StoreType storeType : only) {
+            boolean ours = storeType == StoreType.quorate;
             try (Workspace workspace = workspace(1, Content.STAMP_BYTES);
                     FaultTarget store = ours ? new QuorateFaultTarget(workspace) : new SentinelGroup(workspace)) {
                 progress(store.description());

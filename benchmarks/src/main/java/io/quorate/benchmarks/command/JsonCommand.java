@@ -25,27 +25,26 @@ import picocli.CommandLine.Option;
 /** {@code quorate bench json}: the rates of JSON commands, beside those of Kvrocks and of strings. */
 @Command(
         name = "json",
-        mixinStandardHelpOptions = true,
         description = "Compares JSON commands on 'quorate serve' with Kvrocks, and with SET and GET of the same bytes.")
 public final class JsonCommand extends ClusterCommand {
     private static final int KEYS = 10_000;
     private static final Load LOAD = new Load(Action.GET, 64, 1);
     private static final Load FILL = new Load(Action.PUT, 64, 1);
 
-    @Option(names = "--bytes", paramLabel = "N", defaultValue = "1000", description = "Of a document. Default: 1000.")
-    private int bytes;
+    @Option(names = "--bytes", paramLabel = "N", description = "Of a document.")
+    private int bytes = 1000;
 
-    @Option(names = "--seconds", paramLabel = "N", defaultValue = "2", description = "Of one round. Default: 2.")
-    private int seconds;
+    @Option(names = "--seconds", paramLabel = "N", description = "Of one round.")
+    private int seconds = 2;
 
-    @Option(names = "--rounds", paramLabel = "N", defaultValue = "3", description = "After as many that warm up.")
-    private int rounds;
+    @Option(names = "--rounds", paramLabel = "N", description = "After as many that warm up.")
+    private int rounds = 3;
 
     @Override
     public Integer call() {
-        if (bytes < 100 || bytes > 100_000 || seconds < 1 || rounds < 1) {
-            throw usageError("--bytes must be between 100 and 100000, and --seconds and --rounds at least 1.");
-        }
+        requireBetween("--bytes", bytes, 100, 100_000);
+        requireAtLeast("--seconds", seconds, 1);
+        requireAtLeast("--rounds", rounds, 1);
         String document = document();
         List<String> set = List.of("SET", document);
         List<String> setDocument = List.of("JSON.SET", "$", document);
@@ -114,6 +113,6 @@ public final class JsonCommand extends ClusterCommand {
 
     private LoadGenerator generator(Store store, List<String> command) {
         int firstKey = command.getFirst().startsWith("JSON.") ? 0 : KEYS;
-        return store.generator().withOwnKeys(_ -> new CommandCodec(command, firstKey, 2 * bytes), KEYS);
+        return store.generator().withOwnKeys(_ -> CommandCodec.onKeys(command, firstKey, 2 * bytes), KEYS);
     }
 }

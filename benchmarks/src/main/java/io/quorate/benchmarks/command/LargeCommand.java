@@ -8,16 +8,14 @@ import io.quorate.benchmarks.stores.Machine;
 import io.quorate.benchmarks.stores.Workspace;
 import io.quorate.platform.failure.ExitCode;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code quorate bench large}: how long large commands take, and how long others wait for them. */
 @Command(
         name = "large",
-        mixinStandardHelpOptions = true,
         description = {
             "Compares large commands in 'quorate up' and in Valkey, and measures short commands on other keys meanwhile.",
             "It needs Valkey or Redis."
@@ -37,56 +35,39 @@ public final class LargeCommand extends ClusterCommand {
     @Option(
             names = "--size",
             paramLabel = "N",
-            defaultValue = "300000",
-            description = "The number of keys or elements. Large strings grow in proportion. Default: 300000.")
-    private int size;
+            description = "The number of keys or elements. Large strings grow in proportion.")
+    private int size = 300_000;
 
-    @Option(
-            names = "--only",
-            paramLabel = "NAME,…",
-            split = ",",
-            description = "The commands: ${COMPLETION-CANDIDATES}. Default: all.")
-    private List<LargeOperation> only = new ArrayList<>();
+    @Option(names = "--only", paramLabel = "NAME,…", split = ",", description = "The commands to run.")
+    private List<LargeOperation> only = List.of(LargeOperation.values());
 
-    @Option(
-            names = "--cache",
-            paramLabel = "cached|uncached|both",
-            defaultValue = "both",
-            description = "The state of Quorate's data. Default: both.")
+    @Option(names = "--cache", paramLabel = "cached|uncached|both", description = "The state of Quorate's data.")
     private Cache cache = Cache.both;
 
-    @Option(
-            names = "--rounds",
-            paramLabel = "N",
-            defaultValue = "1",
-            description = "How often each command is measured. Default: 1.")
-    private int rounds;
+    @Option(names = "--rounds", paramLabel = "N", description = "How often each command is measured.")
+    private int rounds = 1;
 
     @Option(
             names = "--warm-ups",
             paramLabel = "N",
-            defaultValue = "3",
-            description = "How often the commands run on other data after Quorate has started. Default: 3.")
-    private int warmUps;
+            description = "How often the commands run on other data after Quorate has started.")
+    private int warmUps = 3;
 
     @Option(
             names = "--window",
             paramLabel = "S",
-            defaultValue = "2",
             description =
-                    "The least number of seconds for which short commands are measured from the start of a removal. Default: 2.")
-    private int windowSeconds;
+                    "The least number of seconds for which short commands are measured from the start of a removal.")
+    private int windowSeconds = 2;
 
     @Override
     public Integer call() {
-        if (size < MIN_SIZE || rounds < 1 || warmUps < 0 || windowSeconds < 1) {
-            throw usageError("--size must be at least " + MIN_SIZE
-                    + ", --rounds and --window at least 1, and --warm-ups at least 0.");
-        }
+        requireAtLeast("--size", size, MIN_SIZE);
+        requireAtLeast("--rounds", rounds, 1);
+        requireAtLeast("--warm-ups", warmUps, 0);
+        requireAtLeast("--window", windowSeconds, 1);
         LargeBenchmark.Plan plan = new LargeBenchmark.Plan(
-                Stream.of(LargeOperation.values())
-                        .filter(operation -> only.isEmpty() || only.contains(operation))
-                        .toList(),
+                List.copyOf(EnumSet.copyOf(only)),
                 size,
                 rounds,
                 warmUps,

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.command;
 
+import io.quorate.acceptance.harness.ToolCommand;
 import io.quorate.benchmarks.load.Action;
 import io.quorate.benchmarks.load.LeaderMap;
 import io.quorate.benchmarks.load.Load;
@@ -11,57 +12,44 @@ import io.quorate.benchmarks.load.Routing;
 import io.quorate.benchmarks.load.Timing;
 import io.quorate.benchmarks.wire.Content;
 import io.quorate.benchmarks.wire.Wait;
-import io.quorate.cli.command.Output;
 import io.quorate.platform.failure.ExitCode;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code quorate bench load}: generates load on a running store. */
 @Command(
         name = "load",
-        mixinStandardHelpOptions = true,
         description = {
             "Fills a running store with keys, generates load, and verifies that no acknowledged write" + " was lost.",
             "The keys are key-000000000000 and so on; their values are overwritten."
         })
-public final class LoadCommand implements Callable<Integer> {
+public final class LoadCommand extends ToolCommand {
     private static final int MAX_KEYS = 50_000_000;
     private static final int MAX_VALUE_BYTES = 1 << 20;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    @Mixin
-    private Output output = new Output();
 
     @Option(
             names = "--target",
             paramLabel = "quorate|redis|etcd",
-            defaultValue = "quorate",
-            description = "The kind of store. With redis, a write waits for one replica, unless --no-wait is given."
-                    + " Default: quorate.")
+            description = "The kind of store. With redis, a write waits for one replica, unless --no-wait is given.")
     private Target target = Target.quorate;
 
     @Option(
             names = "--protocol",
             paramLabel = "redis|http",
-            description = "How requests are sent to Quorate: the Redis protocol or HTTP. Default: redis.")
+            description = "How requests are sent to Quorate: the Redis protocol or HTTP. ")
     private Protocol protocol = Protocol.redis;
 
     @Option(
             names = "--at",
             paramLabel = "HOST:PORT,…",
             split = ",",
+            showDefaultValue = Visibility.NEVER,
             description = "The addresses of the store, used round-robin.")
     private List<String> at = new ArrayList<>();
 
@@ -78,38 +66,27 @@ public final class LoadCommand implements Callable<Integer> {
             paramLabel = "KIND:CONNECTIONSxDEPTH",
             split = ",",
             required = true,
+            showDefaultValue = Visibility.NEVER,
             description = "The workloads to run in order: put or get, each with its number"
                     + " of connections and pipeline depth.")
     private List<String> loads = new ArrayList<>();
 
-    @Option(
-            names = "--seconds",
-            paramLabel = "S",
-            defaultValue = "10",
-            description = "Seconds to measure. Default: 10.")
-    private double seconds;
+    @Option(names = "--seconds", paramLabel = "S", description = "Seconds to measure.")
+    private double seconds = 10;
 
-    @Option(names = "--warm-up", paramLabel = "S", defaultValue = "5", description = "Seconds of warm-up. Default: 5.")
-    private double warmUp;
+    @Option(names = "--warm-up", paramLabel = "S", description = "Seconds of warm-up.")
+    private double warmUp = 5;
 
-    @Option(
-            names = "--keys",
-            paramLabel = "N",
-            defaultValue = "100000",
-            description = "The number of keys. Default: 100000.")
-    private int keys;
+    @Option(names = "--keys", paramLabel = "N", description = "The number of keys.")
+    private int keys = 100_000;
 
-    @Option(
-            names = "--value-bytes",
-            paramLabel = "N",
-            defaultValue = "100",
-            description = "The size of each value. Default: 100.")
-    private int valueBytes;
+    @Option(names = "--value-bytes", paramLabel = "N", description = "The size of each value.")
+    private int valueBytes = 100;
 
     @Option(
             names = "--rate",
             paramLabel = "N",
-            defaultValue = "0",
+            showDefaultValue = Visibility.NEVER,
             description = "Requests per second in an open loop; latency is measured from each request's scheduled"
                     + " time. Default: a closed loop, in which each response triggers the next request.")
     private double rate;
@@ -145,13 +122,13 @@ public final class LoadCommand implements Callable<Integer> {
     }
 
     private List<Load> loads() {
-        if (keys < 1 || keys > MAX_KEYS || valueBytes < Content.STAMP_BYTES || valueBytes > MAX_VALUE_BYTES) {
-            throw usageError("--keys must be between 1 and %d, and --value-bytes between %d and %d."
-                    .formatted(MAX_KEYS, Content.STAMP_BYTES, MAX_VALUE_BYTES));
-        }
-        if (!(seconds > 0 && seconds <= 86_400 && warmUp >= 0 && warmUp <= 3_600 && rate >= 0)) {
-            throw usageError("--seconds must be positive and at most 86400, --warm-up between 0 and 3600, and --rate at"
-                    + " least 0.");
+        requireBetween("--keys", keys, 1, MAX_KEYS);
+        requireBetween("--value-bytes", valueBytes, Content.STAMP_BYTES, MAX_VALUE_BYTES);
+        requireBetween("--seconds", seconds, 0, 86_400);
+        requireBetween("--warm-up", warmUp, 0, 3_600);
+        requireAtLeast("--rate", rate, 0);
+        if (seconds == 0) {
+            throw usageError("--seconds must be positive.");
         }
         try {
             return loads.stream().map(Load::parse).toList();
@@ -194,9 +171,5 @@ public final class LoadCommand implements Callable<Integer> {
 
     private static Duration duration(double inSeconds) {
         return Duration.ofMillis((long) (inSeconds * 1_000));
-    }
-
-    private ParameterException usageError(String message) {
-        return new ParameterException(spec.commandLine(), message);
     }
 }

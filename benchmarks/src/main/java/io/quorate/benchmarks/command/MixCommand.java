@@ -25,7 +25,6 @@ import picocli.CommandLine.Option;
 /** {@code quorate bench mix}: latency and costs under an ordinary load. */
 @Command(
         name = "mix",
-        mixinStandardHelpOptions = true,
         description = {
             "Sends 2,000 commands a second of an application's mix to Valkey, and then to 'quorate up'.",
             "Reports the latency and the costs of each minute. It needs Valkey or Redis."
@@ -41,28 +40,16 @@ public final class MixCommand extends ClusterCommand {
         quorate
     }
 
-    @Option(
-            names = "--mix",
-            paramLabel = "NAME",
-            defaultValue = "sessions",
-            description = "The load: ${COMPLETION-CANDIDATES}. Default: sessions.")
+    @Option(names = "--mix", paramLabel = "NAME", description = "The load: ${COMPLETION-CANDIDATES}.")
     private Mix mix = Mix.SESSIONS;
 
-    @Option(
-            names = "--minutes",
-            paramLabel = "N",
-            defaultValue = "30",
-            description = "For each store, or until its event ends. Default: 30.")
-    private int minutes;
+    @Option(names = "--minutes", paramLabel = "N", description = "For each store, or until its event ends.")
+    private int minutes = 30;
 
-    @Option(names = "--scale", paramLabel = "N", defaultValue = "1", description = "A factor for the size of the data.")
-    private int scale;
+    @Option(names = "--scale", paramLabel = "N", description = "A factor for the size of the data.")
+    private int scale = 1;
 
-    @Option(
-            names = "--event",
-            paramLabel = "NAME",
-            defaultValue = "none",
-            description = "What else happens: ${COMPLETION-CANDIDATES}. Default: none.")
+    @Option(names = "--event", paramLabel = "NAME", description = "What else happens: ${COMPLETION-CANDIDATES}.")
     private Event event = Event.NONE;
 
     @Option(names = "--processes", description = "Run each node in its own process. '--event restart' implies this.")
@@ -84,10 +71,8 @@ public final class MixCommand extends ClusterCommand {
 
     @Override
     public Integer call() {
-        if (minutes <= MixReport.WARM_UP_MINUTES || scale < 1 || scale > MAX_SCALE) {
-            throw usageError("--minutes must be more than %d, and --scale between 1 and %d."
-                    .formatted(MixReport.WARM_UP_MINUTES, MAX_SCALE));
-        }
+        requireAtLeast("--minutes", minutes, MixReport.WARM_UP_MINUTES + 1);
+        requireBetween("--scale", scale, 1, MAX_SCALE);
         Integer served = nodes;
         if (served != null && (served < 1 || served > MAX_NODES || processes || event.needsUp())) {
             throw usageError(("--serve must be between 1 and %d, and does not go with --processes or with the events"

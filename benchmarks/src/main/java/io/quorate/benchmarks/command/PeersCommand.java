@@ -14,13 +14,12 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Option;
 
 /** {@code quorate bench peers}: compares Quorate with other stores, or with other builds. */
 @Command(
         name = "peers",
-        aliases = "redis",
-        mixinStandardHelpOptions = true,
         description = {
             "Puts the same loads on Quorate, on Valkey or Redis and on etcd in turn, and reports the ratios.",
             "This needs an otherwise idle machine. BullMQ needs Node.js and npm."
@@ -29,30 +28,21 @@ public final class PeersCommand extends ClusterCommand {
     private static final int VALUE_BYTES = 100;
     private static final int SHORT_COUNT = 5_000;
 
-    @Option(names = "--rounds", paramLabel = "N", defaultValue = "3", description = "The number of rounds. Default: 3.")
-    private int rounds;
+    @Option(names = "--rounds", paramLabel = "N", description = "The number of rounds.")
+    private int rounds = 3;
 
-    @Option(
-            names = "--seconds",
-            paramLabel = "S",
-            defaultValue = "3",
-            description = "Seconds to measure each workload in each round. Default: 3.")
-    private int seconds;
+    @Option(names = "--seconds", paramLabel = "S", description = "Seconds to measure each workload in each round.")
+    private int seconds = 3;
 
     @Option(
             names = "--warm-up",
             paramLabel = "S",
-            defaultValue = "10",
             description = "Seconds for which each build runs each workload before the first round. After its startup,"
-                    + " it also receives writes for twice as long. Default: 10.")
-    private int warmUp;
+                    + " it also receives writes for twice as long.")
+    private int warmUp = 10;
 
-    @Option(
-            names = "--keys",
-            paramLabel = "N",
-            defaultValue = "100000",
-            description = "The number of keys. Default: 100000.")
-    private int keys;
+    @Option(names = "--keys", paramLabel = "N", description = "The number of keys.")
+    private int keys = 100_000;
 
     @Option(names = "--short", description = "Only checks that the workloads run. Overrides the counts and durations.")
     private boolean shortRun;
@@ -61,6 +51,7 @@ public final class PeersCommand extends ClusterCommand {
             names = "--only",
             paramLabel = "NAME,…",
             split = ",",
+            showDefaultValue = Visibility.NEVER,
             description = "The workloads to run, from ${COMPLETION-CANDIDATES}. Default: all.")
     private List<PeersWorkload> only = new ArrayList<>();
 
@@ -68,12 +59,14 @@ public final class PeersCommand extends ClusterCommand {
             names = "--with",
             paramLabel = "NAME,…",
             split = ",",
+            showDefaultValue = Visibility.NEVER,
             description = "What to compare with, from ${COMPLETION-CANDIDATES}. Default: all, or none with --baseline.")
     private List<Reference> references = new ArrayList<>();
 
     @Option(
             names = "--baseline",
             paramLabel = "DIR",
+            showDefaultValue = Visibility.NEVER,
             description = "An earlier build to compare with: a directory that contains bin/quorate. May be repeated.")
     private List<Path> baselines = new ArrayList<>();
 
@@ -91,9 +84,10 @@ public final class PeersCommand extends ClusterCommand {
             warmUp = 1;
             keys = SHORT_COUNT;
         }
-        if (rounds < 1 || seconds < 1 || warmUp < 1 || keys < 1) {
-            throw usageError("--rounds, --seconds, --warm-up and --keys must be at least 1.");
-        }
+        requireAtLeast("--rounds", rounds, 1);
+        requireAtLeast("--seconds", seconds, 1);
+        requireAtLeast("--warm-up", warmUp, 1);
+        requireAtLeast("--keys", keys, 1);
         Set<PeersWorkload> available = nativeClient ? PeersWorkload.NATIVE : EnumSet.allOf(PeersWorkload.class);
         requireAmong(available, only);
         PeersBenchmark.Plan plan = new PeersBenchmark.Plan(

@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.command;
 
 import io.quorate.benchmarks.cluster.FailoverBenchmark;
+import io.quorate.benchmarks.cluster.MaintenanceBenchmark;
 import io.quorate.benchmarks.cluster.RecoverySummary;
-import io.quorate.benchmarks.cluster.RereplicationBenchmark;
 import io.quorate.benchmarks.cluster.TransferResult;
 import io.quorate.benchmarks.report.SummaryRow;
 import io.quorate.benchmarks.stores.Workspace;
@@ -15,7 +15,6 @@ import picocli.CommandLine.Option;
 /** {@code quorate bench recovery}: failover time and re-replication speed. */
 @Command(
         name = "recovery",
-        mixinStandardHelpOptions = true,
         description = {
             "Kills leaders under write load and reports the failover time.",
             "Then kills a worker permanently and reports the re-replication speed and its effect on" + " write latency."
@@ -30,23 +29,20 @@ public final class RecoveryCommand extends ClusterCommand {
     @Option(
             names = "--kills",
             paramLabel = "N",
-            defaultValue = "20",
-            description = "The number of leaders to kill, one after another; 0 skips this step. Default: 20.")
-    private int kills;
+            description = "The number of leaders to kill, one after another; 0 skips this step.")
+    private int kills = 20;
 
     @Option(
             names = "--fill-mib",
             paramLabel = "N",
-            defaultValue = "1024",
             description = "MiB of values to write (three replicas on four workers) before a worker is killed; 0 skips"
-                    + " this step. Default: 1024.")
-    private int fillMebi;
+                    + " this step.")
+    private int fillMebi = 1024;
 
     @Override
     public Integer call() {
-        if (kills < 0 || fillMebi < 0 || fillMebi > MAX_FILL_MEBI) {
-            throw usageError("--kills must be at least 0, and --fill-mib between 0 and " + MAX_FILL_MEBI + ".");
-        }
+        requireAtLeast("--kills", kills, 0);
+        requireBetween("--fill-mib", fillMebi, 0, MAX_FILL_MEBI);
         List<SummaryRow> summaryRows = new ArrayList<>();
         if (kills > 0) {
             progress("Starting and filling three workers…");
@@ -58,7 +54,7 @@ public final class RecoveryCommand extends ClusterCommand {
         if (fillMebi > 0) {
             int keys = fillMebi * LARGE_VALUES_PER_MEBI;
             try (Workspace workspace = workspace(keys, LARGE_VALUE_BYTES)) {
-                TransferResult transfer = RereplicationBenchmark.measure(workspace, this::progress);
+                TransferResult transfer = new MaintenanceBenchmark(workspace, 0, this::progress).rereplicate();
                 output.print(transfer.text(), transfer);
                 summaryRows.addAll(RecoverySummary.of(transfer));
             }

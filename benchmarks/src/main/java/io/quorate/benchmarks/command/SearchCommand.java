@@ -17,7 +17,6 @@ import picocli.CommandLine.Option;
 /** {@code quorate bench search}: the speed of searches, and the costs of an index. */
 @Command(
         name = "search",
-        mixinStandardHelpOptions = true,
         description = {
             "Compares searches on 'quorate serve' with Kvrocks and pgvector.",
             "Also measures writes to an index, its build, and a failover."
@@ -39,34 +38,29 @@ public final class SearchCommand extends ClusterCommand {
         failover
     }
 
-    @Option(
-            names = "--only",
-            paramLabel = "PART",
-            split = ",",
-            description = "Run only these parts: ${COMPLETION-CANDIDATES}.")
+    @Option(names = "--only", paramLabel = "PART", split = ",", description = "The parts to run.")
     private List<Part> parts = List.of(Part.values());
 
-    @Option(names = "--documents", paramLabel = "N", defaultValue = "1000000", description = "Default: 1000000.")
-    private int documents;
+    @Option(names = "--documents", paramLabel = "N")
+    private int documents = 1_000_000;
 
-    @Option(names = "--vectors", paramLabel = "N", defaultValue = "100000", description = "Default: 100000.")
-    private int vectors;
+    @Option(names = "--vectors", paramLabel = "N")
+    private int vectors = 100_000;
 
-    @Option(names = "--dimensions", paramLabel = "N", defaultValue = "768", description = "Of a vector. Default: 768.")
-    private int dimensions;
+    @Option(names = "--dimensions", paramLabel = "N", description = "Of a vector.")
+    private int dimensions = 768;
 
-    @Option(names = "--seconds", paramLabel = "N", defaultValue = "5", description = "Of one round. Default: 5.")
-    private int seconds;
+    @Option(names = "--seconds", paramLabel = "N", description = "Of one round.")
+    private int seconds = 5;
 
     @Override
     public Integer call() {
-        if (documents < 1 || documents > MAX_DOCUMENTS || documents % SearchPlan.MATCHES != 0) {
-            throw usageError("--documents must be a positive multiple of %d, and at most %d."
-                    .formatted(SearchPlan.MATCHES, MAX_DOCUMENTS));
-        }
-        if (vectors < MIN_VECTORS || dimensions < 2 || dimensions > MAX_DIMENSIONS || seconds < 1) {
-            throw usageError("--vectors must be at least %d, --dimensions between 2 and %d, and --seconds at least 1."
-                    .formatted(MIN_VECTORS, MAX_DIMENSIONS));
+        requireBetween("--documents", documents, 1, MAX_DOCUMENTS);
+        requireAtLeast("--vectors", vectors, MIN_VECTORS);
+        requireBetween("--dimensions", dimensions, 2, MAX_DIMENSIONS);
+        requireAtLeast("--seconds", seconds, 1);
+        if (documents % SearchPlan.MATCHES != 0) {
+            throw usageError("--documents must be a multiple of " + SearchPlan.MATCHES + ".");
         }
         SearchPlan plan = new SearchPlan(
                 documents, vectors, dimensions, Duration.ofSeconds(seconds), line -> output.event("report", line));

@@ -18,7 +18,6 @@ import picocli.CommandLine.Option;
 /** {@code quorate bench size}: scaling with the number of keys and partitions. */
 @Command(
         name = "size",
-        mixinStandardHelpOptions = true,
         description = {
             "Reports throughput, resource use and restart time of three-worker clusters with different"
                     + " numbers of keys.",
@@ -34,17 +33,15 @@ public final class SizeCommand extends ClusterCommand {
             names = "--keys",
             paramLabel = "N,…",
             split = ",",
-            defaultValue = "10000,1000000,10000000",
-            description = "The key counts, with 100-byte values; 0 skips this step. Default: 10000,1000000,10000000.")
-    private List<Integer> keys = new ArrayList<>();
+            description = "The key counts, with 100-byte values; 0 skips this step.")
+    private List<Integer> keys = List.of(10_000, 1_000_000, 10_000_000);
 
     @Option(
             names = "--partitions",
             paramLabel = "N,…",
             split = ",",
-            defaultValue = "64,1024,16384",
-            description = "The partition counts, each a power of two; 0 skips this step. Default: 64,1024,16384.")
-    private List<Integer> partitions = new ArrayList<>();
+            description = "The partition counts, each a power of two; 0 skips this step.")
+    private List<Integer> partitions = List.of(64, 1_024, 16_384);
 
     @Option(names = "--memory", paramLabel = "SIZE", description = "The MEMORY setting of the workers, such as 512MiB.")
     private @Nullable String memory;

@@ -23,7 +23,6 @@ import picocli.CommandLine.Option;
 /** {@code quorate bench startup}: the startup time of a single node, and its memory at rest. */
 @Command(
         name = "startup",
-        mixinStandardHelpOptions = true,
         description = {
             "Starts and restarts 'serve', 'redis-server' with a password, and 'up --workers 1' in turn.",
             "Reports the median time until the first write, the memory at rest, and the time to shut down."
@@ -32,15 +31,14 @@ public final class StartupCommand extends ClusterCommand {
     private static final int MAX_ROUNDS = 100;
     private static final int VALUE_BYTES = 100;
 
-    @Option(names = "--rounds", paramLabel = "N", defaultValue = "5", description = "Default: 5.")
-    private int rounds;
+    @Option(names = "--rounds", paramLabel = "N")
+    private int rounds = 5;
 
     @Option(
             names = "--idle",
             paramLabel = "S",
-            defaultValue = "10",
-            description = "Seconds between the first write and the measurement of memory. Default: 10.")
-    private int idleSeconds;
+            description = "Seconds between the first write and the measurement of memory.")
+    private int idleSeconds = 10;
 
     @Option(
             names = "--baseline",
@@ -50,9 +48,8 @@ public final class StartupCommand extends ClusterCommand {
 
     @Override
     public Integer call() {
-        if (rounds < 1 || rounds > MAX_ROUNDS || idleSeconds < 0) {
-            throw usageError("--rounds must be between 1 and " + MAX_ROUNDS + ", and --idle at least 0.");
-        }
+        requireBetween("--rounds", rounds, 1, MAX_ROUNDS);
+        requireAtLeast("--idle", idleSeconds, 0);
         Optional<Path> other = Optional.ofNullable(baseline).map(build -> launcher("--baseline", build));
         Map<String, List<Run>> rows = new LinkedHashMap<>();
         for (int round = 1; round <= rounds; round++) {

@@ -7,7 +7,6 @@ import io.quorate.benchmarks.load.LoadResult;
 import io.quorate.benchmarks.load.MeasurementListener;
 import io.quorate.benchmarks.load.Timing;
 import io.quorate.benchmarks.stores.QuorateStore;
-import io.quorate.benchmarks.stores.ResourceUsage;
 import io.quorate.benchmarks.stores.Workspace;
 import io.quorate.platform.failure.ExitCode;
 import java.time.Duration;
@@ -18,7 +17,6 @@ import picocli.CommandLine.Option;
 /** {@code quorate bench steady}: sustained load on far more data than fits into memory. */
 @Command(
         name = "steady",
-        mixinStandardHelpOptions = true,
         description = {
             "Fills a default cluster with values of 4 KiB, and then writes and reads random keys without a pause.",
             "Reports the throughput and latency of each minute, and the memory and disk space in use."
@@ -31,32 +29,27 @@ public final class SteadyCommand extends ClusterCommand {
     private static final List<Load> LOADS = List.of(Load.parse("put:64"), Load.parse("get:64"));
     private static final Timing HALF_MINUTE = new Timing(Duration.ZERO, Duration.ofSeconds(30), 0);
 
-    @Option(
-            names = "--fill-mib",
-            paramLabel = "N",
-            defaultValue = "3840",
-            description = "MiB of values to write, each to three replicas. Default: 3840.")
-    private int fillMebi;
+    @Option(names = "--fill-mib", paramLabel = "N", description = "MiB of values to write, each to three replicas.")
+    private int fillMebi = 3840;
 
-    @Option(names = "--minutes", paramLabel = "N", defaultValue = "10", description = "The duration. Default: 10.")
-    private int minutes;
+    @Option(names = "--minutes", paramLabel = "N", description = "The duration.")
+    private int minutes = 10;
 
     @Override
     public Integer call() {
-        if (minutes < 1 || fillMebi < 1 || fillMebi > MAX_FILL_MEBI) {
-            throw usageError("--minutes must be at least 1, and --fill-mib between 1 and " + MAX_FILL_MEBI + ".");
-        }
+        requireAtLeast("--minutes", minutes, 1);
+        requireBetween("--fill-mib", fillMebi, 1, MAX_FILL_MEBI);
         try (Workspace workspace = workspace(fillMebi * ((1 << 20) / VALUE_BYTES), VALUE_BYTES);
                 QuorateStore cluster = new QuorateStore(workspace, WORKERS)) {
             progress("Writing %,d keys…".formatted(workspace.keys()));
             LoadGenerator clients = cluster.generator();
             clients.fill();
             progress("Waiting for compactions to finish…");
-            new ResourceUsage(cluster.processes()).awaitIdle(MAX_COMPACTION_WAIT);
+            cluster.awaitIdle(MAX_COMPACTION_WAIT);
             for (int minute = 1; minute <= minutes; minute++) {
                 for (Load load : LOADS) {
                     LoadResult result = clients.run(load, HALF_MINUTE, MeasurementListener.NONE);
-                    long memoryMebi = new ResourceUsage(cluster.processes()).memoryBytes() >> 20;
+                    long memoryMebi = cluster.memoryBytes() >> 20;
                     output.print("%2d  %s   %,d MiB".formatted(minute, result.text(), memoryMebi), result);
                 }
             }

@@ -12,7 +12,6 @@ import picocli.CommandLine.Option;
 /** {@code quorate bench upkeep}: the speed of backup, drain and restore. */
 @Command(
         name = "upkeep",
-        mixinStandardHelpOptions = true,
         description = {
             "Runs a backup and drains a worker under write load, and reports their speed and effect on"
                     + " write latency.",
@@ -27,35 +26,30 @@ public final class UpkeepCommand extends ClusterCommand {
     @Option(
             names = "--fill-mib",
             paramLabel = "N",
-            defaultValue = "1024",
-            description = "MiB of values to write (three replicas on four workers); 0 skips backup and drain."
-                    + " Default: 1024.")
-    private int fillMebi;
+            description = "MiB of values to write (three replicas on four workers); 0 skips backup and drain.")
+    private int fillMebi = 1024;
 
     @Option(
             names = "--rate",
             paramLabel = "N",
-            description = "Total writes per second of the 64 clients. Default: unlimited.")
+            description = "Total writes per second of the 64 clients; 0 is unlimited.")
     private int rate;
 
     @Option(
             names = "--restore-keys",
             paramLabel = "N",
-            defaultValue = "10000000",
-            description =
-                    "The number of keys to restore, with 100-byte values; 0 skips the restore. Default: 10000000.")
-    private int restoreKeys;
+            description = "The number of keys to restore, with 100-byte values; 0 skips the restore.")
+    private int restoreKeys = 10_000_000;
 
     @Override
     public Integer call() {
-        if (rate < 0 || restoreKeys < 0 || fillMebi < 0 || fillMebi > MAX_FILL_MEBI) {
-            throw usageError("--rate and --restore-keys must be at least 0, and --fill-mib between 0 and "
-                    + MAX_FILL_MEBI + ".");
-        }
+        requireAtLeast("--rate", rate, 0);
+        requireAtLeast("--restore-keys", restoreKeys, 0);
+        requireBetween("--fill-mib", fillMebi, 0, MAX_FILL_MEBI);
         List<SummaryRow> summaryRows = new ArrayList<>();
         if (fillMebi > 0) {
             try (Workspace workspace = workspace(fillMebi * VALUES_PER_MEBI, VALUE_BYTES)) {
-                summaryRows.addAll(MaintenanceBenchmark.measure(workspace, rate, this::progress));
+                summaryRows.addAll(new MaintenanceBenchmark(workspace, rate, this::progress).backUpAndDrain());
             }
         }
         if (restoreKeys > 0) {

@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
-import org.HdrHistogram.Histogram;
 
 /**
  * Measures the time from sending a message to one server until a client that waits at another server has it. One
@@ -33,8 +32,6 @@ public record DeliveryLatency(Kind kind, InetSocketAddress sendAt, InetSocketAdd
     private static final Duration WARM_UP_PAUSE = PAUSE.dividedBy(10);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
-    private static final int SIGNIFICANT_DIGITS = 3;
-    private static final double NANOS_PER_SECOND = 1e9;
 
     /** @throws IllegalStateException if a command is rejected, or a message is lost, repeated or out of order */
     public LoadResult run(Timing timing, MeasurementListener listener) {
@@ -44,29 +41,11 @@ public record DeliveryLatency(Kind kind, InetSocketAddress sendAt, InetSocketAdd
                 receiver.send(1, "SUBSCRIBE", channel(i));
                 expect(receiver, "subscribe", channel(i), ":" + (i + 1));
             }
-            long number = 0;
-            for (long end = System.nanoTime() + timing.warmUp().toNanos(); System.nanoTime() - end < 0; ) {
-                deliver(sender, receiver, number++, WARM_UP_PAUSE);
-            }
-            Histogram nanos = new Histogram(SIGNIFICANT_DIGITS);
-            listener.onStart();
-            long start = System.nanoTime();
-            do {
-                nanos.recordValue(deliver(sender, receiver, number++, PAUSE));
-            } while (System.nanoTime() - start < timing.measured().toNanos());
-            double seconds = (System.nanoTime() - start) / NANOS_PER_SECOND;
-            listener.onEnd();
-            long count = nanos.getTotalCount();
-            return new LoadResult(
+            return LoadResult.sample(
                     kind.name().toLowerCase(Locale.ROOT),
-                    seconds,
-                    count,
-                    count / seconds,
-                    0,
-                    0,
-                    0,
-                    LoadResult.Latency.of(nanos),
-                    "");
+                    timing,
+                    listener,
+                    (number, isWarmUp) -> deliver(sender, receiver, number, isWarmUp ? WARM_UP_PAUSE : PAUSE));
         } catch (IOException e) {
             throw new LostServerException("Cannot send or receive: %s.".formatted(e.getMessage()), e);
         }

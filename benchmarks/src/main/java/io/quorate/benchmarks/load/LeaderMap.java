@@ -1,31 +1,22 @@
 package io.quorate.benchmarks.load;
 
+import io.quorate.acceptance.harness.ControllerView;
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
 import io.quorate.benchmarks.wire.Content;
-import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Assigns keys to their leaders, using a controller's {@code /map}. */
 public final class LeaderMap {
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
-    private static final JsonMapper MAPPER = new JsonMapper();
 
     private LeaderMap() {}
 
@@ -46,16 +37,10 @@ public final class LeaderMap {
     }
 
     private static <T> T fetch(String controller, Function<JsonNode, T> reading) {
-        try (HttpClient http = HttpClient.newHttpClient()) {
-            URI map = URI.create(controller + "/map");
-            HttpResponse<String> response = http.send(
-                    HttpRequest.newBuilder(map).timeout(REQUEST_TIMEOUT).build(), BodyHandlers.ofString());
-            return reading.apply(MAPPER.readTree(response.body()));
-        } catch (IOException | JacksonException | IllegalArgumentException e) {
+        try (ControllerView view = new ControllerView(controller)) {
+            return reading.apply(view.get("/map").orElseThrow(() -> new IllegalArgumentException("no response")));
+        } catch (IllegalArgumentException e) {
             throw new LostServerException("Cannot fetch %s/map: %s.".formatted(controller, e.getMessage()), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new LostServerException("Interrupted.", e);
         }
     }
 

@@ -34,6 +34,30 @@ public record LoadResult(
         }
     }
 
+    /** One operation at a time. */
+    interface Sampler<E extends Exception> {
+        /** Returns the nanoseconds that the operation with this number has taken. */
+        long nanos(long number, boolean isWarmUp) throws E;
+    }
+
+    static <E extends Exception> LoadResult sample(
+            String load, Timing timing, MeasurementListener listener, Sampler<E> sampler) throws E {
+        long number = 0;
+        for (long end = System.nanoTime() + timing.warmUp().toNanos(); System.nanoTime() - end < 0; ) {
+            sampler.nanos(number++, true);
+        }
+        Histogram nanos = new Histogram(3);
+        listener.onStart();
+        long start = System.nanoTime();
+        do {
+            nanos.recordValue(sampler.nanos(number++, false));
+        } while (System.nanoTime() - start < timing.measured().toNanos());
+        double seconds = (System.nanoTime() - start) / 1e9;
+        listener.onEnd();
+        long count = nanos.getTotalCount();
+        return new LoadResult(load, seconds, count, count / seconds, 0, 0, 0, Latency.of(nanos), "");
+    }
+
     /** Returns this result with the latency of another run, and the errors of both. */
     public LoadResult withLatencyOf(LoadResult other) {
         return new LoadResult(

@@ -11,7 +11,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.HdrHistogram.Histogram;
 
 /** Measures the time from the release of a lock until the client that waits for it has it. */
 public final class LockHandover {
@@ -21,50 +20,45 @@ public final class LockHandover {
     /** Short, so that the JIT compilers see many handovers. */
     private static final Duration WARM_UP_PAUSE = Duration.ofMillis(1);
 
-    private static final int SIGNIFICANT_DIGITS = 3;
     private static final long TIMEOUT_SECONDS = 30;
 
     private record Acquired(Lease lease, long nanos) {}
 
-    private LockHandover() {}
+    private Lease held;
+
+    private LockHandover(Lease held) {
+        this.held = held;
+    }
 
     public static LoadResult measure(String controller, Timing timing, MeasurementListener listener) {
         try (QuorateClient one = QuorateClient.builder().address(controller).build();
                 QuorateClient other =
                         QuorateClient.builder().address(controller).build();
                 ExecutorService waiter = Executors.newSingleThreadExecutor()) {
-            List<DistributedLock> locks = List.of(one.lock("benchmark"), other.lock("benchmark"));
-            Histogram nanos = new Histogram(SIGNIFICANT_DIGITS);
-            Lease held = locks.getFirst().acquire();
-            long measuredFrom = System.nanoTime() + timing.warmUp().toNanos();
-            listener.onStart();
-            for (int turn = 1;
-                    System.nanoTime() - measuredFrom < timing.measured().toNanos();
-                    turn++) {
-                DistributedLock next = locks.get(turn % 2);
-                Future<Acquired> waiting = waiter.submit(() -> new Acquired(next.acquire(), System.nanoTime()));
-                Thread.sleep(System.nanoTime() - measuredFrom < 0 ? WARM_UP_PAUSE : PAUSE);
-                long releasedNanos = System.nanoTime();
-                held.close();
-                Acquired acquired = waiting.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-                held = acquired.lease();
-                if (releasedNanos - measuredFrom >= 0) {
-                    nanos.recordValue(acquired.nanos() - releasedNanos);
-                }
-            }
-            listener.onEnd();
-            held.close();
-            double seconds = timing.measured().toMillis() / 1e3;
-            return new LoadResult(
+            List<DistributedLock> locks = List.of(other.lock("benchmark"), one.lock("benchmark"));
+            LockHandover lock = new LockHandover(locks.getLast().acquire());
+            LoadResult result = LoadResult.sample(
                     "lock",
-                    seconds,
-                    nanos.getTotalCount(),
-                    nanos.getTotalCount() / seconds,
-                    0,
-                    0,
-                    0,
-                    LoadResult.Latency.of(nanos),
-                    "");
+                    timing,
+                    listener,
+                    (turn, isWarmUp) ->
+                            lock.handOver(waiter, locks.get((int) (turn % 2)), isWarmUp ? WARM_UP_PAUSE : PAUSE));
+            lock.held.close();
+            return result;
+        } catch (InterruptedException e) {
+            throw new LostServerException("Interrupted.", e);
+        }
+    }
+
+    private long handOver(ExecutorService waiter, DistributedLock next, Duration pause) {
+        Future<Acquired> waiting = waiter.submit(() -> new Acquired(next.acquire(), System.nanoTime()));
+        try {
+            Thread.sleep(pause);
+            long releasedNanos = System.nanoTime();
+            held.close();
+            Acquired acquired = waiting.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            held = acquired.lease();
+            return acquired.nanos() - releasedNanos;
         } catch (InterruptedException | ExecutionException | TimeoutException e) {
             throw new LostServerException("The lock was not handed over: " + e, e);
         }

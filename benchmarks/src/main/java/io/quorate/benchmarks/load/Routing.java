@@ -1,7 +1,9 @@
 package io.quorate.benchmarks.load;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Assigns servers and keys to connections.
@@ -24,6 +26,12 @@ public record Routing(List<Group> groups) {
     public static Routing any(List<InetSocketAddress> addresses) {
         return new Routing(
                 addresses.stream().map(address -> new Group(address, List.of())).toList());
+    }
+
+    /** Sends any key to any of these ports of the loopback address. */
+    public static Routing local(IntStream ports) {
+        return any(ports.mapToObj(port -> new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
+                .toList());
     }
 
     Group group(int connection) {

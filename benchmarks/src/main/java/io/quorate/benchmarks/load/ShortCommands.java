@@ -1,12 +1,12 @@
 package io.quorate.benchmarks.load;
 
+import io.quorate.acceptance.harness.Tasks;
 import io.quorate.benchmarks.wire.Content;
 import io.quorate.benchmarks.wire.RedisCodec;
 import io.quorate.benchmarks.wire.RedisWrite;
 import io.quorate.benchmarks.wire.Wait;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 /** Sends {@code SET} and {@code GET} in turn, on a fixed schedule, to measure how long they wait for a large command. */
@@ -35,8 +35,7 @@ public final class ShortCommands {
     /** Runs a task on another thread. The window begins with the task, and lasts until it has ended, or longer. */
     public <T> Observed<T> during(Supplier<T> task, Duration minWindow) {
         CompletableFuture<Long> startNanos = new CompletableFuture<>();
-        CompletableFuture<T> result =
-                startNanos.thenApplyAsync(_ -> task.get(), Thread.ofPlatform().daemon()::start);
+        CompletableFuture<T> result = startNanos.thenApplyAsync(_ -> task.get(), Tasks.THREADS);
         LoadResult load = generator.run(LOAD, new Timing(WARM_UP, MAX_WINDOW, PER_SECOND), new MeasurementListener() {
             @Override
             public void onStart() {
@@ -51,11 +50,7 @@ public final class ShortCommands {
         if (!load.refusal().isEmpty()) {
             throw new IllegalStateException("A short command failed: " + load.refusal());
         }
-        try {
-            return new Observed<>(result.join(), load.latency());
-        } catch (CompletionException failed) {
-            throw new IllegalStateException("The large command failed: " + failed.getCause(), failed);
-        }
+        return new Observed<>(Tasks.join(result), load.latency());
     }
 
     /** Sends the commands as fast as possible, so that a JVM compiles their code. */

@@ -11,6 +11,9 @@ import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Drives all connections from one thread, because the load generator shares the machine with the servers and must use
@@ -20,6 +23,10 @@ record SocketDriver(Routing routing, CodecFactory codecFactory) {
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
     private static final long CONNECT_ALL_TIMEOUT_NANOS = Duration.ofSeconds(30).toNanos();
     private static final long SELECT_MILLIS = 100;
+
+    /** An open loop wakes its selector this often, because select timeouts have only millisecond resolution. */
+    private static final long TICK_MICROS = 200;
+
     private static final long IDLE_TIMEOUT_NANOS = Duration.ofSeconds(15).toNanos();
 
     /** Sends requests until the workload is finished and all responses have arrived. */
@@ -87,7 +94,10 @@ record SocketDriver(Routing routing, CodecFactory codecFactory) {
 
         void run() throws IOException {
             connections.forEach(LoadConnection::sendRequests);
-            try (Ticker _ = workload.isPaced() ? Ticker.waking(selector) : Ticker.NONE) {
+            try (ScheduledExecutorService ticker = Executors.newSingleThreadScheduledExecutor()) {
+                if (workload.isPaced()) {
+                    var _ = ticker.scheduleWithFixedDelay(selector::wakeup, 0, TICK_MICROS, TimeUnit.MICROSECONDS);
+                }
                 while (!(workload.isFinished() && outstanding() == 0)) {
                     selector.select(this::ready, SELECT_MILLIS);
                     if (workload.isPaced()) {

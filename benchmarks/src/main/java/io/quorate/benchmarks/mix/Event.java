@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.mix;
 
-import io.quorate.benchmarks.cluster.MaintenanceBenchmark;
+import io.quorate.benchmarks.cluster.ClusterOperator;
 import io.quorate.benchmarks.load.LargeData;
 import io.quorate.benchmarks.load.LargeOperation;
 import io.quorate.benchmarks.load.LeaderMap;
@@ -61,7 +61,7 @@ public enum Event {
                 case BACKUP -> cluster.run(TIMEOUT, "backup", "start", cluster.data() + "-backup");
                 case DRAIN ->
                     cluster.run(TIMEOUT, "drain", LeaderMap.leader(cluster.controller(), Databases.prefix(1)));
-                case RESTART -> MaintenanceBenchmark.restartWorkers(cluster);
+                case RESTART -> new ClusterOperator(cluster).restartWorkers();
                 case NONE, LARGE, LOAD -> {}
             }
         }

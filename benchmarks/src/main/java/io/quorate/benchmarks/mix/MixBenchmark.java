@@ -1,11 +1,11 @@
 package io.quorate.benchmarks.mix;
 
+import io.quorate.acceptance.harness.Tasks;
 import io.quorate.benchmarks.cluster.DiskUsage;
 import io.quorate.benchmarks.load.LostWriteException;
 import io.quorate.benchmarks.stores.BullMq;
 import io.quorate.benchmarks.stores.ProcessStats;
 import io.quorate.benchmarks.stores.QuorateStore;
-import io.quorate.benchmarks.stores.ResourceUsage;
 import io.quorate.benchmarks.stores.Store;
 import io.quorate.benchmarks.stores.Workspace;
 import java.time.Duration;
@@ -14,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import redis.clients.jedis.Jedis;
@@ -36,9 +35,9 @@ public final class MixBenchmark {
     private final Plan plan;
     private final Store store;
     private final int servers;
-    private final Counter cpuMicros = new Counter(() -> ofServers(ProcessStats::cpuMicros));
+    private final Counter cpuMicros;
+    private final Counter writtenBytes;
     private final Counter stolenMicros = new Counter(ProcessStats::stolenMicros);
-    private final Counter writtenBytes = new Counter(() -> ofServers(pid -> ProcessStats.io(pid, "write_bytes")));
 
     /** @param workspace used by no other store */
     public MixBenchmark(Workspace workspace, Plan plan, Store store) {
@@ -46,6 +45,9 @@ public final class MixBenchmark {
         this.plan = plan;
         this.store = store;
         this.servers = store instanceof QuorateStore cluster ? cluster.workers() : 1;
+        // Linux adds the counters of a process that has ended to those of its parent.
+        this.cpuMicros = new Counter(() -> store.total(ProcessStats::cpuMicros));
+        this.writtenBytes = new Counter(() -> store.total(pid -> ProcessStats.io(pid, "write_bytes")));
     }
 
     public void run(String name, Consumer<Minute> results) {
@@ -81,9 +83,7 @@ public final class MixBenchmark {
             for (int minute = 1; minute <= plan.minutes() || !events.isDone(); minute++) {
                 int number = minute;
                 if (minute <= plan.minutes()) {
-                    events = events.thenRunAsync(
-                            () -> plan.event().run(store, number),
-                            Thread.ofPlatform().daemon()::start);
+                    events = events.thenRunAsync(() -> plan.event().run(store, number), Tasks.THREADS);
                 }
                 for (int poll = 1; poll <= POLLS_PER_MINUTE; poll++) {
                     pollInfo();
@@ -121,18 +121,10 @@ public final class MixBenchmark {
                 cpuMicros.take() / 1e6 / MINUTE.toSeconds(),
                 stolenMicros.take() / 1e6 / MINUTE.toSeconds(),
                 writtenBytes.take() / 1e6 / MINUTE.toSeconds(),
-                new ResourceUsage(store.processes()).memoryBytes() >> 20,
+                store.memoryBytes() >> 20,
                 DiskUsage.bytes(workspace.directory()) >> 20,
                 errors.size(),
                 errors.isEmpty() ? "" : errors.getFirst());
-    }
-
-    /** Sums a counter of each process, which Linux adds to that of its parent when it has ended. */
-    private long ofServers(LongUnaryOperator ofProcess) {
-        return store.processes().stream()
-                .mapToLong(ProcessHandle::pid)
-                .map(ofProcess)
-                .sum();
     }
 
     private static final class Counter {

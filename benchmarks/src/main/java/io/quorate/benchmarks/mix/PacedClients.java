@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.mix;
 
+import io.quorate.acceptance.harness.ClientThreads;
 import io.quorate.benchmarks.stores.Store;
 import java.time.Duration;
 import java.util.List;
@@ -37,16 +38,13 @@ public final class PacedClients implements AutoCloseable {
     private final Recorder nanos = new Recorder(3);
     private final Queue<String> errors = new ConcurrentLinkedQueue<>();
     private final long startNanos = System.nanoTime() + LEAD.toNanos();
-    private final List<Thread> threads;
-    private volatile boolean isClosed;
+    private final ClientThreads threads = new ClientThreads(Thread.ofPlatform().daemon());
 
     public PacedClients(Store store, int servers, Function<SplittableRandom, Consumer<Jedis>> commands) {
         this.store = store;
         this.servers = servers;
         this.commands = commands;
-        this.threads = IntStream.range(0, CONNECTIONS)
-                .mapToObj(number -> Thread.ofPlatform().daemon().start(new Client(number)))
-                .toList();
+        IntStream.range(0, CONNECTIONS).forEach(number -> threads.start(new Client(number)));
     }
 
     /** Returns the latencies since the previous call. */
@@ -78,7 +76,7 @@ public final class PacedClients implements AutoCloseable {
         @Override
         public void run() {
             SplittableRandom random = new SplittableRandom(number);
-            for (long command = number; !isClosed; command += CONNECTIONS) {
+            for (long command = number; !threads.isStopped(); command += CONNECTIONS) {
                 Consumer<Jedis> next = commands.apply(random);
                 awaitElapsed(command * INTERVAL_NANOS);
                 try {
@@ -112,13 +110,6 @@ public final class PacedClients implements AutoCloseable {
 
     @Override
     public void close() {
-        isClosed = true;
-        try {
-            for (Thread thread : threads) {
-                thread.join();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        threads.close();
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.search;
 
+import io.quorate.acceptance.harness.Polling;
 import io.quorate.benchmarks.load.LoadResult;
 import io.quorate.benchmarks.mix.Mix;
 import io.quorate.benchmarks.mix.PacedClients;
@@ -25,18 +26,14 @@ public final class BuildBenchmark {
                 Jedis redis = store.connect()) {
             documents.load(redis);
             Mix.SESSIONS.load(redis, 1);
-            Waiting.untilIdle(store::processes);
+            Waiting.untilIdle(store);
             try (PacedClients clients = new PacedClients(store, 1, random -> Mix.SESSIONS.next(random, 1))) {
-                Runnable pause = () -> Waiting.pause(plan.round().multipliedBy(ROUNDS));
-                measure(
-                        plan,
-                        clients,
-                        "warm-up",
-                        () -> Waiting.pause(plan.round().multipliedBy(WARM_UP_ROUNDS)));
+                Runnable pause = () -> plan.pause(ROUNDS);
+                measure(plan, clients, "warm-up", () -> plan.pause(WARM_UP_ROUNDS));
                 measure(plan, clients, "no index", pause);
                 measure(plan, clients, "build", () -> {
                     Documents.createIndex(redis);
-                    Waiting.until("the build", POLL_INTERVAL, () -> !Documents.isIndexing(redis));
+                    Polling.require("the build", Waiting.TIMEOUT, POLL_INTERVAL, () -> !Documents.isIndexing(redis));
                     documents.searchTag(redis, new SplittableRandom(0));
                 });
                 measure(plan, clients, "afterwards", pause);

@@ -24,8 +24,8 @@ public final class FilterBenchmark {
             try (Jedis redis = kvrocks.connect()) {
                 redis.sendCommand(() -> SafeEncoder.encode("COMPACT"));
             }
-            Waiting.untilIdle(kvrocks::processes);
-            Waiting.untilIdle(quorate::processes);
+            Waiting.untilIdle(kvrocks);
+            Waiting.untilIdle(quorate);
             compare(plan, "tag", quorate, kvrocks, documents::searchTag);
             compare(plan, "range", quorate, kvrocks, documents::searchRange);
         }

@@ -1,14 +1,16 @@
 package io.quorate.benchmarks.search;
 
+import io.quorate.acceptance.harness.Tasks;
 import io.quorate.benchmarks.load.LoadResult;
 import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.HdrHistogram.Histogram;
@@ -23,10 +25,10 @@ record QueryRate(double perSecond, LoadResult.Latency latency) {
         long fromNanos = System.nanoTime() + round.toNanos();
         long untilNanos = fromNanos + round.toNanos();
         SplittableRandom seeds = new SplittableRandom(connections);
-        List<FutureTask<Void>> clients = new ArrayList<>();
+        List<CompletableFuture<Void>> clients = new ArrayList<>();
         for (int connection = 0; connection < connections; connection++) {
             SplittableRandom random = seeds.split();
-            clients.add(new FutureTask<>(() -> {
+            clients.add(Tasks.run(() -> {
                 try (C client = connect.get()) {
                     for (long sentNanos; (sentNanos = System.nanoTime()) - untilNanos < 0; ) {
                         query.accept(client, random);
@@ -35,25 +37,14 @@ record QueryRate(double perSecond, LoadResult.Latency latency) {
                             nanos.recordValue(answeredNanos - sentNanos);
                         }
                     }
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
                 }
-                return null;
             }));
-            Thread.ofPlatform().daemon().start(clients.getLast());
         }
-        clients.forEach(QueryRate::join);
+        clients.forEach(Tasks::join);
         Histogram all = nanos.getIntervalHistogram();
         return new QueryRate(all.getTotalCount() * 1e9 / round.toNanos(), LoadResult.Latency.of(all));
-    }
-
-    private static void join(FutureTask<Void> client) {
-        try {
-            client.get();
-        } catch (ExecutionException failed) {
-            throw failed.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(failed);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("Interrupted.", e);
-        }
     }
 
     String text() {

@@ -23,7 +23,7 @@ public final class SearchFailoverBenchmark {
             Documents.createIndex(redis);
             documents.load(redis);
             Waiting.untilAnswered(redis, () -> documents.searchFor(redis, documents.count() - 1));
-            Waiting.untilIdle(cluster::processes);
+            Waiting.untilIdle(cluster);
             ServeStore.Node leader = ServeStore.leader(nodes);
             ServeStore.Node follower = nodes.get((nodes.indexOf(leader) + 1) % NODES);
             failOver(plan, documents, leader, follower.store(workspace, nodes));
@@ -35,7 +35,7 @@ public final class SearchFailoverBenchmark {
         try (Jedis redis = follower.connect();
                 PacedClients writers =
                         new PacedClients(follower, 1, _ -> own -> documents.write(own, next.getAndIncrement()))) {
-            Waiting.pause(plan.round().multipliedBy(ROUNDS));
+            plan.pause(ROUNDS);
             List<ProcessHandle> processes = leader.process().processes();
             int last = next.getAndIncrement();
             documents.write(redis, last);

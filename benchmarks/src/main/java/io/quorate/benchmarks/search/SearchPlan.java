@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.search;
 
+import io.quorate.platform.threads.Pause;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +18,10 @@ public record SearchPlan(int documents, int vectors, int dimensions, Duration ro
 
     /** The higher number comes first, because it warms a server up sooner. */
     static final List<Integer> CONNECTIONS = List.of(8, 1);
+
+    void pause(int rounds) {
+        Pause.millis(rounds * round.toMillis());
+    }
 
     @SuppressWarnings("AnnotateFormatMethod")
     void report(String format, Object... arguments) {

@@ -63,7 +63,7 @@ public final class VectorBenchmark {
                     loadSeconds,
                     Waiting.untilAnswered(client.redis(), search),
                     Waiting.seconds(search),
-                    Waiting.untilIdle(store::processes));
+                    Waiting.untilIdle(store));
             return measure("Quorate", ef -> new VectorClient.Quorate(store.connect(), ef));
         }
     }

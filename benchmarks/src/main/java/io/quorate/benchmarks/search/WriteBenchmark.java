@@ -10,9 +10,7 @@ import io.quorate.benchmarks.load.Timing;
 import io.quorate.benchmarks.stores.ServeStore;
 import io.quorate.benchmarks.stores.Store;
 import io.quorate.benchmarks.stores.Workspace;
-import io.quorate.benchmarks.wire.Codec;
 import io.quorate.benchmarks.wire.CommandCodec;
-import io.quorate.benchmarks.wire.ResponseListener;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,7 +68,10 @@ public final class WriteBenchmark {
             if (isIndexed) {
                 Documents.createIndex(redis);
             }
-            LoadGenerator generator = store.generator().withOwnKeys(_ -> new HashWrites(), documents.count());
+            LoadGenerator generator = store.generator()
+                    .withOwnKeys(
+                            _ -> new CommandCodec(this::writeHash, MAX_COMMAND_BYTES, MAX_COMMAND_BYTES),
+                            documents.count());
             double seconds = Waiting.seconds(() -> generator.fill(PIPELINED));
             return List.of(
                     new Rate("insert " + PIPELINED, documents.count(), seconds, search(redis)),
@@ -95,34 +96,9 @@ public final class WriteBenchmark {
         return Waiting.untilAnswered(redis, () -> documents.searchFor(redis, last));
     }
 
-    private final class HashWrites implements Codec {
-        private final Codec replies = new CommandCodec(List.of("HSET"), 0, 0);
-
-        @Override
-        public int requestBytes() {
-            return MAX_COMMAND_BYTES;
-        }
-
-        @Override
-        public int responseBytes() {
-            return MAX_COMMAND_BYTES;
-        }
-
-        @Override
-        public void get(ByteBuffer out, int key) {
-            throw new UnsupportedOperationException("The load only writes");
-        }
-
-        @Override
-        public void put(ByteBuffer out, int key, long stamp) {
-            List<String> words = new ArrayList<>(List.of("HSET", Documents.key(key)));
-            documents.fields(next++).forEach((field, value) -> Collections.addAll(words, field, value));
-            out.put(SafeEncoder.encode(RedisConnection.encode(words.toArray(String[]::new))));
-        }
-
-        @Override
-        public void read(ByteBuffer in, ByteBuffer out, ResponseListener responses) {
-            replies.read(in, out, responses);
-        }
+    private void writeHash(ByteBuffer out, int key) {
+        List<String> words = new ArrayList<>(List.of("HSET", Documents.key(key)));
+        documents.fields(next++).forEach((field, value) -> Collections.addAll(words, field, value));
+        out.put(SafeEncoder.encode(RedisConnection.encode(words.toArray(String[]::new))));
     }
 }

@@ -6,8 +6,6 @@ import io.quorate.benchmarks.load.LoadGenerator;
 import io.quorate.benchmarks.load.Routing;
 import io.quorate.benchmarks.wire.EtcdCodec;
 import io.quorate.transfer.admin.Http;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,20 +37,19 @@ final class EtcdStore {
                     name, command(program, name, url(port + member), url(port + MEMBERS + member), cluster)));
         }
         for (int member = 0; member < MEMBERS; member++) {
-            String address = url(port + member);
-            processes.get(member).await(READY_TIMEOUT, () -> isHealthy(address));
+            try (Http http = new Http()) {
+                String address = url(port + member);
+                processes
+                        .get(member)
+                        .await(
+                                READY_TIMEOUT,
+                                () -> http.get(address, "/health", PROBE_TIMEOUT)
+                                        .isSuccess());
+            }
         }
-        Routing routing = Routing.any(IntStream.range(port, port + MEMBERS)
-                .mapToObj(client -> new InetSocketAddress(InetAddress.getLoopbackAddress(), client))
-                .toList());
+        Routing routing = Routing.local(IntStream.range(port, port + MEMBERS));
         CodecFactory codecFactory = slots -> new EtcdCodec(workspace.content(), slots);
         return new ExternalStore(ETCD.text(), processes, LoadGenerator.over(routing, codecFactory, workspace.keys()));
-    }
-
-    private static boolean isHealthy(String address) {
-        try (Http http = new Http()) {
-            return http.get(address, "/health", PROBE_TIMEOUT).isSuccess();
-        }
     }
 
     private static String url(int port) {

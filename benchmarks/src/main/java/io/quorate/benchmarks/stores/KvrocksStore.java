@@ -1,12 +1,7 @@
 package io.quorate.benchmarks.stores;
 
 import io.quorate.acceptance.harness.ChildProcess;
-import io.quorate.benchmarks.load.LoadGenerator;
-import io.quorate.benchmarks.load.Routing;
-import io.quorate.benchmarks.wire.RedisCodec;
 import io.quorate.benchmarks.wire.Wait;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -35,10 +30,6 @@ public final class KvrocksStore {
                         "--rocksdb.write_options.sync",
                         syncsWrites ? "yes" : "no"));
         process.await(READY_TIMEOUT, () -> RedisStore.probe(port, "PING").equals("+PONG"));
-        Routing routing = Routing.any(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
-        return new ExternalStore(
-                KVROCKS.text(),
-                List.of(process),
-                LoadGenerator.over(routing, _ -> new RedisCodec(workspace.content(), Wait.NOTHING), workspace.keys()));
+        return ExternalStore.ofRedis(workspace, KVROCKS.text(), List.of(process), port, Wait.NOTHING);
     }
 }

@@ -203,12 +203,12 @@ public final class LargeBenchmark {
         }
 
         private Sample measure(LargeOperation operation, Subject subject, LargeOperation.Call call) {
-            List<ProcessHandle> processes = store.processes();
+
             // A SCAN must be fast before a compaction has removed the tombstones.
             if (operation != LargeOperation.SCAN) {
-                new ResourceUsage(processes).awaitIdle();
+                store.awaitIdle();
             }
-            long pid = processes.getFirst().pid();
+            long pid = store.processes().getFirst().pid();
             ProcessStats.resetPeak(pid);
             long bytesBefore = ProcessStats.peakBytes(pid);
             Duration window = operation.removes() && subject != Subject.VALKEY ? plan.removalWindow() : MIN_WINDOW;

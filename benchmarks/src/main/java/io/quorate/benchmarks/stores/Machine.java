@@ -1,7 +1,6 @@
 package io.quorate.benchmarks.stores;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -45,15 +44,11 @@ public final class Machine {
     }
 
     private static String field(String file, String name, String otherwise) {
-        try {
-            return Files.readString(Path.of(file), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> line.startsWith(name))
-                    .map(line -> line.substring(line.indexOf(':') + 1).strip())
-                    .findFirst()
-                    .orElse(otherwise);
-        } catch (IOException unreadable) {
-            return otherwise;
-        }
+        return ProcessStats.text(Path.of(file))
+                .lines()
+                .filter(line -> line.startsWith(name))
+                .map(line -> line.substring(line.indexOf(':') + 1).strip())
+                .findFirst()
+                .orElse(otherwise);
     }
 }

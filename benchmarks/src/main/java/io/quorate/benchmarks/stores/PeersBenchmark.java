@@ -187,8 +187,8 @@ public final class PeersBenchmark {
         LoadResult result = plan.nativeClient() && workload != PeersWorkload.BULLMQ
                 ? runNatively(workload, target, round, timing, usage)
                 : runLoad(workload, target, timing, usage);
-        long memoryBytes = usage.memoryBytes();
-        usage.awaitIdle();
+        long memoryBytes = target.store().memoryBytes();
+        target.store().awaitIdle();
         double cpuMicros = usage.micros() / (double) Math.max(1, result.operations());
         return new PeersReport.Sample(
                 workload, target.title(), round, result, cpuMicros, usage.clientCores(), memoryBytes);

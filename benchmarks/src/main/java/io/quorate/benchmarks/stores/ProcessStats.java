@@ -5,6 +5,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.function.LongUnaryOperator;
 
 /** Reads the CPU time, memory and I/O of a process from {@code /proc}. */
 public final class ProcessStats {
@@ -17,6 +19,10 @@ public final class ProcessStats {
     private static final long KIBI = 1_024;
 
     private ProcessStats() {}
+
+    static long total(List<ProcessHandle> processes, LongUnaryOperator counter) {
+        return processes.stream().mapToLong(ProcessHandle::pid).map(counter).sum();
+    }
 
     /** Returns the CPU microseconds of the process and its exited children, or 0 if it has exited. */
     public static long cpuMicros(long pid) {
@@ -92,7 +98,7 @@ public final class ProcessStats {
         return text(Path.of("/proc", Long.toString(pid), file));
     }
 
-    private static String text(Path file) {
+    static String text(Path file) {
         try {
             return Files.readString(file, StandardCharsets.UTF_8);
         } catch (IOException gone) {

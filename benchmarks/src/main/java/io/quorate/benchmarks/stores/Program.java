@@ -1,11 +1,9 @@
 package io.quorate.benchmarks.stores;
 
 import io.quorate.acceptance.harness.SystemCommand;
-import java.io.File;
 import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,11 +30,8 @@ record Program(String title, String name, String debianPackage) {
     }
 
     Optional<Path> found() {
-        String directories = System.getenv().getOrDefault("PATH", "") + File.pathSeparator + "/usr/sbin";
-        return Arrays.stream(directories.split(File.pathSeparator))
-                .map(directory -> Path.of(directory, name))
-                .filter(Files::isExecutable)
-                .findFirst();
+        return SystemCommand.find(name)
+                .or(() -> Optional.of(Path.of("/usr/sbin", name)).filter(Files::isExecutable));
     }
 
     /** Returns the version, or empty if the program is not installed. */

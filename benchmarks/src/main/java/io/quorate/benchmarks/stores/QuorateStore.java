@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.stores;
 
 import io.quorate.acceptance.harness.ChildProcess;
+import io.quorate.acceptance.harness.ControllerView;
 import io.quorate.benchmarks.load.CodecFactory;
 import io.quorate.benchmarks.load.LeaderMap;
 import io.quorate.benchmarks.load.LoadGenerator;
@@ -27,8 +28,6 @@ public final class QuorateStore implements Store {
     /** Thousands of partitions take a while to start. */
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(5);
 
-    private static final int MAX_WORKERS = 18;
-
     /** The offset from a worker's HTTP port to its Redis port. */
     private static final int REDIS_OFFSET = -1_000;
 
@@ -42,6 +41,7 @@ public final class QuorateStore implements Store {
     private final int port;
     private final Path data;
     private final LoadGenerator generator;
+    private final ControllerView view;
     private ChildProcess process;
     private long startupNanos;
 
@@ -62,9 +62,6 @@ public final class QuorateStore implements Store {
      * @param javaOptions JVM options, which precede those of QUORATE_JAVA_OPTS
      */
     QuorateStore(Workspace workspace, int workers, Path launcher, String javaOptions, String... flags) {
-        if (workers < 1 || workers > MAX_WORKERS) {
-            throw new IllegalStateException("The number of workers must be between 1 and " + MAX_WORKERS + ".");
-        }
         this.workspace = workspace;
         this.workers = workers;
         this.launcher = launcher;
@@ -73,6 +70,7 @@ public final class QuorateStore implements Store {
         this.port = workspace.ports().take(workers + 1, REDIS_OFFSET, PEER_OFFSET);
         this.data = workspace.directory().resolve("data-" + port);
         this.generator = LoadGenerator.over(any(REDIS_OFFSET), redis(), workspace.keys());
+        this.view = new ControllerView(controller());
         this.process = start();
     }
 
@@ -111,6 +109,10 @@ public final class QuorateStore implements Store {
     /** Returns the controller's HTTP address. */
     public String controller() {
         return "http://127.0.0.1:" + port;
+    }
+
+    public ControllerView view() {
+        return view;
     }
 
     /** Returns a worker's HTTP address. */
@@ -179,9 +181,7 @@ public final class QuorateStore implements Store {
     }
 
     private Routing some(IntStream numbers, int portOffset) {
-        return Routing.any(numbers.mapToObj(
-                        worker -> new InetSocketAddress(InetAddress.getLoopbackAddress(), port + worker + portOffset))
-                .toList());
+        return Routing.local(numbers.map(worker -> port + worker + portOffset));
     }
 
     /**
@@ -235,6 +235,7 @@ public final class QuorateStore implements Store {
 
     @Override
     public void close() {
+        view.close();
         process.close();
     }
 }

@@ -2,10 +2,6 @@ package io.quorate.benchmarks.stores;
 
 import io.quorate.acceptance.harness.ChildProcess;
 import io.quorate.acceptance.harness.RedisConnection;
-import io.quorate.benchmarks.load.CodecFactory;
-import io.quorate.benchmarks.load.LoadGenerator;
-import io.quorate.benchmarks.load.Routing;
-import io.quorate.benchmarks.wire.RedisCodec;
 import io.quorate.benchmarks.wire.Wait;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor.Version;
@@ -65,12 +61,7 @@ public final class RedisStore {
             processes.add(workspace.start("redis" + server, command(program.path(), port, server)));
         }
         processes.getFirst().await(READY_TIMEOUT, () -> replicasOnline(port) == replicas);
-        Routing routing = Routing.any(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
-        CodecFactory codecFactory = slots -> new RedisCodec(workspace.content(), wait);
-        return new ExternalStore(
-                version(program, replicas, wait),
-                processes,
-                LoadGenerator.over(routing, codecFactory, workspace.keys()));
+        return ExternalStore.ofRedis(workspace, version(program, replicas, wait), processes, port, wait);
     }
 
     /** Returns the strongest guarantee that the installed server offers with replicas. */

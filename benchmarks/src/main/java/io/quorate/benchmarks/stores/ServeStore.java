@@ -1,19 +1,14 @@
 package io.quorate.benchmarks.stores;
 
 import io.quorate.acceptance.harness.ChildProcess;
+import io.quorate.acceptance.harness.ClusterStatus;
+import io.quorate.acceptance.harness.ControllerView;
 import io.quorate.benchmarks.load.LeaderMap;
-import io.quorate.benchmarks.load.LoadGenerator;
-import io.quorate.benchmarks.load.Routing;
-import io.quorate.benchmarks.wire.RedisCodec;
 import io.quorate.benchmarks.wire.Wait;
 import io.quorate.core.redis.Databases;
-import io.quorate.transfer.admin.Http;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import tools.jackson.databind.JsonNode;
 
 /** Starts nodes of {@code quorate serve}, each in its own process. Clients connect to the first, which the others join. */
 public final class ServeStore {
@@ -24,7 +19,6 @@ public final class ServeStore {
     private static final int SENTINEL_OFFSET = 26_379 - 8_000;
     private static final int MAX_REPLICAS = 3;
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
     private ServeStore() {}
 
@@ -32,18 +26,18 @@ public final class ServeStore {
     public record Node(String id, int port, ChildProcess process) {
         /** Returns the cluster for clients that connect to this node. */
         public Store store(Workspace workspace, List<Node> cluster) {
-            Routing routing =
-                    Routing.any(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port + REDIS_OFFSET)));
-            return new ExternalStore(
-                    "%s, %d nodes of 'serve'; clients at %s, and database 1 led by %s"
-                            .formatted(
-                                    QuorateStore.commit(),
-                                    cluster.size(),
-                                    id,
-                                    leader(cluster).id()),
+            String version = "%s, %d nodes of 'serve'; clients at %s, and database 1 led by %s"
+                    .formatted(
+                            QuorateStore.commit(),
+                            cluster.size(),
+                            id,
+                            leader(cluster).id());
+            return ExternalStore.ofRedis(
+                    workspace,
+                    version,
                     cluster.stream().map(Node::process).toList(),
-                    LoadGenerator.over(
-                            routing, _ -> new RedisCodec(workspace.content(), Wait.NOTHING), workspace.keys()));
+                    port + REDIS_OFFSET,
+                    Wait.NOTHING);
         }
 
         private String url() {
@@ -72,8 +66,8 @@ public final class ServeStore {
             nodes.add(new Node(id, port, process));
         }
         Node first = nodes.getFirst();
-        try (Http http = new Http()) {
-            first.process().await(READY_TIMEOUT, () -> isReplicated(http, first.url(), Math.min(count, MAX_REPLICAS)));
+        try (ControllerView view = new ControllerView(first.url())) {
+            first.process().await(READY_TIMEOUT, () -> isReplicated(view.status(), Math.min(count, MAX_REPLICAS)));
         }
         return nodes;
     }
@@ -92,15 +86,10 @@ public final class ServeStore {
         return workspace.ports().take(2, REDIS_OFFSET, PEER_OFFSET, SENTINEL_OFFSET);
     }
 
-    private static boolean isReplicated(Http http, String controller, int replicas) {
-        Http.Reply reply = http.get(controller, "/partitions", REQUEST_TIMEOUT);
-        if (!reply.isSuccess()) {
-            return false;
-        }
-        JsonNode summary = reply.json().path("summary");
-        return summary.path("replicas").asInt(0) == replicas
-                && summary.path("writeQuorum").asInt(0) == replicas / 2 + 1
-                && List.of("underReplicated", "leaderless", "moving", "behind").stream()
-                        .allMatch(count -> summary.path(count).asInt(0) == 0);
+    private static boolean isReplicated(ClusterStatus status, int replicas) {
+        return status.isHealthy(0)
+                && status.count("replicas") == replicas
+                && status.count("writeQuorum") == replicas / 2 + 1
+                && status.count("behind") <= 0;
     }
 }

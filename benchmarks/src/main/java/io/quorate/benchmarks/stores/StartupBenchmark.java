@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 /** Measures how long one process takes to start and to stop, and how much memory it needs while it is idle. */
 public final class StartupBenchmark {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
-    private static final long POLL_MILLIS = 5;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
     private static final String PASSWORD = "a password of the benchmark";
     private static final double MEBI = 1 << 20;
 
@@ -93,13 +93,7 @@ public final class StartupBenchmark {
     public Run run(Duration idle) {
         long startNanos = System.nanoTime();
         try (ChildProcess process = workspace.start("quorate", command)) {
-            while (!writes()) {
-                if (!process.process().isAlive()
-                        || millisSince(startNanos) > TIMEOUT.toMillis()
-                        || !Pause.millis(POLL_MILLIS)) {
-                    throw new IllegalStateException("'%s' has not started: %s".formatted(subject, process.lastLine()));
-                }
-            }
+            process.await(TIMEOUT, POLL_INTERVAL, this::writes);
             double writeMillis = millisSince(startNanos);
             long pid = process.process().pid();
             double cpuMillis = ProcessStats.cpuMicros(pid) / 1e3;

@@ -1,8 +1,12 @@
 package io.quorate.benchmarks.stores;
 
+import io.quorate.acceptance.harness.Polling;
 import io.quorate.benchmarks.load.LoadGenerator;
+import io.quorate.platform.threads.Pause;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
+import java.util.function.LongUnaryOperator;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
@@ -35,6 +39,32 @@ public interface Store extends AutoCloseable {
     }
 
     List<ProcessHandle> processes();
+
+    /** Sums a counter of {@link ProcessStats} over the current processes. */
+    default long total(LongUnaryOperator counter) {
+        return ProcessStats.total(processes(), counter);
+    }
+
+    /** Returns the proportional set size (PSS) of all processes. */
+    default long memoryBytes() {
+        return total(ProcessStats::memoryBytes);
+    }
+
+    /** Waits up to five seconds for the servers to finish their background work. */
+    default void awaitIdle() {
+        awaitIdle(Duration.ofSeconds(5));
+    }
+
+    default void awaitIdle(Duration limit) {
+        Polling.value(limit, Duration.ZERO, () -> isIdleFor(Duration.ofMillis(200)), isIdle -> isIdle);
+    }
+
+    /** Waits for this long, and returns whether the servers have used at most a tenth of a core meanwhile. */
+    default boolean isIdleFor(Duration window) {
+        long beforeMicros = total(ProcessStats::cpuMicros);
+        Pause.millis(window.toMillis());
+        return total(ProcessStats::cpuMicros) - beforeMicros <= window.toMillis() * 1_000 / 10;
+    }
 
     String version();
 

@@ -4,33 +4,44 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ObjIntConsumer;
 
 /** RESP2: one command on a key, for reads and writes alike. Its reply must be a status, a number or a string. */
 public final class CommandCodec implements Codec {
     private static final int OVERHEAD_BYTES = 64;
 
-    private final byte[] command;
-    private final int keyOffset;
-    private final int firstKey;
+    private final ObjIntConsumer<ByteBuffer> request;
+    private final int requestBytes;
     private final int replyBytes;
     private long completed;
+
+    /** @param request writes the command on the key with a number */
+    public CommandCodec(ObjIntConsumer<ByteBuffer> request, int requestBytes, int replyBytes) {
+        this.request = request;
+        this.requestBytes = requestBytes;
+        this.replyBytes = replyBytes;
+    }
 
     /**
      * @param words the command without its key
      * @param firstKey the number of the first key
      */
-    public CommandCodec(List<String> words, int firstKey, int replyBytes) {
+    public static CommandCodec onKeys(List<String> words, int firstKey, int replyBytes) {
         List<String> arguments = new ArrayList<>(words);
         arguments.add(1, Content.key(0));
-        this.command = RedisCodec.command(arguments.toArray(String[]::new));
-        this.keyOffset = new String(command, StandardCharsets.US_ASCII).indexOf(Content.key(0));
-        this.firstKey = firstKey;
-        this.replyBytes = replyBytes;
+        byte[] command = RedisCodec.command(arguments.toArray(String[]::new));
+        int keyOffset = new String(command, StandardCharsets.US_ASCII).indexOf(Content.key(0));
+        int rest = keyOffset + Content.KEY_BYTES;
+        ObjIntConsumer<ByteBuffer> request = (out, key) -> {
+            Content.key(out.put(command, 0, keyOffset), firstKey + key);
+            out.put(command, rest, command.length - rest);
+        };
+        return new CommandCodec(request, command.length, replyBytes);
     }
 
     @Override
     public int requestBytes() {
-        return command.length;
+        return requestBytes;
     }
 
     @Override
@@ -40,9 +51,7 @@ public final class CommandCodec implements Codec {
 
     @Override
     public void get(ByteBuffer out, int key) {
-        Content.key(out.put(command, 0, keyOffset), firstKey + key);
-        int rest = keyOffset + Content.KEY_BYTES;
-        out.put(command, rest, command.length - rest);
+        request.accept(out, key);
     }
 
     @Override

@@ -2,7 +2,7 @@ package io.quorate.benchmarks.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.torture.cluster.ControllerView;
+import io.quorate.acceptance.harness.Polling;
 import io.quorate.benchmarks.LoopbackStore;
 import io.quorate.benchmarks.wire.Content;
 import io.quorate.benchmarks.wire.RedisCodec;
@@ -26,8 +26,7 @@ class ShortCommandsTest {
                     .during(
                             () -> {
                                 int before = store.commands();
-                                return ControllerView.await(
-                                        Duration.ofSeconds(20), () -> store.commands() > before + 500);
+                                return Polling.until(Duration.ofSeconds(20), () -> store.commands() > before + 500);
                             },
                             Duration.ZERO);
             assertThat(observed.result()).isTrue();

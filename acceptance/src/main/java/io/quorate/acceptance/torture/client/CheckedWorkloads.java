@@ -1,39 +1,42 @@
 package io.quorate.acceptance.torture.client;
 
-import io.quorate.acceptance.torture.cluster.ControllerView;
+import io.quorate.acceptance.harness.Polling;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.cluster.Violations;
+import io.quorate.client.QuorateClient;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
+import java.util.SequencedMap;
+import java.util.stream.Collectors;
 
-/** The workloads whose calls are not in the history, because each checks its own. */
-public record CheckedWorkloads(
-        ScriptCounters counters,
-        CollectionClients collections,
-        DocumentClients documents,
-        SearchClients searches,
-        SharedQueue queue,
-        ReliableQueue jobs,
-        Transfers transfers,
-        LockHolders holders,
-        Optional<LongRequestClients> longRequests)
-        implements AutoCloseable {
+/** All workloads that check their own calls. */
+public final class CheckedWorkloads implements AutoCloseable {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
 
+    /** By their names in the report, in the order in which they start. */
+    private final SequencedMap<String, CheckedWorkload> all = new LinkedHashMap<>();
+
+    private final CollectionClients collections;
+    private final Transfers transfers;
+    private final LockHolders holders;
+
     public CheckedWorkloads(RunPlan plan, TorturedCluster cluster, Violations violations) {
-        this(
-                new ScriptCounters(cluster, violations),
-                new CollectionClients(cluster, violations),
-                new DocumentClients(cluster, violations),
-                new SearchClients(cluster, violations),
-                new SharedQueue(cluster, violations),
-                new ReliableQueue(cluster, violations),
-                new Transfers(cluster, violations),
-                new LockHolders(plan, cluster, violations),
-                plan.longRequests() ? Optional.of(new LongRequestClients(cluster, violations)) : Optional.empty());
+        collections = new CollectionClients(cluster, violations);
+        transfers = new Transfers(cluster, violations);
+        holders = new LockHolders(plan, cluster, violations);
+        all.put("script", new ScriptCounters(cluster, violations));
+        all.put("collection", collections);
+        all.put("document", new DocumentClients(cluster, violations));
+        all.put("search", new SearchClients(cluster, violations));
+        all.put("pop", new SharedQueue(cluster, violations));
+        all.put("job", new ReliableQueue(cluster, violations));
+        all.put("transfer", transfers);
+        all.put("lock", holders);
+        if (plan.longRequests()) {
+            all.put("long", new LongRequestClients(cluster, violations));
+        }
     }
 
     /** Whether a stored key was written by one of these workloads. */
@@ -46,65 +49,31 @@ public record CheckedWorkloads(
 
     /** Waits for the first lease and transfer, which {@link #check} requires and an early fault could prevent. */
     public void start(long seed) {
-        counters.start();
-        collections.start(seed);
-        documents.start();
-        searches.start(seed);
-        queue.start();
-        jobs.start();
-        transfers.start(seed);
-        holders.start();
-        longRequests.ifPresent(clients -> clients.start(seed));
-        ControllerView.await(
+        all.values().forEach(workload -> workload.start(seed));
+        Polling.until(
                 START_TIMEOUT, () -> holders.wasAcquired() && transfers.counts().containsKey("applied"));
     }
 
     /** The clients must be stopped and the cluster healthy. */
     public void check() {
-        counters.check();
-        collections.check();
-        documents.check();
-        searches.check();
-        queue.check();
-        jobs.check();
-        transfers.check();
-        holders.check();
-        longRequests.ifPresent(LongRequestClients::check);
+        all.values().forEach(CheckedWorkload::check);
+    }
+
+    /** Checks a cluster that was restored to some time in an interval, and returns the number of its collections. */
+    public int checkRestore(String name, QuorateClient client, long startNanos, long endNanos) {
+        transfers.check(name, client);
+        return collections.check(name, client, startNanos, endNanos);
     }
 
     /** Returns the number of calls by workload and outcome. */
     public Map<String, Map<String, Long>> counts() {
-        Map<String, Map<String, Long>> counts = new TreeMap<>(Map.of(
-                "script",
-                counters.counts(),
-                "collection",
-                collections.counts(),
-                "document",
-                documents.counts(),
-                "search",
-                searches.counts(),
-                "pop",
-                queue.counts(),
-                "job",
-                jobs.counts(),
-                "transfer",
-                transfers.counts(),
-                "lock",
-                holders.counts()));
-        longRequests.ifPresent(clients -> counts.put("long", clients.counts()));
-        return counts;
+        return all.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, each -> each.getValue().counts()));
     }
 
     @Override
     public void close() {
-        longRequests.ifPresent(LongRequestClients::close);
-        holders.close();
-        transfers.close();
-        counters.close();
-        collections.close();
-        documents.close();
-        searches.close();
-        queue.close();
-        jobs.close();
+        all.reversed().values().forEach(CheckedWorkload::close);
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.acceptance.torture.client;
 
+import io.quorate.acceptance.harness.ClientThreads;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
@@ -8,7 +9,6 @@ import io.quorate.simulation.history.Call;
 import io.quorate.simulation.history.Operation;
 import io.quorate.simulation.history.Result;
 import io.quorate.simulation.history.Version;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -30,7 +30,6 @@ public final class ClientWorkload implements AutoCloseable {
     private static final long PROBE_PAUSE_MILLIS = 50;
     private static final int WRITES_PER_PROBE_KEY = 200;
     private static final int UNKNOWN_PER_PROBE_KEY = 4;
-    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
 
     private final KvClient kv;
     private final HistoryRecorder recorder;
@@ -38,9 +37,8 @@ public final class ClientWorkload implements AutoCloseable {
     private final KeySpace keys = new KeySpace();
     private final Set<String> probeKeys = ConcurrentHashMap.newKeySet();
     private final AtomicLong values = new AtomicLong();
-    private final List<Thread> threads = new ArrayList<>();
+    private final ClientThreads threads = new ClientThreads(Thread.ofVirtual());
     private volatile Set<String> avoided = Set.of();
-    private volatile boolean stopped;
 
     public ClientWorkload(KvClient kv, HistoryRecorder recorder, Availability availability) {
         this.kv = kv;
@@ -54,16 +52,16 @@ public final class ClientWorkload implements AutoCloseable {
         for (int client = 0; client < clients; client++) {
             int number = client;
             SplittableRandom random = seeds.split();
-            threads.add(Thread.ofVirtual().name("client-" + number).start(() -> runClient(number, random)));
+            threads.start(() -> runClient(number, random));
         }
         for (int partition = 0; partition < RunPlan.PARTITIONS; partition++) {
             int number = partition;
-            threads.add(Thread.ofVirtual().name("probe-" + number).start(() -> probe(clients + number, number)));
+            threads.start(() -> probe(clients + number, number));
         }
     }
 
     private void runClient(int client, SplittableRandom random) {
-        while (!stopped) {
+        while (!threads.isStopped()) {
             KeySpace.ActiveKey activeKey = keys.pick(random);
             Operation operation = call(client, random, activeKey.key(), next(random, activeKey));
             keys.onCompleted(activeKey, operation.result());
@@ -91,7 +89,7 @@ public final class ClientWorkload implements AutoCloseable {
         for (int i = 0; i < Math.min(RunPlan.WORKERS.size(), MAX_ATTEMPTS); i++) {
             workers.add(RunPlan.WORKERS.get((first + i) % RunPlan.WORKERS.size()));
         }
-        Operation operation = recorder.callIdempotent(kv, client, workers, key, call);
+        Operation operation = recorder.record(client, key, call, () -> kv.callIdempotent(workers, key, call));
         availability.add(partition(key), operation);
         return operation;
     }
@@ -116,7 +114,7 @@ public final class ClientWorkload implements AutoCloseable {
     }
 
     private Operation call(int client, String worker, String key, Call call) {
-        Operation operation = recorder.call(kv, client, worker, key, call);
+        Operation operation = recorder.record(client, key, call, () -> kv.call(worker, key, call));
         availability.add(partition(key), operation);
         return operation;
     }
@@ -128,11 +126,11 @@ public final class ClientWorkload implements AutoCloseable {
     private void probe(int client, int partition) {
         String tag = tagOf(partition);
         int turn = partition;
-        for (int generation = 0; !stopped; generation++) {
+        for (int generation = 0; !threads.isStopped(); generation++) {
             String key = "{" + tag + "}probe/" + generation;
             probeKeys.add(key);
             int unknown = 0;
-            for (int i = 0; i < WRITES_PER_PROBE_KEY && unknown < UNKNOWN_PER_PROBE_KEY && !stopped; i++) {
+            for (int i = 0; i < WRITES_PER_PROBE_KEY && unknown < UNKNOWN_PER_PROBE_KEY && !threads.isStopped(); i++) {
                 List<String> workers = probeTargets();
                 Operation operation =
                         call(client, workers.get(Math.floorMod(turn++, workers.size())), key, new Call.Put(value()));
@@ -174,13 +172,6 @@ public final class ClientWorkload implements AutoCloseable {
     /** Stops the clients and waits for their operations in flight. */
     @Override
     public void close() {
-        stopped = true;
-        try {
-            for (Thread thread : threads) {
-                thread.join(STOP_TIMEOUT);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        threads.close();
     }
 }

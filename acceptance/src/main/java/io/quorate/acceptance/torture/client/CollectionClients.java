@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * <p>Each step is a script that also increments a counter, so the counter in a cluster or a restore determines which
  * state of the model its collections must have.
  */
-public final class CollectionClients implements AutoCloseable {
+public final class CollectionClients extends RedisWorkload {
     static final String KEY_PREFIX = "{collections/";
 
     private static final String COUNTER = "steps";
@@ -54,23 +54,19 @@ public final class CollectionClients implements AutoCloseable {
     private record Sequence(
             long seed, int database, String prefix, List<Long> sentNanos, List<Long> acknowledgedNanos) {}
 
-    private final TorturedCluster cluster;
-    private final Violations violations;
     private final long farFutureMillis =
             System.currentTimeMillis() + Duration.ofDays(365).toMillis();
     private final Queue<Sequence> sequences = new ConcurrentLinkedQueue<>();
-    private final RedisClients clients;
 
-    public CollectionClients(TorturedCluster cluster, Violations violations) {
-        this.cluster = cluster;
-        this.violations = violations;
-        this.clients = new RedisClients(cluster, violations);
+    CollectionClients(TorturedCluster cluster, Violations violations) {
+        super(cluster, violations);
     }
 
+    @Override
     public void start(long seed) {
         for (String worker : RunPlan.WORKERS) {
             int database = RunPlan.WORKERS.indexOf(worker) % 2;
-            clients.start(worker, database, (connection, generation) -> {
+            startClient(worker, database, (connection, generation) -> {
                 String prefix = KEY_PREFIX + worker + "/" + generation + "}";
                 var sequence =
                         new Sequence(seed + prefix.hashCode(), database, prefix, new ArrayList<>(), new ArrayList<>());
@@ -82,13 +78,13 @@ public final class CollectionClients implements AutoCloseable {
 
     private void run(RedisConnection connection, Sequence sequence) throws IOException {
         CollectionSteps model = new CollectionSteps(sequence.seed(), sequence.prefix(), farFutureMillis);
-        while (!clients.isStopped()) {
+        while (!isStopped()) {
             CollectionSteps.Step step = model.next();
             String[] arguments = Stream.concat(
                             Stream.of("EVAL", SCRIPT, "1", sequence.prefix() + COUNTER), step.commands().stream())
                     .toArray(String[]::new);
             sequence.sentNanos().add(System.nanoTime());
-            Optional<String> reply = clients.call(connection, arguments);
+            Optional<String> reply = call(connection, arguments);
             if (reply.isEmpty()) {
                 return;
             }
@@ -101,7 +97,7 @@ public final class CollectionClients implements AutoCloseable {
         }
     }
 
-    /** Checks the final state. The clients must be stopped and the cluster healthy. */
+    @Override
     public void check() {
         try (QuorateClient client = cluster.client()) {
             if (check("the cluster", client, System.nanoTime(), System.nanoTime()) == 0) {
@@ -114,7 +110,7 @@ public final class CollectionClients implements AutoCloseable {
     public int check(String name, QuorateClient client, long startNanos, long endNanos) {
         int checked = 0;
         for (Sequence sequence : sequences) {
-            Map<String, KeyState> found = read(client, sequence);
+            Map<String, KeyState> found = keys(client, sequence);
             KeyState counter = found.remove(COUNTER);
             int steps =
                     counter == null ? 0 : Integer.parseInt(counter.elements().getFirst());
@@ -147,7 +143,7 @@ public final class CollectionClients implements AutoCloseable {
         return times.stream().filter(time -> time - nanos < 0).count();
     }
 
-    private static Map<String, KeyState> read(QuorateClient client, Sequence sequence) {
+    private static Map<String, KeyState> keys(QuorateClient client, Sequence sequence) {
         Bytes prefix = Databases.stored(sequence.database(), Bytes.utf8(sequence.prefix()));
         Map<String, KeyState> state = new TreeMap<>();
         client.list(ListOptions.of(prefix).withValues()).forEach(key -> {
@@ -189,15 +185,5 @@ public final class CollectionClients implements AutoCloseable {
 
     private static String text(Bytes bytes) {
         return bytes.asUtf8().orElseThrow();
-    }
-
-    /** Returns the number of steps by outcome. */
-    public Map<String, Long> counts() {
-        return clients.counts();
-    }
-
-    @Override
-    public void close() {
-        clients.close();
     }
 }

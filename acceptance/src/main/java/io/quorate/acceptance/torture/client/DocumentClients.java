@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * Redis clients at every worker that append tokens to an array of a shared JSON document. Each acknowledged token must end
  * up at the position that its reply has named, and no token twice.
  */
-public final class DocumentClients implements AutoCloseable {
+public final class DocumentClients extends RedisWorkload {
     static final String KEY_PREFIX = "document/";
 
     private static final int DATABASES = 2;
@@ -27,38 +27,36 @@ public final class DocumentClients implements AutoCloseable {
 
     private record Document(int database, String key) {}
 
-    private final Violations violations;
-    private final RedisClients clients;
     private final AtomicLong lastToken = new AtomicLong();
 
     /** The position of each acknowledged token, from 1. */
     private final Map<Document, Map<String, Integer>> positions = new ConcurrentHashMap<>();
 
-    public DocumentClients(TorturedCluster cluster, Violations violations) {
-        this.violations = violations;
-        this.clients = new RedisClients(cluster, violations);
+    DocumentClients(TorturedCluster cluster, Violations violations) {
+        super(cluster, violations);
     }
 
-    void start() {
+    @Override
+    public void start(long seed) {
         for (String worker : RunPlan.WORKERS) {
             for (int each = 0; each < DATABASES; each++) {
                 int database = each;
-                clients.start(worker, database, (connection, _) -> append(connection, database));
+                startClient(worker, database, (connection, _) -> append(connection, database));
             }
         }
     }
 
     private void append(RedisConnection connection, int database) throws IOException {
         String created = "";
-        while (Pause.millis(PAUSE_MILLIS) && !clients.isStopped()) {
+        while (Pause.millis(PAUSE_MILLIS) && !isStopped()) {
             long number = lastToken.incrementAndGet();
             String token = Long.toString(number);
             String key = KEY_PREFIX + number / TOKENS_PER_DOCUMENT;
             if (key.equals(created)
-                    || clients.call(connection, "JSON.SET", key, "$", "{\"tokens\":[]}", "NX")
+                    || call(connection, "JSON.SET", key, "$", "{\"tokens\":[]}", "NX")
                             .isPresent()) {
                 created = key;
-                clients.call(connection, "JSON.ARRAPPEND", key, ".tokens", token)
+                call(connection, "JSON.ARRAPPEND", key, ".tokens", token)
                         .ifPresent(length -> positions
                                 .computeIfAbsent(new Document(database, key), _ -> new ConcurrentHashMap<>())
                                 .put(token, Integer.valueOf(length.substring(1))));
@@ -66,33 +64,19 @@ public final class DocumentClients implements AutoCloseable {
         }
     }
 
-    /** The clients must be stopped and the cluster healthy. */
-    void check() {
-        positions.forEach((document, acknowledged) -> {
-            try (RedisConnection connection = clients.connect(RunPlan.WORKERS.getFirst(), document.database())) {
-                String array = connection.call("JSON.GET", document.key(), ".tokens");
-                List<String> tokens = List.of(array.replaceAll("[\\[\\]]", "").split(",", -1));
-                if (new HashSet<>(tokens).size() < tokens.size()
-                        || acknowledged.entrySet().stream()
-                                .anyMatch(token -> tokens.indexOf(token.getKey()) + 1 != token.getValue())) {
-                    violations.violation("%s has %s, but acknowledged %s".formatted(document, array, acknowledged));
-                }
-            } catch (IOException e) {
-                violations.violation(document + " cannot be read: " + e);
+    @Override
+    public void check() {
+        positions.forEach((document, acknowledged) -> read(document.toString(), document.database(), connection -> {
+            String array = connection.call("JSON.GET", document.key(), ".tokens");
+            List<String> tokens = List.of(array.replaceAll("[\\[\\]]", "").split(",", -1));
+            if (new HashSet<>(tokens).size() < tokens.size()
+                    || acknowledged.entrySet().stream()
+                            .anyMatch(token -> tokens.indexOf(token.getKey()) + 1 != token.getValue())) {
+                violations.violation("%s has %s, but acknowledged %s".formatted(document, array, acknowledged));
             }
-        });
+        }));
         if (positions.isEmpty()) {
             violations.violation("no change of a document was acknowledged");
         }
-    }
-
-    /** Returns the number of calls by outcome. */
-    Map<String, Long> counts() {
-        return clients.counts();
-    }
-
-    @Override
-    public void close() {
-        clients.close();
     }
 }

@@ -1,7 +1,9 @@
 package io.quorate.acceptance.torture.client;
 
-import io.quorate.acceptance.torture.cluster.ControllerView;
-import io.quorate.acceptance.torture.cluster.PartitionHealth;
+import io.quorate.acceptance.harness.ClusterStatus;
+import io.quorate.acceptance.harness.ControllerView;
+import io.quorate.acceptance.harness.Polling;
+import io.quorate.acceptance.harness.Tasks;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.api.Bytes;
@@ -12,11 +14,7 @@ import io.quorate.simulation.history.Result;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /** The check at the end of a run: every key is readable, and all its replicas agree. */
@@ -29,7 +27,7 @@ public final class FinalCheck {
     private final HistoryRecorder recorder;
     private final ControllerView view;
     private final Violations violations;
-    private volatile PartitionHealth health = PartitionHealth.UNKNOWN;
+    private volatile ClusterStatus status = ClusterStatus.UNKNOWN;
 
     public FinalCheck(KvClient kv, HistoryRecorder recorder, ControllerView view, Violations violations) {
         this.kv = kv;
@@ -44,17 +42,16 @@ public final class FinalCheck {
      * @param firstClient the first unused client number
      */
     public void run(List<String> keys, int firstClient) {
-        health = view.partitionHealth();
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<List<String>>> readers = IntStream.range(0, READERS)
-                    .mapToObj(reader -> threads.submit(() -> differences(firstClient + reader, keys, reader)))
-                    .toList();
-            List<String> differences =
-                    readers.stream().flatMap(reader -> result(reader).stream()).toList();
-            differences.stream().limit(MAX_DIFFERENCES).forEach(violations::violation);
-            if (differences.size() > MAX_DIFFERENCES) {
-                violations.violation(differences.size() - MAX_DIFFERENCES + " more keys differ or cannot be read");
-            }
+        status = view.status();
+        var readers = IntStream.range(0, READERS)
+                .mapToObj(reader -> CompletableFuture.supplyAsync(
+                        () -> differences(firstClient + reader, keys, reader), Tasks.THREADS))
+                .toList();
+        List<String> differences =
+                readers.stream().flatMap(reader -> Tasks.join(reader).stream()).toList();
+        differences.stream().limit(MAX_DIFFERENCES).forEach(violations::violation);
+        if (differences.size() > MAX_DIFFERENCES) {
+            violations.violation(differences.size() - MAX_DIFFERENCES + " more keys differ or cannot be read");
         }
     }
 
@@ -66,40 +63,28 @@ public final class FinalCheck {
                 .toList();
     }
 
-    private static List<String> result(Future<List<String>> reader) {
-        try {
-            return reader.get();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return List.of();
-        } catch (ExecutionException e) {
-            throw new IllegalStateException(e.getCause());
-        }
-    }
-
     /** Retries until the replicas of the key agree, and returns the remaining difference on timeout. */
     private Optional<String> difference(int client, String key) {
-        String[] difference = {""};
-        ControllerView.await(KEY_TIMEOUT, () -> {
-            difference[0] = currentDifference(client, key);
-            if (!difference[0].isEmpty()) {
-                // A replica may have moved meanwhile.
-                health = view.partitionHealth();
+        return Polling.untilSolved(KEY_TIMEOUT, () -> {
+            String difference = currentDifference(client, key);
+            if (difference.isEmpty()) {
+                return Optional.empty();
             }
-            return difference[0].isEmpty();
+            // A replica may have moved meanwhile.
+            status = view.status();
+            return Optional.of(difference);
         });
-        return Optional.of(difference[0]).filter(each -> !each.isEmpty());
     }
 
     private String currentDifference(int client, String key) {
         List<String> workers = RunPlan.WORKERS;
         String gateway = workers.get(Math.floorMod(key.hashCode(), workers.size()));
-        Operation read = recorder.call(kv, client, gateway, key, new Call.Read());
+        Operation read = recorder.record(client, key, new Call.Read(), () -> kv.call(gateway, key, new Call.Read()));
         if (!(read.result() instanceof Result.ReadValue(Optional<String> value, var _))) {
             return key + " cannot be read although the cluster is healthy";
         }
         int partition = new Partitioning(RunPlan.PARTITIONS).of(Bytes.utf8(key));
-        Set<String> replicas = health.replicas().getOrDefault(partition, Set.of());
+        List<String> replicas = status.replicas(partition);
         for (String worker : replicas) {
             Optional<Result.ReadValue> local = kv.readLocal(worker, key);
             if (local.isEmpty()) {

@@ -39,16 +39,6 @@ public final class HistoryRecorder implements AutoCloseable {
         }
     }
 
-    /** Executes an operation synchronously. Each client has at most one in flight. */
-    Operation call(KvClient kv, int client, String worker, String key, Call call) {
-        return write(client, key, call, () -> kv.call(worker, key, call));
-    }
-
-    /** Executes an idempotent write, retrying on the next worker while its outcome is unknown. */
-    Operation callIdempotent(KvClient kv, int client, List<String> workers, String key, Call call) {
-        return write(client, key, call, () -> kv.callIdempotent(workers, key, call));
-    }
-
     /** Records a restore as one read of every key that was used or restored, and returns the number of reads. */
     public int restored(RestoredState state, List<String> used) {
         Set<String> keys = new TreeSet<>(used);
@@ -68,7 +58,8 @@ public final class HistoryRecorder implements AutoCloseable {
         return keys.size();
     }
 
-    private Operation write(int client, String key, Call call, Supplier<Result> action) {
+    /** Executes an operation synchronously. Each client has at most one in flight. */
+    Operation record(int client, String key, Call call, Supplier<Result> action) {
         long startNanos = System.nanoTime();
         Result result = action.get();
         long endNanos = result instanceof Result.Unknown ? Operation.NEVER : System.nanoTime();

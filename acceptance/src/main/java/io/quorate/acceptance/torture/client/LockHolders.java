@@ -1,5 +1,6 @@
 package io.quorate.acceptance.torture.client;
 
+import io.quorate.acceptance.harness.ClientThreads;
 import io.quorate.acceptance.torture.cluster.NodeUnderTest;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
@@ -22,7 +23,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 
 /** Runs {@link LockHolder} processes, pauses and kills the one that holds the lock, and checks what they recorded. */
-public final class LockHolders implements AutoCloseable {
+public final class LockHolders implements CheckedWorkload {
     private static final List<String> HOLDERS = List.of("h1", "h2", "h3");
     private static final long MAX_FAULT_INTERVAL_MILLIS = 8_000;
 
@@ -33,12 +34,12 @@ public final class LockHolders implements AutoCloseable {
     private final Map<String, Long> counts = new ConcurrentSkipListMap<>();
     private final Path directory;
     private final Violations violations;
-    private final Thread faults;
+    private final ClientThreads faults = new ClientThreads(Thread.ofVirtual());
 
     public LockHolders(RunPlan plan, TorturedCluster cluster, Violations violations) {
         this.directory = plan.directory();
         this.violations = violations;
-        this.faults = Thread.ofVirtual().unstarted(() -> injectFaults(new SplittableRandom(plan.seed())));
+
         HOLDERS.forEach(id -> processes.put(id, cluster.clientProcess(id, command(cluster, id))));
     }
 
@@ -61,9 +62,10 @@ public final class LockHolders implements AutoCloseable {
         return directory.resolve(id).resolve("held.txt");
     }
 
-    public void start() {
+    @Override
+    public void start(long seed) {
         processes.values().forEach(NodeUnderTest::start);
-        faults.start();
+        faults.start(() -> injectFaults(new SplittableRandom(seed)));
     }
 
     boolean wasAcquired() {
@@ -94,7 +96,7 @@ public final class LockHolders implements AutoCloseable {
         }
     }
 
-    /** Checks the records. The processes must be stopped. */
+    @Override
     public void check() {
         List<Sample> samples = HOLDERS.stream().flatMap(this::samples).toList();
         counts.put("acquired", samples.stream().map(Sample::token).distinct().count());
@@ -135,6 +137,7 @@ public final class LockHolders implements AutoCloseable {
     }
 
     /** Returns the number of leases and of the faults of their holders. */
+    @Override
     public Map<String, Long> counts() {
         return new TreeMap<>(counts);
     }
@@ -142,11 +145,6 @@ public final class LockHolders implements AutoCloseable {
     @Override
     public void close() {
         faults.interrupt();
-        try {
-            faults.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
         processes.values().forEach(NodeUnderTest::kill);
     }
 }

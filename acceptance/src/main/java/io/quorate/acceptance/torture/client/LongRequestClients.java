@@ -4,12 +4,14 @@ import static io.quorate.acceptance.torture.client.LongRequestScripts.KEPT;
 import static io.quorate.acceptance.torture.client.LongRequestScripts.MEMBERS;
 import static io.quorate.acceptance.torture.client.LongRequestScripts.SIDES;
 
+import io.quorate.acceptance.harness.Polling;
 import io.quorate.acceptance.harness.RedisConnection;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.platform.threads.Pause;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -29,15 +32,16 @@ import java.util.stream.Stream;
  * <p>The invariants hold whether or not a call with an unknown outcome is applied. In a serial order, tickets only grow,
  * so a write skew between the two sides or a lost write repeats a ticket.
  */
-public final class LongRequestClients implements AutoCloseable {
-    static final int DATABASE = 3;
+public final class LongRequestClients extends RedisWorkload {
+    private static final int DATABASE = 3;
 
     private static final long ROUND_MILLIS = 4_000;
     private static final long PAUSE_MILLIS = 100;
     private static final int OTHER_KEYS = 100;
 
-    private final Violations violations;
-    private final RedisClients clients;
+    /** DBSIZE may count expired keys until they are removed. */
+    private static final Duration EXPIRY_TIMEOUT = Duration.ofSeconds(30);
+
     private final Map<String, Long> counts = new ConcurrentSkipListMap<>();
     private final Set<Long> tickets = ConcurrentHashMap.newKeySet();
 
@@ -46,18 +50,18 @@ public final class LongRequestClients implements AutoCloseable {
     private final AtomicLong lastLogged = new AtomicLong();
     private final Map<String, Long> partTickets = new ConcurrentHashMap<>();
 
-    public LongRequestClients(TorturedCluster cluster, Violations violations) {
-        this.violations = violations;
-        this.clients = new RedisClients(cluster, violations);
+    LongRequestClients(TorturedCluster cluster, Violations violations) {
+        super(cluster, violations);
     }
 
-    void start(long seed) {
+    @Override
+    public void start(long seed) {
         SplittableRandom seeds = new SplittableRandom(seed);
         for (String worker : RunPlan.WORKERS) {
             SplittableRandom ofLong = seeds.split();
             SplittableRandom ofShort = seeds.split();
-            clients.start(worker, DATABASE, (connection, _) -> new Client(connection, ofLong).sendLongRequests());
-            clients.start(worker, DATABASE, (connection, _) -> new Client(connection, ofShort).sendShortCommands());
+            startClient(worker, DATABASE, (connection, _) -> new Client(connection, ofLong).sendLongRequests());
+            startClient(worker, DATABASE, (connection, _) -> new Client(connection, ofShort).sendShortCommands());
         }
     }
 
@@ -72,7 +76,7 @@ public final class LongRequestClients implements AutoCloseable {
 
         void sendLongRequests() throws IOException {
             createSource();
-            while (Pause.millis(ROUND_MILLIS - System.currentTimeMillis() % ROUND_MILLIS) && !clients.isStopped()) {
+            while (Pause.millis(ROUND_MILLIS - System.currentTimeMillis() % ROUND_MILLIS) && !isStopped()) {
                 switch (random.nextInt(8)) {
                     case 0 -> storeAndTrim(":" + MEMBERS, "ZUNIONSTORE", "board", "1", "source");
                     case 1 -> storeAndTrim(":1", "COPY", "source", "board", "REPLACE");
@@ -89,7 +93,7 @@ public final class LongRequestClients implements AutoCloseable {
         /** In every second round, they write only other keys, so that some long requests have no conflict. */
         void sendShortCommands() throws IOException {
             createSource();
-            while (Pause.millis(PAUSE_MILLIS) && !clients.isStopped()) {
+            while (Pause.millis(PAUSE_MILLIS) && !isStopped()) {
                 boolean conflicts = System.currentTimeMillis() / ROUND_MILLIS % 2 == 0;
                 String other = "other:" + random.nextInt(OTHER_KEYS);
                 switch (random.nextInt(conflicts ? 8 : 5)) {
@@ -179,37 +183,50 @@ public final class LongRequestClients implements AutoCloseable {
         }
 
         private Optional<String> call(String kind, String... command) throws IOException {
-            Optional<String> reply = clients.call(connection, command);
+            Optional<String> reply = LongRequestClients.this.call(connection, command);
             reply.ifPresent(_ -> counts.merge(kind, 1L, Long::sum));
             return reply;
         }
     }
 
-    /** Checks the final state. The clients must be stopped and the cluster healthy. */
-    void check() {
-        try (RedisConnection connection = clients.connect(RunPlan.WORKERS.getFirst(), DATABASE)) {
+    @Override
+    public void check() {
+        read("the keys of the long requests", DATABASE, connection -> {
             String reply = connection.call(new Client(connection, new SplittableRandom(0)).auditCommand(1));
             if (!reply.equals("ok")) {
                 violations.violation("after the long requests, " + reply);
             }
-        } catch (IOException e) {
-            violations.violation("the keys of the long requests cannot be read: " + e);
-        }
+        });
         if (!counts.containsKey("long writes")) {
             violations.violation("no long write was acknowledged");
         }
-        new KeyCountCheck(clients, violations).run();
+        IntStream.rangeClosed(0, DATABASE)
+                .forEach(database -> read(
+                        "database " + database,
+                        database,
+                        connection -> Polling.untilSolved(EXPIRY_TIMEOUT, () -> miscount(connection))
+                                .ifPresent(problem -> violations.violation("database " + database + ": " + problem))));
+    }
+
+    /** Returns how the key count of a database differs from a scan. */
+    private static Optional<String> miscount(RedisConnection connection) {
+        try {
+            String counted = connection.call("DBSIZE");
+            String listed = connection.callRaw("KEYS *").lines().findFirst().orElseThrow();
+            return counted.startsWith(":") && listed.equals("*" + counted.substring(1))
+                    ? Optional.empty()
+                    : Optional.of(
+                            "DBSIZE returns '" + counted + "', but the reply to KEYS begins with '" + listed + "'");
+        } catch (IOException e) {
+            return Optional.of("the keys cannot be counted: " + e);
+        }
     }
 
     /** Returns the number of acknowledged calls by kind, and of those with an unknown outcome. */
-    Map<String, Long> counts() {
-        Map<String, Long> all = new TreeMap<>(counts);
-        all.put("unknown", clients.counts().getOrDefault("unknown", 0L));
-        return all;
-    }
-
     @Override
-    public void close() {
-        clients.close();
+    public Map<String, Long> counts() {
+        Map<String, Long> all = new TreeMap<>(counts);
+        all.put("unknown", super.counts().getOrDefault("unknown", 0L));
+        return all;
     }
 }

@@ -1,16 +1,15 @@
 package io.quorate.acceptance.torture.client;
 
+import io.quorate.acceptance.harness.ClusterStatus;
+import io.quorate.acceptance.harness.Polling;
 import io.quorate.acceptance.harness.RedisConnection;
-import io.quorate.acceptance.torture.cluster.ControllerView;
 import io.quorate.acceptance.torture.cluster.RunPlan;
-import io.quorate.acceptance.torture.cluster.SecureRun;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -18,26 +17,21 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Checks that within ten seconds every worker that is not degraded sends Sentinel and cluster clients only to the leaders. */
-public record MastersCheck(TorturedCluster cluster, ControllerView view, Violations violations) implements Runnable {
+public record MastersCheck(TorturedCluster cluster, Violations violations) implements Runnable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final String NAME = "mymaster";
 
     @Override
     public void run() {
-        String[] problem = {""};
-        if (!ControllerView.await(TIMEOUT, () -> {
-            problem[0] = problem();
-            return problem[0].isEmpty();
-        })) {
-            violations.violation(problem[0]);
-        }
+        Polling.untilSolved(TIMEOUT, this::problem).ifPresent(violations::violation);
     }
 
-    private String problem() {
-        Map<Integer, String> leaders = view.partitionHealth().leaders();
+    private Optional<String> problem() {
+        ClusterStatus status = cluster.view().status();
+        Map<Integer, String> leaders = status.leaders();
         String master = leaders.get(new Partitioning(RunPlan.PARTITIONS).of(Bytes.utf8(NAME)));
         Set<String> fit = new TreeSet<>(RunPlan.WORKERS);
-        fit.removeAll(view.degraded().keySet());
+        fit.removeAll(status.degraded().keySet());
         for (String worker : fit) {
             try {
                 String named =
@@ -47,14 +41,14 @@ public record MastersCheck(TorturedCluster cluster, ControllerView view, Violati
                         || !named.endsWith(" " + cluster.redisAddress(master).getPort() + "]")
                         || RunPlan.WORKERS.stream()
                                 .anyMatch(each -> leaders.containsValue(each) != hasSlots(each, slots))) {
-                    return worker + " names the master " + named + " and the slots " + slots + ", but the leaders are "
-                            + leaders;
+                    return Optional.of("%s names the master %s and the slots %s, but the leaders are %s"
+                            .formatted(worker, named, slots, leaders));
                 }
             } catch (IOException e) {
-                return worker + " names no master: " + e;
+                return Optional.of(worker + " names no master: " + e);
             }
         }
-        return "";
+        return Optional.empty();
     }
 
     private boolean hasSlots(String worker, String slots) {
@@ -64,17 +58,7 @@ public record MastersCheck(TorturedCluster cluster, ControllerView view, Violati
     }
 
     private String call(String worker, int portOffset, String... command) throws IOException {
-        InetSocketAddress redis = cluster.redisAddress(worker);
-        Optional<SecureRun> secure = cluster.secure();
-        Socket socket =
-                secure.isPresent() ? secure.get().tls().getSocketFactory().createSocket() : new Socket();
-        try (var connection = new RedisConnection(
-                socket,
-                new InetSocketAddress(redis.getAddress(), redis.getPort() + portOffset),
-                TorturedCluster.REDIS_TIMEOUT)) {
-            if (secure.isPresent()) {
-                connection.call("AUTH", SecureRun.USER, SecureRun.PASSWORD);
-            }
+        try (RedisConnection connection = cluster.connectRedis(worker, portOffset)) {
             return connection.call(command);
         }
     }

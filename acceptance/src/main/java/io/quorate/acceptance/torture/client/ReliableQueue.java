@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * A list with redelivery, from which no acknowledged job may be lost. Some pushes are long requests, which change one
  * counter in their first entry and another in their last.
  */
-public final class ReliableQueue implements AutoCloseable {
+public final class ReliableQueue extends RedisWorkload {
 
     private static final String PUSH = """
             local first = redis.call('INCR', 'first')
@@ -32,35 +32,33 @@ public final class ReliableQueue implements AutoCloseable {
     private static final int JOBS_PER_LONG_REQUEST = 50;
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(60);
 
-    private final Violations violations;
-    private final RedisClients clients;
     private final AtomicLong jobs = new AtomicLong();
     private final AtomicLong longRequests = new AtomicLong();
     private final AtomicLong duplicates = new AtomicLong();
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
     private final Set<String> received = ConcurrentHashMap.newKeySet();
 
-    public ReliableQueue(TorturedCluster cluster, Violations violations) {
-        this.violations = violations;
-        this.clients = new RedisClients(cluster, violations);
+    ReliableQueue(TorturedCluster cluster, Violations violations) {
+        super(cluster, violations);
     }
 
-    public void start() {
+    @Override
+    public void start(long seed) {
         for (String worker : RunPlan.WORKERS) {
-            clients.start(worker, TorturedCluster.REDELIVERED_DATABASE, (connection, _) -> produce(connection));
-            clients.start(worker, TorturedCluster.REDELIVERED_DATABASE, (connection, _) -> {
-                while (!clients.isStopped()) {
-                    clients.call(connection, "BLPOP", "jobs", "1").ifPresent(this::receive);
+            startClient(worker, TorturedCluster.REDELIVERED_DATABASE, (connection, _) -> produce(connection));
+            startClient(worker, TorturedCluster.REDELIVERED_DATABASE, (connection, _) -> {
+                while (!isStopped()) {
+                    call(connection, "BLPOP", "jobs", "1").ifPresent(this::receive);
                 }
             });
         }
     }
 
     private void produce(RedisConnection connection) throws IOException {
-        while (!clients.isStopped() && Pause.millis(PUSH_PAUSE_MILLIS)) {
+        while (!isStopped() && Pause.millis(PUSH_PAUSE_MILLIS)) {
             long number = jobs.getAndIncrement();
             boolean isLong = number % JOBS_PER_LONG_REQUEST == 0;
-            clients.call(connection, "EVAL", PUSH, "0", "job-" + number, isLong ? "6" : "0")
+            call(connection, "EVAL", PUSH, "0", "job-" + number, isLong ? "6" : "0")
                     .ifPresent(difference -> {
                         acknowledged.add("job-" + number);
                         longRequests.addAndGet(isLong ? 1 : 0);
@@ -76,17 +74,15 @@ public final class ReliableQueue implements AutoCloseable {
         JOB.matcher(reply).results().forEach(job -> duplicates.addAndGet(received.add(job.group()) ? 0 : 1));
     }
 
-    /** Takes the remaining jobs. The clients must be stopped and the cluster healthy. */
+    /** Takes the remaining jobs. */
+    @Override
     public void check() {
         long endNanos = System.nanoTime() + DRAIN_TIMEOUT.toNanos();
-        try (RedisConnection connection =
-                clients.connect(RunPlan.WORKERS.getFirst(), TorturedCluster.REDELIVERED_DATABASE)) {
+        read("the queue with redelivery", TorturedCluster.REDELIVERED_DATABASE, connection -> {
             while (!received.containsAll(acknowledged) && System.nanoTime() - endNanos < 0) {
                 receive(connection.call("BLPOP", "jobs", "1"));
             }
-        } catch (IOException e) {
-            violations.violation("the queue with redelivery cannot be read: " + e);
-        }
+        });
         List<String> lost =
                 acknowledged.stream().filter(job -> !received.contains(job)).toList();
         if (!lost.isEmpty()) {
@@ -94,6 +90,7 @@ public final class ReliableQueue implements AutoCloseable {
         }
     }
 
+    @Override
     public Map<String, Long> counts() {
         return new TreeMap<>(Map.of(
                 "delivered",
@@ -102,10 +99,5 @@ public final class ReliableQueue implements AutoCloseable {
                 duplicates.get(),
                 "long requests",
                 longRequests.get()));
-    }
-
-    @Override
-    public void close() {
-        clients.close();
     }
 }

@@ -21,7 +21,7 @@ import java.util.stream.LongStream;
  * <p>A counter belongs to one client, which starts a new one after a call with an unknown outcome. Every reply must
  * therefore be exactly one more than the previous one.
  */
-public final class ScriptCounters implements AutoCloseable {
+public final class ScriptCounters extends RedisWorkload {
     private static final String KEY_PREFIX = "script/";
     private static final String INCREMENT = "return redis.call('INCR', KEYS[1])";
     private static final String READ = "return tonumber(redis.call('GET', KEYS[1]) or 0)";
@@ -45,13 +45,10 @@ public final class ScriptCounters implements AutoCloseable {
         }
     }
 
-    private final Violations violations;
     private final Queue<Counter> counters = new ConcurrentLinkedQueue<>();
-    private final RedisClients clients;
 
-    public ScriptCounters(TorturedCluster cluster, Violations violations) {
-        this.violations = violations;
-        this.clients = new RedisClients(cluster, violations);
+    ScriptCounters(TorturedCluster cluster, Violations violations) {
+        super(cluster, violations);
     }
 
     /** Whether a stored key was written by Redis clients, whose calls are not in the history. */
@@ -61,10 +58,11 @@ public final class ScriptCounters implements AutoCloseable {
                 || Databases.of(Bytes.utf8(key)) > 0;
     }
 
-    public void start() {
+    @Override
+    public void start(long seed) {
         for (String worker : RunPlan.WORKERS) {
             IntStream.range(0, DATABASES)
-                    .forEach(database -> clients.start(worker, database, (connection, generation) -> {
+                    .forEach(database -> startClient(worker, database, (connection, generation) -> {
                         Counter counter = new Counter(database, KEY_PREFIX + worker + "/" + generation);
                         counters.add(counter);
                         increment(connection, counter);
@@ -74,7 +72,7 @@ public final class ScriptCounters implements AutoCloseable {
 
     /** Increments the counter until the run ends or an outcome is unknown. */
     private void increment(RedisConnection connection, Counter counter) throws IOException {
-        for (int turn = 0; !clients.isStopped(); turn++) {
+        for (int turn = 0; !isStopped(); turn++) {
             long sentNanos = System.nanoTime();
             counter.unknown = 1L + turn % MAX_PIPELINE;
             connection.send((int) counter.unknown, "EVAL", INCREMENT, "1", counter.key);
@@ -82,10 +80,10 @@ public final class ScriptCounters implements AutoCloseable {
                 String reply = connection.read();
                 if (reply.equals(":" + (counter.acknowledged + 1))) {
                     counter.acknowledged++;
-                } else if (RedisClients.isRejection(reply)) {
+                } else if (isRejection(reply)) {
                     counter.rejected++;
                 } else {
-                    clients.checkUnknown(
+                    checkUnknown(
                             "a script that increments " + counter.key + " from " + counter.acknowledged,
                             reply,
                             sentNanos);
@@ -96,19 +94,17 @@ public final class ScriptCounters implements AutoCloseable {
         }
     }
 
-    /** Checks the final value of every counter. The clients must be stopped and the cluster healthy. */
+    /** Checks the final value of every counter. */
+    @Override
     public void check() {
-        for (int database = 0; database < DATABASES; database++) {
-            try (RedisConnection connection = clients.connect(RunPlan.WORKERS.getFirst(), database)) {
-                for (Counter counter : counters) {
-                    if (counter.database == database) {
-                        check(counter, connection.call("EVAL_RO", READ, "1", counter.key));
+        IntStream.range(0, DATABASES)
+                .forEach(database -> read("the counters of database " + database, database, connection -> {
+                    for (Counter counter : counters) {
+                        if (counter.database == database) {
+                            check(counter, connection.call("EVAL_RO", READ, "1", counter.key));
+                        }
                     }
-                }
-            } catch (IOException e) {
-                violations.violation("the counters of database " + database + " cannot be read: " + e);
-            }
-        }
+                }));
         if (counters.stream().allMatch(counter -> counter.acknowledged == 0)) {
             violations.violation("no script was acknowledged");
         }
@@ -123,6 +119,7 @@ public final class ScriptCounters implements AutoCloseable {
     }
 
     /** Returns the number of calls by outcome. */
+    @Override
     public Map<String, Long> counts() {
         Map<String, Long> counts = new TreeMap<>();
         for (Counter counter : counters) {
@@ -131,11 +128,5 @@ public final class ScriptCounters implements AutoCloseable {
             counts.merge("unknown", counter.unknown, Long::sum);
         }
         return counts;
-    }
-
-    /** Stops the clients and waits for their calls in flight. */
-    @Override
-    public void close() {
-        clients.close();
     }
 }

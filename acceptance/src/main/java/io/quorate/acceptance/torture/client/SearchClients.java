@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -21,7 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * predecessor, whoever sends it and however late it arrives. So a search is linearizable exactly if its whole reply is that
  * after some number of steps: at least as many as any earlier reply has shown, and at most as many as have been sent.
  */
-public final class SearchClients implements AutoCloseable {
+public final class SearchClients extends RedisWorkload {
     private static final int DATABASE = 1;
     private static final long PAUSE_MILLIS = 100;
     private static final double WRITES = 0.4;
@@ -39,34 +38,32 @@ public final class SearchClients implements AutoCloseable {
             return redis.call('INCR', KEYS[1])
             """;
 
-    private final Violations violations;
-    private final RedisClients clients;
     private final AtomicLong shownSteps = new AtomicLong();
     private final AtomicLong sentSteps = new AtomicLong();
     private final AtomicLong results = new AtomicLong();
     private volatile boolean hasIndexes;
 
-    public SearchClients(TorturedCluster cluster, Violations violations) {
-        this.violations = violations;
-        this.clients = new RedisClients(cluster, violations);
+    SearchClients(TorturedCluster cluster, Violations violations) {
+        super(cluster, violations);
     }
 
-    void start(long seed) {
+    @Override
+    public void start(long seed) {
         for (String worker : RunPlan.WORKERS) {
             SplittableRandom random = new SplittableRandom(seed + worker.hashCode());
-            clients.start(worker, DATABASE, (connection, _) -> operate(connection, random));
+            startClient(worker, DATABASE, (connection, _) -> operate(connection, random));
         }
     }
 
     private void operate(RedisConnection connection, SplittableRandom random) throws IOException {
-        while (Pause.millis(PAUSE_MILLIS) && !clients.isStopped()) {
+        while (Pause.millis(PAUSE_MILLIS) && !isStopped()) {
             if (random.nextDouble() < WRITES) {
                 step(connection);
             }
             if (hasIndexes) {
                 Query query = Query.random(random);
                 long minSteps = shownSteps.get();
-                clients.call(connection, query.command().toArray(String[]::new))
+                call(connection, query.command().toArray(String[]::new))
                         .ifPresent(reply -> compare(query, reply, minSteps));
             } else if (create(connection, KeyType.HASH) && create(connection, KeyType.JSON)) {
                 hasIndexes = true;
@@ -88,7 +85,7 @@ public final class SearchClients implements AutoCloseable {
         }
         sentSteps.accumulateAndGet(step, Math::max);
         Optional<Long> taken =
-                clients.call(connection, call.toArray(String[]::new)).map(reply -> Long.valueOf(reply.substring(1)));
+                call(connection, call.toArray(String[]::new)).map(reply -> Long.valueOf(reply.substring(1)));
         if (taken.orElse(step) < step) {
             violations.violation(
                     "step %d of the searched keys was seen, but only %d remain".formatted(step - 1, taken.get()));
@@ -106,30 +103,24 @@ public final class SearchClients implements AutoCloseable {
                                 .formatted(minSteps, maxSteps, query, reply, query.scan(SearchModel.items(minSteps)))));
     }
 
-    /** The clients must be stopped and the cluster healthy. */
-    void check() {
+    @Override
+    public void check() {
         if (results.get() == 0 || shownSteps.get() == 0) {
             violations.violation("no search was answered, or no change of its keys was acknowledged");
         }
-        try (RedisConnection connection = clients.connect(RunPlan.WORKERS.getFirst(), DATABASE)) {
+        read("the indexes", DATABASE, connection -> {
             for (KeyType type : KeyType.values()) {
                 Query all = Query.all(type);
                 compare(all, connection.call(all.command().toArray(String[]::new)), shownSteps.get());
             }
-        } catch (IOException e) {
-            violations.violation("the indexes cannot be searched: " + e);
-        }
+        });
     }
 
     /** Returns the number of calls by outcome, and of the checked results. */
-    Map<String, Long> counts() {
-        Map<String, Long> counts = new TreeMap<>(clients.counts());
+    @Override
+    public Map<String, Long> counts() {
+        Map<String, Long> counts = super.counts();
         counts.put("results compared", results.get());
         return counts;
-    }
-
-    @Override
-    public void close() {
-        clients.close();
     }
 }

@@ -6,8 +6,8 @@ import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.platform.threads.Pause;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * A list with a producer and a blocking consumer at each worker. No job may be popped twice, and an acknowledged one may be
  * missing only for each pop with an unknown outcome.
  */
-public final class SharedQueue implements AutoCloseable {
+public final class SharedQueue extends RedisWorkload {
     private static final String KEY = CollectionClients.KEY_PREFIX + "queue}";
     private static final Pattern JOB = Pattern.compile("job-\\d+");
     private static final String PADDING = "-" + "x".repeat(200);
@@ -30,30 +30,27 @@ public final class SharedQueue implements AutoCloseable {
 
     private static final long BURST_PAUSE_MILLIS = 3_000;
 
-    private final Violations violations;
-    private final RedisClients producers;
-    private final RedisClients consumers;
     private final AtomicLong jobs = new AtomicLong();
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
     private final Set<String> popped = ConcurrentHashMap.newKeySet();
 
-    public SharedQueue(TorturedCluster cluster, Violations violations) {
-        this.violations = violations;
-        this.producers = new RedisClients(cluster, violations);
-        this.consumers = new RedisClients(cluster, violations);
+    SharedQueue(TorturedCluster cluster, Violations violations) {
+        super(cluster, violations);
     }
 
-    public void start() {
+    @Override
+    public void start(long seed) {
         for (String worker : RunPlan.WORKERS) {
-            producers.start(worker, 0, (connection, _) -> produce(connection));
-            consumers.start(worker, 0, (connection, _) -> consume(connection));
+            startClient(worker, 0, (connection, _) -> produce(connection));
+            startClient(worker, 0, (connection, _) -> consume(connection));
         }
     }
 
     private void produce(RedisConnection connection) throws IOException {
         while (Pause.millis(PUSH_PAUSE_MILLIS)) {
             String job = "job-" + jobs.incrementAndGet();
-            if (producers.call(connection, "RPUSH", KEY, job + PADDING).isEmpty()) {
+            // Only the pops are counted.
+            if (call(new HashMap<>(), connection, "RPUSH", KEY, job + PADDING).isEmpty()) {
                 return;
             }
             acknowledged.add(job);
@@ -62,7 +59,7 @@ public final class SharedQueue implements AutoCloseable {
 
     private void consume(RedisConnection connection) throws IOException {
         for (int turn = 1; ; turn++) {
-            Optional<String> reply = consumers.call(connection, "BLPOP", KEY, "1");
+            Optional<String> reply = call(connection, "BLPOP", KEY, "1");
             if (reply.isEmpty()) {
                 return;
             }
@@ -79,13 +76,10 @@ public final class SharedQueue implements AutoCloseable {
         });
     }
 
-    /** Accounts for every job. The clients must be stopped and the cluster healthy. */
+    /** Accounts for every job. */
+    @Override
     public void check() {
-        try (RedisConnection connection = consumers.connect(RunPlan.WORKERS.getFirst(), 0)) {
-            received(connection.call("LRANGE", KEY, "0", "-1"));
-        } catch (IOException e) {
-            violations.violation("the queue cannot be read: " + e);
-        }
+        read("the queue", 0, connection -> received(connection.call("LRANGE", KEY, "0", "-1")));
         List<String> lost =
                 acknowledged.stream().filter(job -> !popped.contains(job)).toList();
         long unknown = counts().getOrDefault("unknown", 0L);
@@ -93,16 +87,5 @@ public final class SharedQueue implements AutoCloseable {
             violations.violation("the queue delivered %d jobs and lost %s, with %d pops of unknown outcome"
                     .formatted(popped.size(), lost, unknown));
         }
-    }
-
-    /** Returns the number of pops by outcome. */
-    public Map<String, Long> counts() {
-        return consumers.counts();
-    }
-
-    @Override
-    public void close() {
-        producers.close();
-        consumers.close();
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.acceptance.torture.client;
 
-import io.quorate.acceptance.torture.cluster.ControllerView;
+import io.quorate.acceptance.harness.ClientThreads;
+import io.quorate.acceptance.harness.Polling;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.cluster.Violations;
@@ -14,7 +15,6 @@ import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateException;
 import io.quorate.client.Refusal;
 import io.quorate.client.transaction.CommitResult;
-import io.quorate.platform.threads.Pause;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,7 +33,7 @@ import java.util.stream.IntStream;
  * Clients that move amounts between accounts in different partitions, and check that no read shows a part of a transfer.
  * A missing account counts as 0, so the balances always total 0.
  */
-public final class Transfers implements AutoCloseable {
+public final class Transfers implements CheckedWorkload {
     static final String KEY_PREFIX = "account/";
 
     private static final List<String> ACCOUNTS =
@@ -47,13 +47,15 @@ public final class Transfers implements AutoCloseable {
     private final Violations violations;
     private final Map<String, Long> counts = new ConcurrentSkipListMap<>();
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
-    private final List<Thread> threads = new ArrayList<>();
-    private volatile boolean stopped;
+    private final ClientThreads threads;
 
     public Transfers(TorturedCluster cluster, Violations violations) {
         this.cluster = cluster;
         this.client = cluster.builder(RunPlan.WORKERS).build();
         this.violations = violations;
+        this.threads = new ClientThreads(Thread.ofVirtual()
+                .uncaughtExceptionHandler(
+                        (_, failure) -> violations.violation("a transfer client failed: " + failure)));
     }
 
     /** A new cluster can be healthy before its workers know the feature level that transactions require. */
@@ -68,27 +70,18 @@ public final class Transfers implements AutoCloseable {
         return ACCOUNTS.stream().map(Bytes::utf8).map(command).toList();
     }
 
+    @Override
     public void start(long seed) {
-        if (!ControllerView.await(TIMEOUT, () -> RunPlan.WORKERS.stream().allMatch(this::isSupportedBy))) {
+        if (!Polling.until(TIMEOUT, () -> RunPlan.WORKERS.stream().allMatch(this::isSupportedBy))) {
             violations.violation("the new cluster does not serve transactions across partitions");
         }
         SplittableRandom seeds = new SplittableRandom(seed);
         for (boolean interactive : List.of(false, false, true, true)) {
             SplittableRandom random = seeds.split();
-            repeat(() -> transfer(random, interactive));
+            threads.repeat(PAUSE_MILLIS, () -> transfer(random, interactive));
         }
-        repeat(() -> read(client));
-        repeat(this::list);
-    }
-
-    private void repeat(Runnable step) {
-        threads.add(Thread.ofVirtual()
-                .uncaughtExceptionHandler((_, failure) -> violations.violation("a transfer client failed: " + failure))
-                .start(() -> {
-                    while (Pause.millis(PAUSE_MILLIS) && !stopped) {
-                        step.run();
-                    }
-                }));
+        threads.repeat(PAUSE_MILLIS, () -> read(client));
+        threads.repeat(PAUSE_MILLIS, this::list);
     }
 
     private void transfer(SplittableRandom random, boolean interactive) {
@@ -159,7 +152,8 @@ public final class Transfers implements AutoCloseable {
                 restored.list(ListOptions.of(KEY_PREFIX).withValues()).stream().toList());
     }
 
-    /** Checks that the accounts are readable and none is still locked. The clients must be stopped and the cluster healthy. */
+    /** Checks that the accounts are readable and none is still locked. */
+    @Override
     public void check() {
         try (QuorateClient last =
                 cluster.builder(RunPlan.WORKERS).deadline(TIMEOUT).build()) {
@@ -207,6 +201,7 @@ public final class Transfers implements AutoCloseable {
     }
 
     /** Returns the number of transfers by outcome, and of the reads that were checked. */
+    @Override
     public Map<String, Long> counts() {
         return new TreeMap<>(counts);
     }
@@ -214,14 +209,7 @@ public final class Transfers implements AutoCloseable {
     /** Stops the clients and waits for their calls in flight. */
     @Override
     public void close() {
-        stopped = true;
-        try {
-            for (Thread thread : threads) {
-                thread.join();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        threads.close();
         client.close();
     }
 }

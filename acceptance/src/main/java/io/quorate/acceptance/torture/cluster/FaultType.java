@@ -1,8 +1,6 @@
 package io.quorate.acceptance.torture.cluster;
 
-import java.util.Arrays;
 import java.util.Locale;
-import java.util.Optional;
 
 /** The types of injected faults. */
 public enum FaultType {
@@ -34,13 +32,8 @@ public enum FaultType {
     PACKET_LOSS;
 
     /** The name on the command line. */
-    public String cliName() {
+    @Override
+    public String toString() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
-    public static Optional<FaultType> named(String text) {
-        return Arrays.stream(values())
-                .filter(kind -> kind.cliName().equals(text))
-                .findFirst();
     }
 }

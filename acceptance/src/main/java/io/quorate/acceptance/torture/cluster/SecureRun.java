@@ -1,5 +1,7 @@
 package io.quorate.acceptance.torture.cluster;
 
+import io.quorate.acceptance.harness.ControllerView;
+import io.quorate.acceptance.harness.Polling;
 import io.quorate.client.http.CaCertificates;
 import io.quorate.node.config.Setting;
 import io.quorate.platform.threads.Pause;
@@ -98,8 +100,11 @@ public final class SecureRun {
         for (int step = 0; step < MODES.size(); step++) {
             Pause.millis(duration.toMillis() / (MODES.size() + 1));
             String security = MODES.get(step);
-            boolean switched =
-                    ControllerView.await(duration, () -> Pause.millis(PAUSE_MILLIS) && view.changeSecurity(security));
+            boolean switched = Polling.until(
+                    duration,
+                    () -> Pause.millis(PAUSE_MILLIS)
+                            && view.post("/admin/settings", Map.of("security", security))
+                                    .isSuccess());
             events.accept("security is " + (switched ? "" : "not ") + security);
         }
     }

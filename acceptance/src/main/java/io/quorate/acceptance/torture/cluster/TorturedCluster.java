@@ -1,12 +1,20 @@
 package io.quorate.acceptance.torture.cluster;
 
+import io.quorate.acceptance.harness.ClusterStatus;
+import io.quorate.acceptance.harness.ControllerView;
+import io.quorate.acceptance.harness.Polling;
+import io.quorate.acceptance.harness.RedisConnection;
 import io.quorate.acceptance.torture.machine.Network;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
+import io.quorate.client.http.ConnectionSecurity;
+import io.quorate.client.http.Credentials;
 import io.quorate.node.cluster.ChildCommand;
 import io.quorate.node.config.Role;
 import io.quorate.node.config.Setting;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -31,6 +39,7 @@ public final class TorturedCluster implements AutoCloseable {
     /** Shorter than the default, so that some Redis commands time out. */
     public static final Duration REDIS_TIMEOUT = Duration.ofSeconds(10);
 
+    private static final Duration ADMIN_TIMEOUT = Duration.ofSeconds(2);
     private static final int PEER_PORT_OFFSET = 1_000;
     private static final int REDIS_PORT_OFFSET = -1_000;
 
@@ -47,6 +56,7 @@ public final class TorturedCluster implements AutoCloseable {
     private final Map<String, NodeUnderTest> nodes = new LinkedHashMap<>();
     private final List<NodeUnderTest> clientProcesses = new CopyOnWriteArrayList<>();
     private final Consumer<String> onUnexpectedExit;
+    private final ControllerView view;
 
     /**
      * @param hasSmallDisk whether a file system is mounted at {@link #smallDisk}
@@ -63,6 +73,25 @@ public final class TorturedCluster implements AutoCloseable {
                     id,
                     ChildCommand.of(isWorker(id) ? Role.WORKER : Role.CONTROLLER, flags(id), RunPlan.WORKERS.size()));
             nodes.put(id, new NodeUnderTest(id, plan.directory().resolve(id), data(id), command, onUnexpectedExit));
+        });
+        Optional<Credentials> credentials = secure.map(_ -> Credentials.of(SecureRun.USER, SecureRun.PASSWORD));
+        this.view = new ControllerView(
+                RunPlan.CONTROLLERS.stream().map(this::address).toList(),
+                ConnectionSecurity.of(secure.map(SecureRun::tls), credentials, List.of()),
+                ADMIN_TIMEOUT);
+    }
+
+    public ControllerView view() {
+        return view;
+    }
+
+    /** Waits until all partitions are healthy and all workers are up. Returns the problem that remains, if any. */
+    public Optional<String> awaitHealthy(Duration timeout) {
+        return Polling.untilSolved(timeout, () -> {
+            ClusterStatus status = view.status();
+            return status.problem(RunPlan.WORKERS.size())
+                    .or(() -> Optional.of("partitions are missing")
+                            .filter(_ -> status.count("partitions") != RunPlan.PARTITIONS));
         });
     }
 
@@ -163,6 +192,25 @@ public final class TorturedCluster implements AutoCloseable {
         return new InetSocketAddress(network.host(worker), httpPort(worker) + REDIS_PORT_OFFSET);
     }
 
+    /** Connects to a port relative to a worker's Redis port, and authenticates if the run is secure. */
+    public RedisConnection connectRedis(String worker, int portOffset) throws IOException {
+        var address =
+                new InetSocketAddress(network.host(worker), redisAddress(worker).getPort() + portOffset);
+        Socket socket =
+                secure.isPresent() ? secure.get().tls().getSocketFactory().createSocket() : new Socket();
+        RedisConnection connection = new RedisConnection(socket, address, REDIS_TIMEOUT.multipliedBy(2));
+        try {
+            if (secure.isPresent()) {
+                // While security is off this fails, and is not needed.
+                connection.call("AUTH", SecureRun.USER, SecureRun.PASSWORD);
+            }
+            return connection;
+        } catch (IOException e) {
+            connection.close();
+            throw e;
+        }
+    }
+
     public Optional<SecureRun> secure() {
         return secure;
     }
@@ -201,6 +249,7 @@ public final class TorturedCluster implements AutoCloseable {
     /** Kills all nodes and prevents restarts. */
     @Override
     public void close() {
+        view.close();
         clientProcesses.forEach(NodeUnderTest::beginFinalKill);
         nodes.values().forEach(NodeUnderTest::beginFinalKill);
         nodes.values().forEach(NodeUnderTest::kill);

@@ -1,9 +1,9 @@
 package io.quorate.acceptance.torture.fault;
 
-import io.quorate.acceptance.torture.cluster.ControllerView;
+import io.quorate.acceptance.harness.ClusterStatus;
+import io.quorate.acceptance.harness.Polling;
 import io.quorate.acceptance.torture.cluster.FaultType;
 import io.quorate.acceptance.torture.cluster.NodeUnderTest;
-import io.quorate.acceptance.torture.cluster.PartitionHealth;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.cluster.Violations;
@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 /** Injects faults of each type. */
 public final class FaultInjector {
@@ -27,19 +28,15 @@ public final class FaultInjector {
     private static final long REMAINING_DISK_BYTES = TorturedCluster.DISK_RESERVE_BYTES / 2;
 
     private final TorturedCluster cluster;
-    private final ControllerView view;
     private final NetworkPartitions networkPartitions;
     private final Optional<SmallDisk> smallDisk;
     private final Violations violations;
 
     public FaultInjector(
-            TorturedCluster cluster,
-            ControllerView view,
-            Network network,
-            Optional<SmallDisk> smallDisk,
-            Violations violations) {
+            TorturedCluster cluster, Network network, Optional<SmallDisk> smallDisk, Violations violations) {
+
         this.cluster = cluster;
-        this.view = view;
+
         this.networkPartitions = new NetworkPartitions(network);
         this.smallDisk = smallDisk;
         this.violations = violations;
@@ -84,7 +81,8 @@ public final class FaultInjector {
 
     private NodeUnderTest activeController(SplittableRandom random, Set<String> excluded) {
         NodeUnderTest any = oneOf(RunPlan.CONTROLLERS, random, excluded);
-        return view.active()
+        return cluster.view()
+                .active()
                 .filter(id -> !excluded.contains(id))
                 .map(cluster::node)
                 .orElse(any);
@@ -115,10 +113,11 @@ public final class FaultInjector {
     }
 
     private void awaitReplaced(String worker) {
-        ControllerView.await(REPLACEMENT_TIMEOUT, () -> {
-            PartitionHealth health = view.partitionHealth();
-            return health.isHealthy()
-                    && health.replicas().values().stream().noneMatch(replicas -> replicas.contains(worker));
+        Polling.until(REPLACEMENT_TIMEOUT, () -> {
+            ClusterStatus status = cluster.view().status();
+            return status.isHealthy(0)
+                    && IntStream.range(0, RunPlan.PARTITIONS)
+                            .noneMatch(partition -> status.replicas(partition).contains(worker));
         });
     }
 

@@ -1,11 +1,12 @@
 package io.quorate.acceptance.torture.fault;
 
+import io.quorate.acceptance.harness.Polling;
+import io.quorate.acceptance.harness.Tasks;
 import io.quorate.acceptance.torture.client.Availability;
 import io.quorate.acceptance.torture.client.ClientWorkload;
-import io.quorate.acceptance.torture.cluster.ControllerView;
 import io.quorate.acceptance.torture.cluster.FaultType;
-import io.quorate.acceptance.torture.cluster.PartitionHealth;
 import io.quorate.acceptance.torture.cluster.RunPlan;
+import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.platform.threads.Pause;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -49,7 +51,7 @@ public final class FaultScheduler {
 
     private final FaultInjector faults;
     private final List<FaultType> kinds;
-    private final ControllerView view;
+    private final TorturedCluster cluster;
     private final ClientWorkload workload;
     private final Availability availability;
     private final Violations violations;
@@ -60,14 +62,14 @@ public final class FaultScheduler {
     public FaultScheduler(
             FaultInjector faults,
             Set<FaultType> kinds,
-            ControllerView view,
+            TorturedCluster cluster,
             ClientWorkload workload,
             Availability availability,
             Violations violations,
             Consumer<String> events) {
         this.faults = faults;
         this.kinds = kinds.stream().sorted().toList();
-        this.view = view;
+        this.cluster = cluster;
         this.workload = workload;
         this.availability = availability;
         this.violations = violations;
@@ -97,7 +99,7 @@ public final class FaultScheduler {
 
     /** Injects one or two faults and returns whether the cluster became healthy afterwards. */
     private boolean injectAndRecover(FaultType kind, SplittableRandom random) {
-        PartitionHealth before = view.partitionHealth();
+        Map<Integer, String> leaders = cluster.view().status().leaders();
         ActiveFault first = faults.inject(kind, random, Set.of());
         events.accept(first.what());
         Optional<ActiveFault> second = second(first, random);
@@ -108,16 +110,16 @@ public final class FaultScheduler {
         workload.avoid(affectedNodes);
         holdAndHeal(first, second);
         long healedNanos = System.nanoTime();
-        String problem = view.awaitHealthy(HEALTHY_TIMEOUT);
+        Optional<String> problem = cluster.awaitHealthy(HEALTHY_TIMEOUT);
         workload.avoid(Set.of());
-        if (!problem.isEmpty()) {
+        if (problem.isPresent()) {
             violations.violation("the cluster is not healthy " + HEALTHY_TIMEOUT.toSeconds() + " s after the end of '"
                     + first.what() + "'"
-                    + second.map(other -> " and '" + other.what() + "'").orElse("") + ": " + problem);
+                    + second.map(other -> " and '" + other.what() + "'").orElse("") + ": " + problem.get());
         }
         long healthyNanos = System.nanoTime();
         long fromNanos = first.fromNanos() == ActiveFault.FROM_HEAL ? healedNanos : first.fromNanos();
-        Set<Integer> affected = affected(before, affectedNodes);
+        Set<Integer> affected = affected(leaders, affectedNodes);
         awaitWrites(affected, healedNanos);
         reports.add(report(first, second, affected, fromNanos, healedNanos, healthyNanos));
         return problem.isEmpty();
@@ -125,15 +127,9 @@ public final class FaultScheduler {
 
     /** Holds each fault for its duration, then undoes it. */
     private static void holdAndHeal(ActiveFault first, Optional<ActiveFault> second) {
-        Optional<Thread> other = second.map(fault -> Thread.ofVirtual().start(() -> holdAndHeal(fault)));
+        var other = second.map(fault -> Tasks.run(() -> holdAndHeal(fault)));
         holdAndHeal(first);
-        try {
-            if (other.isPresent()) {
-                other.get().join();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        other.ifPresent(Tasks::join);
     }
 
     private static void holdAndHeal(ActiveFault fault) {
@@ -162,13 +158,16 @@ public final class FaultScheduler {
      * Returns the partitions led by an affected worker, or all partitions if the fault affects a controller or every
      * node.
      */
-    private static Set<Integer> affected(PartitionHealth before, Set<String> nodes) {
+    private static Set<Integer> affected(Map<Integer, String> leaders, Set<String> nodes) {
         boolean all = nodes.isEmpty() || nodes.stream().anyMatch(RunPlan.CONTROLLERS::contains);
-        return all ? IntStream.range(0, RunPlan.PARTITIONS).boxed().collect(Collectors.toSet()) : before.ledBy(nodes);
+        return IntStream.range(0, RunPlan.PARTITIONS)
+                .filter(partition -> all || nodes.contains(leaders.getOrDefault(partition, "")))
+                .boxed()
+                .collect(Collectors.toSet());
     }
 
     private void awaitWrites(Set<Integer> affected, long sinceNanos) {
-        boolean written = ControllerView.await(
+        boolean written = Polling.until(
                 WRITES_TIMEOUT,
                 () -> affected.stream().allMatch(partition -> availability.writtenSince(partition, sinceNanos)));
         if (!written) {
@@ -192,7 +191,7 @@ public final class FaultScheduler {
         affected.forEach(partition ->
                 gaps.put(partition, availability.longestGapNanos(partition, fromNanos, nowNanos) / 1_000_000));
         return new FaultReport(
-                second.map(other -> FaultReport.TWO_AT_ONCE).orElse(first.kind().cliName()),
+                second.map(other -> FaultReport.TWO_AT_ONCE).orElse(first.kind().toString()),
                 first.what() + second.map(other -> " and " + other.what()).orElse(""),
                 (healedNanos - fromNanos) / 1_000_000,
                 (healthyNanos - healedNanos) / 1_000_000,

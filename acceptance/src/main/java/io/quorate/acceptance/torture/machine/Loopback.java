@@ -15,11 +15,6 @@ public final class Loopback implements Network {
     }
 
     @Override
-    public boolean supportsPartitions() {
-        return false;
-    }
-
-    @Override
     public void cut(String from, String to) {
         throw new IllegalStateException("Cannot partition " + from + " from " + to + " on the loopback network.");
     }

@@ -138,11 +138,6 @@ public final class Namespaces implements Network {
     }
 
     @Override
-    public boolean supportsPartitions() {
-        return true;
-    }
-
-    @Override
     public void cut(String from, String to) {
         cuts.add(List.of(from, to));
         ip("-n", tag.of(from), "neigh", "replace", host(to), "lladdr", UNUSED_MAC, "dev", "eth0", "nud", "permanent");

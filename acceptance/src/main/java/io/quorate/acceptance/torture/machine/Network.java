@@ -10,9 +10,6 @@ public interface Network extends AutoCloseable {
     /** Wraps a command so that it runs in the node's network. */
     List<String> inside(String id, List<String> command);
 
-    /** Whether network partitions are supported. */
-    boolean supportsPartitions();
-
     /** Drops all packets from one node to another. */
     void cut(String from, String to);
 

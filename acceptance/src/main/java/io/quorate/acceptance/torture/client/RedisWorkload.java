@@ -1,30 +1,28 @@
 package io.quorate.acceptance.torture.client;
 
+import io.quorate.acceptance.harness.ClientThreads;
 import io.quorate.acceptance.harness.RedisConnection;
-import io.quorate.acceptance.torture.cluster.SecureRun;
+import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.platform.threads.Pause;
 import java.io.IOException;
-import java.net.Socket;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * The threads of a Redis workload, which reconnect until it is closed. An outcome may be unknown only if a client loses its
+ * A workload of Redis clients, which reconnect until it is closed. An outcome may be unknown only if a client loses its
  * worker, or the worker has retried for REDIS_TIMEOUT.
  */
-final class RedisClients implements AutoCloseable {
-    private static final Duration REPLY_TIMEOUT = TorturedCluster.REDIS_TIMEOUT.multipliedBy(2);
+abstract class RedisWorkload implements CheckedWorkload {
 
     private static final List<String> REJECTIONS =
             List.of("-NOREPLICAS", "-TRYAGAIN", "-LOADING", "-MISCONF", "-NOAUTH", "-NOPERM");
     private static final long RETRY_MILLIS = 500;
-    private static final Duration STOP_TIMEOUT = REPLY_TIMEOUT.multipliedBy(3);
 
     /** Somewhat less than REDIS_TIMEOUT, because a leader rejects a request shortly before its deadline. */
     private static final Duration MIN_RETRY_TIME = TorturedCluster.REDIS_TIMEOUT.minusSeconds(1);
@@ -34,58 +32,63 @@ final class RedisClients implements AutoCloseable {
         void run(RedisConnection connection, int generation) throws IOException;
     }
 
-    private final TorturedCluster cluster;
-    private final Violations violations;
-    private final List<Thread> threads = new ArrayList<>();
-    private final Map<String, Long> counts = new ConcurrentSkipListMap<>();
-    private volatile boolean stopped;
+    /** The final check of one database. */
+    interface Reading {
+        void run(RedisConnection connection) throws IOException;
+    }
 
-    RedisClients(TorturedCluster cluster, Violations violations) {
+    final TorturedCluster cluster;
+    final Violations violations;
+    private final ClientThreads threads = new ClientThreads(Thread.ofVirtual());
+    private final Map<String, Long> counts = new ConcurrentSkipListMap<>();
+
+    RedisWorkload(TorturedCluster cluster, Violations violations) {
         this.cluster = cluster;
         this.violations = violations;
     }
 
-    void start(String worker, int database, Session session) {
-        threads.add(Thread.ofVirtual().name("redis-" + worker + "-" + database).start(() -> {
-            for (int generation = 0; !stopped; generation++) {
-                try (RedisConnection connection = connect(worker, database)) {
-                    session.run(connection, generation);
+    void startClient(String worker, int database, Session session) {
+        threads.start(() -> {
+            for (int generation = 0; !isStopped(); generation++) {
+                try (RedisConnection connection = cluster.connectRedis(worker, 0)) {
+                    session.run(select(connection, database), generation);
                 } catch (IOException workerLost) {
                     Pause.millis(RETRY_MILLIS);
                 }
             }
-        }));
+        });
     }
 
-    /** Connects to a worker, authenticates if the run is secure, and selects the database. */
-    RedisConnection connect(String worker, int database) throws IOException {
-        Optional<SecureRun> secure = cluster.secure();
-        Socket socket =
-                secure.isPresent() ? secure.get().tls().getSocketFactory().createSocket() : new Socket();
-        RedisConnection connection = new RedisConnection(socket, cluster.redisAddress(worker), REPLY_TIMEOUT);
-        try {
-            if (secure.isPresent()) {
-                // While security is off this fails, and is not needed.
-                connection.call("AUTH", SecureRun.USER, SecureRun.PASSWORD);
-            }
-            String selected = connection.call("SELECT", Integer.toString(database));
-            if (!selected.equals("+OK")) {
-                throw new IOException("SELECT returned " + selected);
-            }
-            return connection;
+    /** Reads a database after the run, when a failure is a violation. */
+    void read(String what, int database, Reading reading) {
+        try (RedisConnection connection = cluster.connectRedis(RunPlan.WORKERS.getFirst(), 0)) {
+            reading.run(select(connection, database));
         } catch (IOException e) {
-            connection.close();
-            throw e;
+            violations.violation(what + " cannot be read: " + e);
         }
     }
 
+    private static RedisConnection select(RedisConnection connection, int database) throws IOException {
+        String selected = connection.call("SELECT", Integer.toString(database));
+        if (!selected.equals("+OK")) {
+            throw new IOException("SELECT returned " + selected);
+        }
+        return connection;
+    }
+
     boolean isStopped() {
-        return stopped;
+        return threads.isStopped();
     }
 
     /** Repeats a command while it is rejected. Returns its reply; empty after any other error, or if the run has ended. */
     Optional<String> call(RedisConnection connection, String... arguments) throws IOException {
-        while (!stopped) {
+        return call(counts, connection, arguments);
+    }
+
+    /** The same, counted elsewhere. */
+    Optional<String> call(Map<String, Long> outcomes, RedisConnection connection, String... arguments)
+            throws IOException {
+        while (!isStopped()) {
             long sentNanos = System.nanoTime();
             String outcome = "unknown";
             try {
@@ -100,7 +103,7 @@ final class RedisClients implements AutoCloseable {
                 }
                 outcome = "not applied";
             } finally {
-                counts.merge(outcome, 1L, Long::sum);
+                outcomes.merge(outcome, 1L, Long::sum);
             }
             Pause.millis(RETRY_MILLIS);
         }
@@ -119,21 +122,13 @@ final class RedisClients implements AutoCloseable {
         }
     }
 
-    /** Returns the number of {@linkplain #call calls} by outcome. */
-    Map<String, Long> counts() {
-        return counts;
+    @Override
+    public Map<String, Long> counts() {
+        return new TreeMap<>(counts);
     }
 
-    /** Stops the clients and waits for their calls in flight. */
     @Override
     public void close() {
-        stopped = true;
-        try {
-            for (Thread thread : threads) {
-                thread.join(STOP_TIMEOUT);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        threads.close();
     }
 }
