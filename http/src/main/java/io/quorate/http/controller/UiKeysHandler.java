@@ -24,7 +24,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -54,92 +53,44 @@ final class UiKeysHandler {
         Map<ProcessId, WorkerView> processes = new LinkedHashMap<>();
         UiKvHandler.candidates(service, query.text("worker"))
                 .forEach(worker -> processes.putIfAbsent(LoopId.processOf(worker.worker()), worker));
-        List<WorkerView> workers = List.copyOf(processes.values());
-        new Merge(exchange, keys, workers.size()).start(workers);
-    }
-
-    /** Merges the pages of several workers into one. */
-    private final class Merge {
-        private final Exchange exchange;
-        private final KeyQuery query;
-        private final TreeSet<Bytes> keys = new TreeSet<>();
-        private final List<String> unreachable = new ArrayList<>();
-        private int outstanding;
-        private boolean more;
-        /** The last key up to which the merged list is known to be complete; empty if all of it is. */
-        private Optional<Bytes> completeTo = Optional.empty();
-
-        Merge(Exchange exchange, KeyQuery query, int outstanding) {
-            this.exchange = exchange;
-            this.query = query;
-            this.outstanding = outstanding;
-        }
-
-        void start(List<WorkerView> workers) {
-            String target = "/keys?limit=" + query.limit() + "&prefix=" + Urls.encode(query.prefix())
-                    + query.after()
-                            .map(after -> "&cursor=" + Cursors.encode(after))
-                            .orElse("");
-            Map<String, String> headers = exchange.forwardingHeaders();
-            headers.put("Accept", MediaTypes.JSON);
-            for (WorkerView worker : workers) {
-                upstream.send(
-                        NodeHttpClient.Request.get(
-                                worker.address().http(), target, headers, settings.requestTimeoutMillis()),
-                        exchange.guarded(response -> add(worker, response)));
-            }
-        }
-
-        private void add(WorkerView worker, NodeHttpClient.Result response) {
-            Optional<KeyPage> page =
-                    response instanceof NodeHttpClient.Result.Response received && received.status() == 200
-                            ? page(received.body())
-                            : Optional.empty();
-            page.ifPresentOrElse(this::add, () -> unreachable.add(worker.worker()));
-            outstanding--;
-            if (outstanding == 0) {
-                finish();
-            }
-        }
-
-        private void add(KeyPage page) {
-            keys.addAll(page.keys());
-            if (page.more()) {
-                more = true;
-                Bytes last = page.keys().getLast();
-                completeTo =
-                        completeTo.filter(known -> known.compareTo(last) < 0).or(() -> Optional.of(last));
-            }
-        }
-
-        private void finish() {
-            if (keys.isEmpty() && !unreachable.isEmpty()) {
-                exchange.reject(ProblemException.of(
-                        Problem.NOT_READY,
-                        "Could not list the keys of " + String.join(", ", unreachable) + ". Try again."));
-                return;
-            }
-            if (exchange.query(PARAMETERS).text("worker").isEmpty()) {
-                // Workers that are not up were not queried, so their keys may be missing too.
-                service.workers().stream()
-                        .filter(worker ->
-                                worker.status() != WorkerView.Status.UP && !unreachable.contains(worker.worker()))
-                        .forEach(worker -> unreachable.add(worker.worker()));
-            }
-            List<Bytes> merged = keys.stream()
-                    .filter(key -> completeTo.isEmpty() || key.compareTo(completeTo.get()) <= 0)
-                    .limit(query.limit())
-                    .toList();
-            KeyPages.respond(
-                    exchange,
-                    new KeyPage(merged, more || merged.size() < keys.size()),
-                    json -> ResponseJson.strings(json, "withoutAnswerOf", unreachable));
+        String target = "/keys?limit=" + keys.limit() + "&prefix=" + Urls.encode(keys.prefix())
+                + keys.after().map(after -> "&cursor=" + Cursors.encode(after)).orElse("");
+        Map<String, String> headers = exchange.forwardingHeaders();
+        headers.put("Accept", MediaTypes.JSON);
+        List<KeyPage> pages = new ArrayList<>();
+        List<String> unreachable = new ArrayList<>();
+        for (WorkerView worker : processes.values()) {
+            upstream.send(
+                    NodeHttpClient.Request.get(worker.address().http(), target, headers, settings.requestTimeoutMillis()),
+                    exchange.guarded(response -> {
+                        page(response).ifPresentOrElse(pages::add, () -> unreachable.add(worker.worker()));
+                        if (pages.size() + unreachable.size() == processes.size()) {
+                            respond(exchange, query, KeyPages.merged(pages, keys.limit()), unreachable);
+                        }
+                    }));
         }
     }
 
-    private static Optional<KeyPage> page(Bytes body) {
+    private void respond(Exchange exchange, Query query, KeyPage page, List<String> unreachable) {
+        if (page.keys().isEmpty() && !unreachable.isEmpty()) {
+            throw ProblemException.of(
+                    Problem.NOT_READY, "Could not list the keys of " + String.join(", ", unreachable) + ". Try again.");
+        }
+        if (query.text("worker").isEmpty()) {
+            // Workers that are not up were not queried, so their keys may be missing too.
+            service.workers().stream()
+                    .filter(worker -> worker.status() != WorkerView.Status.UP && !unreachable.contains(worker.worker()))
+                    .forEach(worker -> unreachable.add(worker.worker()));
+        }
+        KeyPages.respond(exchange, page, json -> ResponseJson.strings(json, "withoutAnswerOf", unreachable));
+    }
+
+    private static Optional<KeyPage> page(NodeHttpClient.Result result) {
+        if (!(result instanceof NodeHttpClient.Result.Response response) || response.status() != 200) {
+            return Optional.empty();
+        }
         try {
-            JsonNode document = JsonMapper.shared().readTree(body.toArray());
+            JsonNode document = JsonMapper.shared().readTree(response.body().toArray());
             List<Bytes> keys = new ArrayList<>();
             for (JsonNode key : document.path("keys")) {
                 keys.add(

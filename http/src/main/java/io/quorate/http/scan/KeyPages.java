@@ -1,5 +1,7 @@
 package io.quorate.http.scan;
 
+import java.util.TreeSet;
+import java.util.NavigableSet;
 import io.quorate.api.Bytes;
 import io.quorate.core.port.WorkerService.KeyPage;
 import io.quorate.core.port.WorkerService.KeyQuery;
@@ -46,6 +48,18 @@ public final class KeyPages {
             }
             more.accept(json);
         });
+    }
+
+    /** Merges the pages of several loops or workers, up to the last key at which none of them can have more. */
+    public static KeyPage merged(List<KeyPage> pages, int limit) {
+        Optional<Bytes> completeTo = pages.stream()
+                .filter(page -> page.more() && !page.keys().isEmpty())
+                .map(page -> page.keys().getLast())
+                .min(Bytes::compareTo);
+        NavigableSet<Bytes> all = new TreeSet<>();
+        pages.forEach(page -> all.addAll(page.keys()));
+        List<Bytes> keys = completeTo.map(last -> all.headSet(last, true)).orElse(all).stream().limit(limit).toList();
+        return new KeyPage(keys, keys.size() < all.size() || pages.stream().anyMatch(KeyPage::more));
     }
 
     private static KeyPage truncated(KeyPage page) {

@@ -273,16 +273,7 @@ public final class WorkerHttp {
             String prefix = query.prefix().asUtf8().orElseGet(query.prefix()::toString);
             access.audit("asked", exchange.caller(), "list " + prefix, "served");
         }
-        this.<KeyPage>askLoops(exchange, (loop, reply) -> loop.service().keys(query, reply), pages -> {
-            List<Bytes> keys = pages.stream()
-                    .flatMap(page -> page.keys().stream())
-                    .sorted()
-                    .distinct()
-                    .toList();
-            boolean more = keys.size() > query.limit() || pages.stream().anyMatch(KeyPage::more);
-            KeyPages.respond(
-                    exchange, new KeyPage(keys.stream().limit(query.limit()).toList(), more), _ -> {});
-        });
+        this.<KeyPage>askLoops(exchange, (loop, reply) -> loop.service().keys(query, reply), pages -> KeyPages.respond(exchange, KeyPages.merged(pages, query.limit()), _ -> {}));
     }
 
     /** Resolves one of this worker's Redis SCAN cursors for another worker. */
