@@ -61,7 +61,8 @@ final class UiKeysHandler {
         List<String> unreachable = new ArrayList<>();
         for (WorkerView worker : processes.values()) {
             upstream.send(
-                    NodeHttpClient.Request.get(worker.address().http(), target, headers, settings.requestTimeoutMillis()),
+                    NodeHttpClient.Request.get(
+                            worker.address().http(), target, headers, settings.requestTimeoutMillis()),
                     exchange.guarded(response -> {
                         page(response).ifPresentOrElse(pages::add, () -> unreachable.add(worker.worker()));
                         if (pages.size() + unreachable.size() == processes.size()) {

@@ -1,7 +1,5 @@
 package io.quorate.http.scan;
 
-import java.util.TreeSet;
-import java.util.NavigableSet;
 import io.quorate.api.Bytes;
 import io.quorate.core.port.WorkerService.KeyPage;
 import io.quorate.core.port.WorkerService.KeyQuery;
@@ -11,7 +9,9 @@ import io.quorate.http.message.Query;
 import io.quorate.http.message.RequestKeys;
 import io.quorate.http.message.ResponseJson;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
 
@@ -58,7 +58,9 @@ public final class KeyPages {
                 .min(Bytes::compareTo);
         NavigableSet<Bytes> all = new TreeSet<>();
         pages.forEach(page -> all.addAll(page.keys()));
-        List<Bytes> keys = completeTo.map(last -> all.headSet(last, true)).orElse(all).stream().limit(limit).toList();
+        List<Bytes> keys = completeTo.map(last -> all.headSet(last, true)).orElse(all).stream()
+                .limit(limit)
+                .toList();
         return new KeyPage(keys, keys.size() < all.size() || pages.stream().anyMatch(KeyPage::more));
     }
 

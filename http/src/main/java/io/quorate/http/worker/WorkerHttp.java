@@ -273,7 +273,10 @@ public final class WorkerHttp {
             String prefix = query.prefix().asUtf8().orElseGet(query.prefix()::toString);
             access.audit("asked", exchange.caller(), "list " + prefix, "served");
         }
-        this.<KeyPage>askLoops(exchange, (loop, reply) -> loop.service().keys(query, reply), pages -> KeyPages.respond(exchange, KeyPages.merged(pages, query.limit()), _ -> {}));
+        this.<KeyPage>askLoops(
+                exchange,
+                (loop, reply) -> loop.service().keys(query, reply),
+                pages -> KeyPages.respond(exchange, KeyPages.merged(pages, query.limit()), _ -> {}));
     }
 
     /** Resolves one of this worker's Redis SCAN cursors for another worker. */

@@ -137,10 +137,9 @@ public enum Setting {
             userName(), "default", "User of a client that sends only a password to SENTINEL_PORT.", WORKER, CLUSTER),
 
     REPLICA_PORT(
-            either(port(), choice("any", "off")),
+            either(port(), choice("any")),
             "any",
-            "Port at which Sentinel lists the worker as a replica, 'any' for a free one, or 'off' to list REDIS_PORT; for "
-                    + "'up', the port of the first worker.",
+            "Port at which Sentinel lists the worker as a replica, or 'any' for a free one; for 'up', the port of the first worker.",
             WORKER,
             CLUSTER),
 

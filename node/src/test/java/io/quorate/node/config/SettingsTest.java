@@ -51,6 +51,7 @@ class SettingsTest {
                 Arguments.of(Role.CONTROLLER, Setting.WRITE_QUORUM, "two"),
                 Arguments.of(Role.CONTROLLER, Setting.WRITE_QUORUM, "-1"),
                 Arguments.of(Role.CONTROLLER, Setting.WRITE_QUORUM, "99999999999"),
+                Arguments.of(Role.WORKER, Setting.REPLICA_PORT, "off"),
                 Arguments.of(Role.CONTROLLER, Setting.PARTITIONS, "48"),
                 Arguments.of(Role.CONTROLLER, Setting.PARTITIONS, "32768"),
                 Arguments.of(Role.CONTROLLER, Setting.HEARTBEAT_TIMEOUT, "6 apples"),
