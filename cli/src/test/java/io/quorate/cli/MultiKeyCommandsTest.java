@@ -302,6 +302,7 @@ class MultiKeyCommandsTest {
     @CsvSource(
             delimiter = '|',
             value = {
+                "\"key\":\"a\",\"value\":1,\"expiresMillis\":9| has expiresMillis",
                 "\"key\":\"\",\"value\":1| is invalid: The key is empty",
                 "\"key\":\"KEY\",\"value\":1| is invalid: The key has 4097 bytes",
                 "\"key\":\"a\",\"value\":1,\"contentType\":\"KEY\"| is invalid: contentType must be",

@@ -184,6 +184,8 @@ final class BatchInput implements AutoCloseable {
     private BatchItem item(JsonNode object) throws CommandFailedException {
         if (!(object instanceof ObjectNode members)) {
             throw invalidItem("is not a JSON object");
+        } else if (members.has("expiresMillis")) {
+            throw invalidItem("has expiresMillis, which this command does not support; use ttl");
         }
         members.remove(Stream.of("contentType", "ttl")
                 .filter(name -> members.path(name).isNull())
