@@ -31,15 +31,7 @@ final class FakeControllerService implements ControllerService {
     final SequencedMap<String, Boolean> checks = new LinkedHashMap<>();
     final List<WorkerView> workers = new ArrayList<>();
     HeartbeatResponse response = new HeartbeatResponse.Accepted(
-            FakeWorkerService.CLUSTER,
-            1,
-            false,
-            Optional.empty(),
-            Optional.empty(),
-            0,
-            Optional.empty(),
-            false,
-            RedisConfig.NONE);
+            FakeWorkerService.CLUSTER, 1, false, Optional.empty(), Optional.empty(), 7, false, RedisConfig.NONE);
     Optional<String> rejection = Optional.empty();
     boolean active = true;
     Optional<String> activeController = Optional.empty();

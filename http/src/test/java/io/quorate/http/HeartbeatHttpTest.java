@@ -36,8 +36,7 @@ class HeartbeatHttpTest {
             true,
             Optional.of(ClusterSamples.map()),
             Optional.of(ClusterSamples.access()),
-            4,
-            Optional.empty(),
+            7,
             false,
             RedisConfig.NONE);
 
@@ -49,15 +48,7 @@ class HeartbeatHttpTest {
     void anOldPasswordIsSentOnlyIfThereIsOne() {
         var rules = ClusterSamples.access().withUser("bob", new AccessRules.User("new", "old", List.of()));
         var response = new HeartbeatResponse.Accepted(
-                new UUID(1, 2),
-                1,
-                false,
-                Optional.empty(),
-                Optional.of(rules),
-                7,
-                Optional.empty(),
-                false,
-                RedisConfig.NONE);
+                new UUID(1, 2), 1, false, Optional.empty(), Optional.of(rules), 7, false, RedisConfig.NONE);
 
         assertThat(HeartbeatJson.write(response).asUtf8().orElseThrow())
                 .contains("\"ann\":{\"password\":\"hash\",\"roles\":[\"admin\"]}")
@@ -151,7 +142,7 @@ class HeartbeatHttpTest {
                         + "[{\"kind\":\"WRITE\",\"prefix\":\"\"},{\"kind\":\"MONITOR\",\"prefix\":\"\"},"
                         + "{\"kind\":\"ADMIN\",\"prefix\":\"\"}]},\"users\":{\"ann\":{\"password\":\"hash\","
                         + "\"roles\":[\"admin\"]}},\"tokens\":{\"t1\":{\"user\":\"ann\",\"hash\":\"digest\","
-                        + "\"endsMillis\":99}}},\"level\":4,\"levelProblem\":null}");
+                        + "\"endsMillis\":99}}},\"level\":7,\"levelProblem\":null}");
         assertThat(HeartbeatJson.write(new HeartbeatResponse.NotActive(Optional.of("http://c2:8000"))))
                 .isEqualTo(
                         Bytes.utf8("{\"version\":1,\"answer\":\"notActive\",\"activeController\":\"http://c2:8000\"}"));
@@ -174,8 +165,7 @@ class HeartbeatHttpTest {
                         false,
                         Optional.empty(),
                         Optional.empty(),
-                        0,
-                        Optional.of("w2 is missing"),
+                        8,
                         false,
                         RedisConfig.NONE),
                 new HeartbeatResponse.NotActive(Optional.empty()),
@@ -371,7 +361,7 @@ class HeartbeatHttpTest {
     void aResponseOfThePreviousReleaseIsReadAndAnOlderOneIsARejection() {
         String previous = HeartbeatJson.write(ACCEPTED).asUtf8().orElseThrow();
         assertThat(HeartbeatJson.readResponse(Bytes.utf8(previous))).contains(ACCEPTED);
-        assertThat(HeartbeatJson.readResponse(Bytes.utf8(previous.replace(",\"levelProblem\":null", "")))
+        assertThat(HeartbeatJson.readResponse(Bytes.utf8(previous.replace("\"level\":7", "\"level\":6")))
                         .orElseThrow())
                 .isInstanceOfSatisfying(
                         Rejected.class,

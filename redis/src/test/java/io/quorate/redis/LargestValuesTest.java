@@ -6,7 +6,6 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Element;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Limits;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.Reply;
 import io.quorate.redis.transfer.TransferCommands;
@@ -63,11 +62,7 @@ class LargestValuesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"SET k ?", "HSET k f ?", "RPUSH k ?", "XADD k 1-1 f ?", "PUBLISH k ?"})
-    void moreThan64MibRequireTheHeapAndFeatureLevel7(String write) {
-        partition.level = FeatureLevel.V0_5;
-        assertThat(error(call(write, ABOVE_64_MIB))).contains("until every node runs release 0.6.0");
-
-        partition.level = FeatureLevel.V0_6;
+    void moreThan64MibRequireTheHeap(String write) {
         limit(Limits.MAX_LARGE_VALUE_BYTES, Long.MAX_VALUE);
         assertThat(error(call(write, ABOVE_64_MIB))).contains("QUORATE_JAVA_OPTS=-Xmx");
         assertThat(partition.keys).isEmpty();

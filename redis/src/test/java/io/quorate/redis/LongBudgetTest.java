@@ -3,7 +3,6 @@ package io.quorate.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.redis.Reply;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -70,12 +69,10 @@ class LongBudgetTest {
 
     @Test
     void freesPagesInLittleMemory() {
-        partition.level = FeatureLevel.V0_4;
         assertLong(100_000, "RPUSH", "list", Collections.nCopies(100_000, bytes(300)));
         partition.memoryBytes = 2 << 20;
 
         assertThat(partition.call("LTRIM", "list", -100, -1)).isEqualTo(Reply.OK);
-        assertThat(partition.wasLong).isTrue();
         partition.assertConsistent();
     }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.collection.Garbage;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.redis.Arguments;
@@ -140,15 +139,6 @@ class TrimsTest {
         partition.call("RPUSH", "list", elements(500));
         partition.call("LTRIM", "list", 127, -1);
         assertThat(garbageRecords()).isEmpty();
-    }
-
-    @Test
-    void anOlderClusterGetsNoGarbage() {
-        partition.level = FeatureLevel.V0_4;
-        partition.call("RPUSH", "list", elements(500));
-        partition.call("LTRIM", "list", -10, -1);
-        assertThat(garbageRecords()).isEmpty();
-        partition.assertConsistent();
     }
 
     @Test

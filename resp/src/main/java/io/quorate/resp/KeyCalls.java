@@ -72,8 +72,7 @@ final class KeyCalls {
             // A leader with the same heap would reject such a value.
             int length = Values.longestOfPairs(arguments);
             Errors.checkSetting(length, gateway.maxValueBytes());
-            Errors.checkHeap(
-                    length, HeapLimits.MAX_ARGUMENT_BYTES, gateway.service().level());
+            Errors.checkHeap(length, HeapLimits.MAX_ARGUMENT_BYTES);
         }
         SplitCommand split = new SplitCommand(spec, arguments, client, pipeline);
         Continuation then = () -> {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioner;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.resp.discovery.ServerMode;
 import io.quorate.resp.peers.ScanPositions.Position;
@@ -165,21 +164,6 @@ class ScanCursorTest {
                         "local c, n = 0, 0 repeat local r = redis.call('SCAN', ('%g'):format(c))"
                                 + " c, n = tonumber(r[1]), n + #r[2] until c == 0 return n"))
                 .isEqualTo(":" + KEYS.size());
-    }
-
-    @Test
-    void duringAnUpgradeNoCursorIsSentAndAnIterationContinuesAfterIt() {
-        workers.peers.level = FeatureLevel.V0_5;
-        workers.peers.run(1);
-        workers.peers.queries = 0;
-        FakeConnection connection = workers.connect("w1", ServerMode.STANDALONE);
-        String cursor = workers.call(connection, "SCAN 0 COUNT 1000").split(" ", 2)[0];
-        assertThat(direct("w1", "4.5035996273705e+15")).isEqualTo("-ERR invalid cursor");
-        assertThat(workers.peers.queries).isZero();
-
-        workers.peers.level = FeatureLevel.V0_6;
-        assertThat(iterate(cursor, (_, next) -> workers.call(connection, "SCAN " + next + " COUNT 1000")))
-                .isEqualTo(KEYS.subList(1_000, KEYS.size()));
     }
 
     @ParameterizedTest

@@ -76,7 +76,6 @@ class MixedReleasesIT {
                         .deadline(Duration.ofSeconds(30))
                         .build()) {
             cluster.awaitHealthy();
-            List.of("w1", "w2", "w3", "w4").forEach(worker -> RedisLoad.awaitFeatureLevel(cluster, worker));
 
             List<Thread> load = new ArrayList<>();
             for (int i = 0; i < COUNTERS; i++) {

@@ -1,11 +1,9 @@
 package io.quorate.acceptance.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.quorate.acceptance.cluster.ClusterUnderTest;
 import io.quorate.acceptance.cluster.MixedReleaseCluster;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +13,6 @@ import java.util.stream.IntStream;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Transaction;
 import redis.clients.jedis.exceptions.JedisConnectionException;
-import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
  * A Redis client that sends commands to its own keys and checks every reply. Like a client behind a load
@@ -47,16 +44,6 @@ final class RedisLoad implements AutoCloseable {
 
     static Jedis connect(MixedReleaseCluster cluster, String worker) {
         return new Jedis("127.0.0.1", cluster.redisPort(worker), TIMEOUT_MILLIS);
-    }
-
-    /** In a new cluster of release 0.3.0, a worker rejects scripts until it has learned the feature level. */
-    static void awaitFeatureLevel(MixedReleaseCluster cluster, String worker) {
-        try (Jedis redis = connect(cluster, worker)) {
-            await(worker + " runs scripts")
-                    .atMost(Duration.ofMillis(TIMEOUT_MILLIS))
-                    .ignoreException(JedisDataException.class)
-                    .until(() -> redis.eval("return 1").equals(1L));
-        }
     }
 
     /** Sends each kind of command once. Throws if a reply is an error or has the wrong value. */

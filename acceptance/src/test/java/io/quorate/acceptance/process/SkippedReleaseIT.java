@@ -1,7 +1,6 @@
 package io.quorate.acceptance.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.quorate.acceptance.cluster.MixedReleaseCluster;
@@ -24,6 +23,7 @@ import tools.jackson.databind.JsonNode;
 @Tag("extended")
 class SkippedReleaseIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    private static final int LEVEL_OF_0_2 = 3;
     private static final String ADVICE = "install 0.6.0 on every node first";
     private static final List<String> KEYS =
             IntStream.range(0, 32).mapToObj(number -> "k" + number).toList();
@@ -31,14 +31,14 @@ class SkippedReleaseIT {
     private final Path present = Path.of(System.getProperty("quorate.dist"));
 
     @Test
-    void old_peers_are_refused_and_old_data_is_served_once_the_lost_nodes_are_removed() throws Exception {
+    void old_peers_are_refused_and_old_data_is_served_without_the_lost_nodes() throws Exception {
         Path earlier = MixedReleaseCluster.released("767935b0");
         try (MixedReleaseCluster cluster = MixedReleaseCluster.of(earlier)) {
             cluster.awaitHealthy();
-            await("the level of 0.2.0").atMost(TIMEOUT).until(() -> cluster.level() == FeatureLevel.V0_2);
+            await("the level of 0.2.0").atMost(TIMEOUT).until(() -> cluster.level() == LEVEL_OF_0_2);
             incrementOverHttp(cluster);
 
-            assertThat(cluster.endOfStart("w4", present)).contains("controller runs release 0.3.0 or earlier", ADVICE);
+            assertThat(cluster.endOfStart("w4", present)).contains("below feature level 7", ADVICE);
             cluster.restart("c1", present);
             cluster.awaitPrinted("c1", "Controller c2 runs release 0.2.0");
             List.of("c3", "w1", "w2").forEach(cluster::kill);
@@ -48,20 +48,19 @@ class SkippedReleaseIT {
                     .until(() ->
                             (cluster.printed("c1") + cluster.printed("c2")).contains("worker w3 runs release 0.2.0"));
 
+            assertThat(cluster.level()).isEqualTo(LEVEL_OF_0_2);
             List.of("w1", "w2", "w3").forEach(id -> cluster.restart(id, present));
             cluster.awaitHealthy();
             incrementOverHttp(cluster);
-            assertThat(cluster.level()).isEqualTo(FeatureLevel.V0_2);
+            assertThat(cluster.level()).isEqualTo(FeatureLevel.OLDEST_PEER);
             try (Jedis redis = RedisLoad.connect(cluster, "w1")) {
-                assertThatThrownBy(() -> redis.incr("k0"))
-                        .hasMessageContainingAll("LOADING", "quorate controller remove c3", "quorate forget w4");
+                assertThat(redis.mget(KEYS.toArray(String[]::new))).containsOnly("2");
 
                 cluster.run("controller", "remove", "c3");
                 cluster.run("forget", "w4");
                 await("the new level").atMost(TIMEOUT).until(() -> cluster.level() == FeatureLevel.CURRENT);
-                assertThat(redis.mget(KEYS.toArray(String[]::new))).containsOnly("2");
             }
-            await("the Redis addresses of workers that registered below that level")
+            await("the Redis addresses of the workers")
                     .atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(cluster.get("w2", "/map").findValues("standalone"))
                             .hasSize(3)

@@ -297,14 +297,6 @@ public record AccessRules(
         return security != Security.REQUIRED || hasOpenDefaultUser();
     }
 
-    public boolean hasOldPasswords() {
-        return users.values().stream().anyMatch(user -> !user.oldPassword().isEmpty());
-    }
-
-    public boolean hasRedisRules() {
-        return roles.values().stream().flatMap(List::stream).anyMatch(grant -> grant.kind() == Kind.REDIS);
-    }
-
     /** Whether a Redis grant has {@link PatternRules}, or the category {@code fast} or {@code slow}. */
     public boolean hasRedisRulesOfLevel8() {
         return roles.values().stream()

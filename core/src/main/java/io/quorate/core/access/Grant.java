@@ -22,7 +22,7 @@ public record Grant(Kind kind, String prefix) {
         MONITOR,
         /** Changing settings, users and roles, and deleting all keys at once. */
         ADMIN,
-        /** Redis commands and channels. A user with such a grant can use no others, and no HTTP. From feature level 7. */
+        /** Redis commands and channels. A user with such a grant can use no others, and no HTTP. */
         REDIS;
 
         boolean hasPrefix() {

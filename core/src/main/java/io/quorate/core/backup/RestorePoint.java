@@ -12,8 +12,7 @@ import java.util.Optional;
  * and no write issued after {@code endedMillis}. Both are wall-clock times of the active controller.
  *
  * @param positions the last committed entry of each partition, reported by a leader that confirmed its leadership
- * @param redis the cluster's Redis settings at {@code endedMillis}; present from feature level 7, where a position may
- *     also lie inside a large write
+ * @param redis the cluster's Redis settings at {@code endedMillis}; absent in the backups of releases before 0.6.0
  */
 public record RestorePoint(
         long startedMillis,

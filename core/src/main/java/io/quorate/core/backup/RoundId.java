@@ -8,7 +8,7 @@ package io.quorate.core.backup;
  * @param nanos its monotonic clock
  */
 public record RoundId(long epoch, long nanos) {
-    /** Precedes all others. A controller of release 0.3.0 sends no other below feature level 4. */
+    /** Precedes all others. */
     public static final RoundId NONE = new RoundId(0, 0);
 
     public boolean isAfter(RoundId other) {

@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The Redis settings that the cluster stores, from feature level 6 (ADR 83). A worker's own settings override them. The component
+ * The Redis settings that the cluster stores (ADR 83). A worker's own settings override them. The component
  * names are JSON member names.
  *
  * @param database the database that clients see as number 0, and vice versa
  * @param redeliver whether every single-partition database has redelivery
- * @param limits in the order of their databases. From feature level 7, an entry for database 0, which is sharded and has no
+ * @param limits in the order of their databases. An entry for database 0, which is sharded and has no
  *     limit, is the {@link #defaultLimit}.
  */
 public record RedisConfig(
@@ -77,9 +77,7 @@ public record RedisConfig(
 
     /** The feature level from which a cluster can store these settings. */
     public int level() {
-        return limits.stream()
-                .mapToInt(limit -> limit.policy().level())
-                .reduce(hasDefaultLimit() ? FeatureLevel.V0_6 : FeatureLevel.V0_5, Math::max);
+        return limits.stream().mapToInt(limit -> limit.policy().level()).reduce(FeatureLevel.OLDEST_PEER, Math::max);
     }
 
     public boolean hasDefaultLimit() {

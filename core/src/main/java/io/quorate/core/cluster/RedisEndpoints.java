@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 public record RedisEndpoints(
         Optional<String> standalone, Optional<String> sentinel, Optional<String> cluster, int database) {
-    /** A worker without Redis ports. Below feature level 5, the map has this for every worker. */
+    /** A worker without Redis ports. */
     public static final RedisEndpoints NONE =
             new RedisEndpoints(Optional.empty(), Optional.empty(), Optional.empty(), 0);
 

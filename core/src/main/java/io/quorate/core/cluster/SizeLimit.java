@@ -65,7 +65,7 @@ public record SizeLimit(int database, long maxBytes, Policy policy) {
 
         /** The feature level from which a cluster can store it. */
         public int level() {
-            return compareTo(ALLKEYS_LRM) < 0 ? FeatureLevel.V0_5 : FeatureLevel.V0_7;
+            return compareTo(ALLKEYS_LRM) < 0 ? FeatureLevel.OLDEST_PEER : FeatureLevel.V0_7;
         }
 
         public boolean mayEvict(boolean hasTtl) {

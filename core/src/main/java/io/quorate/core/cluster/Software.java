@@ -23,6 +23,11 @@ public record Software(String version, int level, boolean certified, String mach
     /** The first release, which does not report its version. */
     public static final Software FIRST_RELEASE = new Software("0.1.0", FeatureLevel.FIRST);
 
+    /** Says that an older release keeps the cluster below {@link FeatureLevel#OLDEST_PEER}, and what to do. */
+    public static final String CLUSTER_TOO_OLD = "the cluster is below feature level " + FeatureLevel.OLDEST_PEER
+            + ", which is too low for a rolling upgrade to this release: install 0.6.0 on every node first, and start"
+            + " or remove those that 'quorate status' names; or stop all nodes and start them on this release";
+
     public Software on(String reportedMachine) {
         return new Software(version, level, certified, reportedMachine);
     }

@@ -188,12 +188,8 @@ public final class Dictionary {
      * returned exactly once.
      *
      * @param cursor unsigned; 0 at the start
+     * @param step the next cursor is a multiple of this
      */
-    public Scanned scan(long cursor, long count) {
-        return scan(cursor, count, 1);
-    }
-
-    /** @param step the next cursor is a multiple of this */
     public Scanned scan(long cursor, long count, long step) {
         if (!isHashed) {
             return new Scanned(0, 0, size());

@@ -2,10 +2,8 @@ package io.quorate.core.collection;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.CollectionSummary;
-import io.quorate.api.Limits;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.log.FieldTimes;
 import java.util.List;
 import java.util.Optional;
@@ -129,22 +127,6 @@ public final class StoredCollection {
         return stored.contentType().equals(CollectionType.STRING.contentType())
                 ? new ChunkedString(open(stored, (_, _) -> null)).contentType().equals(Value.DOCUMENT)
                 : stored.isDocument();
-    }
-
-    /** Returns the feature level that a stored value needs. */
-    public static int levelOf(Value stored) {
-        if (isDocument(stored)) {
-            return FeatureLevel.V0_6;
-        }
-        if (stored.contentType().equals(CollectionType.STRING.contentType())
-                && lengthOf(stored) <= Limits.MAX_VALUE_BYTES) {
-            return FeatureLevel.V0_5;
-        }
-        return CollectionType.of(stored)
-                .map(type -> type == CollectionType.STRING || stored.bytes().at(0) >= OVERFLOW_VERSION
-                        ? FeatureLevel.V0_4
-                        : FeatureLevel.V0_3)
-                .orElse(FeatureLevel.FIRST);
     }
 
     /** Returns the length of a collection from the value of its key. */

@@ -3,7 +3,6 @@ package io.quorate.core.controller;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Security;
 import io.quorate.core.backup.RoundId;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.controller.ControllerInput.LinkChanged;
@@ -70,6 +69,7 @@ import java.util.function.Consumer;
  * <li>A command carries its epoch, and has no effect if the log commits it in another one.
  * <li>While a salvage is required, the state may be missing committed changes. No directive or map is sent, and only
  *     registrations, settings, cancelled drains and the salvage itself are proposed.
+ * <li>While a {@link LevelMigration} is pending, nothing else happens.
  * </ul>
  */
 final class ActiveController {
@@ -87,7 +87,8 @@ final class ActiveController {
     private final PendingRegistrations registrations;
     private final ReportProcessor reports;
     private final SettingRequests settingRequests;
-    final Upgrades upgrades;
+    final LevelMigration migration;
+    private final Upgrades upgrades;
     final AdminRequests adminRequests;
     final Drains drains;
     final Salvage salvage;
@@ -130,23 +131,17 @@ final class ActiveController {
         BusyPartitions busy = new BusyPartitions();
         this.partitions = new PartitionReconciler(state, workers, busy, rules, now);
         this.upgrades = new Upgrades(state, workers, controllers, rules);
+        this.migration = new LevelMigration(state, controllers, settings.heartbeatTimeoutMillis());
         this.watermarks = new Watermarks(state);
         this.staleDisks = new StaleDisks(state, workers, watermarks, rules);
         this.salvage = new Salvage(
-                state,
-                workers,
-                partitions,
-                upgrades,
-                staleDisks,
-                recoveredMillis,
-                settings.heartbeatTimeoutMillis(),
-                now);
-        this.admission = new Admission(state, workers, settings, staleDisks, rules, salvage::isRequired);
+                state, workers, partitions, staleDisks, recoveredMillis, settings.heartbeatTimeoutMillis(), now);
+        this.admission = new Admission(state, workers, settings, staleDisks, salvage::isRequired);
         this.registrations = new PendingRegistrations(state, admission);
         this.reports = new ReportProcessor(state, workers, partitions, admission);
         this.settingRequests = new SettingRequests(state);
 
-        this.drains = new Drains(state, workers, upgrades);
+        this.drains = new Drains(state, workers);
         this.adminRequests = new AdminRequests(state, settingRequests, upgrades, drains, salvage);
         this.initialPlacement =
                 new InitialPlacement(state, workers, partitions.replacement(), settings.expectedWorkers(), now);
@@ -166,6 +161,10 @@ final class ActiveController {
     }
 
     void heartbeat(long requestId, Heartbeat heartbeat, Now now, Consumer<ControllerEffect> effects) {
+        if (migration.isPending()) {
+            effects.accept(new HeartbeatReply(requestId, new NotReady(migration.heartbeat(heartbeat, now, effects))));
+            return;
+        }
         if (provesRollback(heartbeat)) {
             salvage.rollbackDetected(heartbeat.worker(), now, effects);
         }
@@ -178,14 +177,6 @@ final class ActiveController {
                     effects.accept(new Log(Severity.WARNING, wait.reason()));
                 }
                 effects.accept(new HeartbeatReply(requestId, new NotReady(wait.reason())));
-            }
-            case Verdict.TooOld(String reason) -> {
-                WorkerTracker tracker = workers.tracker(heartbeat.worker(), now);
-                if (!tracker.software.equals(heartbeat.software())) {
-                    tracker.software = heartbeat.software();
-                    effects.accept(new Log(Severity.WARNING, reason));
-                }
-                effects.accept(new HeartbeatReply(requestId, new NotReady(reason)));
             }
             case Verdict.Reject reject -> {
                 effects.accept(new Log(Severity.WARNING, reject.rejection().detail()));
@@ -237,7 +228,6 @@ final class ActiveController {
                         salvage.isRequired() ? Optional.empty() : mapSender.mapIfOutdated(tracker, now),
                         access(heartbeat),
                         state.level(),
-                        upgrades.levelProblem(FeatureLevel.V0_3),
                         workers.degraded().contains(tracker.id) || !tracker.up(),
                         state.redisConfig())));
     }
@@ -266,6 +256,11 @@ final class ActiveController {
     }
 
     void tick(Now now, Consumer<ControllerEffect> effects) {
+        if (migration.isPending()) {
+            // The workers that are kept waiting must not count as down afterwards.
+            workers.controllerPaused(Long.MAX_VALUE, now);
+            return;
+        }
         if (now.hasElapsed(lastCheckNanos, settings.checkIntervalMillis())) {
             check(now, effects);
         }
@@ -393,7 +388,7 @@ final class ActiveController {
 
     /** Sends pending directives and proposes the next command. Called after every input. */
     void flush(long nextProposal, Now now, Consumer<ControllerEffect> effects) {
-        if (!salvage.isRequired()) {
+        if (!salvage.isRequired() && !migration.isPending()) {
             partitions.sendDirectives(round(now), now, effects);
             mapSender.send(now, effects);
         }
@@ -404,7 +399,9 @@ final class ActiveController {
 
     private void propose(long proposal, Now now, Consumer<ControllerEffect> effects) {
         MetadataBatch batch = new MetadataBatch();
-        if (salvage.request().record().isPresent()) {
+        if (migration.isPending()) {
+            migration.propose(now, batch);
+        } else if (salvage.request().record().isPresent()) {
             salvage.propose(batch);
         } else if (salvage.isRequired()) {
             registrations.propose(now, batch, effects);

@@ -248,13 +248,23 @@ public final class ControllerCore {
     }
 
     private void submit(AdminRequested requested, Now now, Consumer<ControllerEffect> effects) {
+        refusal(requested.request().allowedBeforeSalvage())
+                .ifPresentOrElse(
+                        problem -> effects.accept(new AdminReply(requested.requestId(), Optional.of(problem))),
+                        () -> active.orElseThrow()
+                                .adminRequests
+                                .submit(requested.requestId(), requested.request(), now, effects));
+    }
+
+    /** Returns why this controller makes no change now; empty if it does. */
+    private Optional<String> refusal(boolean isAllowedBeforeSalvage) {
         if (active.isEmpty()) {
-            effects.accept(new AdminReply(requested.requestId(), Optional.of(NOT_ACTIVE)));
-        } else if (awaitsSalvage() && !requested.request().allowedBeforeSalvage()) {
-            effects.accept(new AdminReply(requested.requestId(), Optional.of(AWAITS_SALVAGE)));
-        } else {
-            active.get().adminRequests.submit(requested.requestId(), requested.request(), now, effects);
+            return Optional.of(NOT_ACTIVE);
         }
+        if (active.get().migration.isPending()) {
+            return Optional.of(LevelMigration.PENDING);
+        }
+        return awaitsSalvage() && !isAllowedBeforeSalvage ? Optional.of(AWAITS_SALVAGE) : Optional.empty();
     }
 
     /** Whether all commands committed before startup have been applied. */
@@ -331,27 +341,13 @@ public final class ControllerCore {
         return active.filter(current -> current.salvage.isRequired()).isPresent();
     }
 
-    /** Returns why the cluster is below this feature level and how to raise it; empty if it has the level. */
-    public Optional<String> levelProblem(int level) {
-        return active.map(current -> current.upgrades.levelProblem(level)).orElse(Optional.of(NOT_ACTIVE));
-    }
-
     /**
-     * Returns why the membership change is not allowed; empty if it is. Only a controller that is known to be
-     * too old blocks it. If missing nodes did, two of them would block each other's removal.
+     * Returns why the membership change is not allowed; empty if it is.
      *
      * @param releases the release of each controller, including the new one
      */
     public Optional<String> groupProblem(GroupChange change, Map<String, Software> releases) {
-        if (active.isEmpty() || awaitsSalvage()) {
-            return Optional.of(awaitsSalvage() ? AWAITS_SALVAGE : NOT_ACTIVE);
-        }
-        return change.problem(state.level(), releases)
-                .or(() -> releases.entrySet().stream()
-                        .filter(each -> each.getValue().lacksPeerLevel())
-                        .map(each -> Software.tooOld(
-                                "controller " + each.getKey(), each.getValue().version()))
-                        .findFirst());
+        return refusal(false).or(() -> change.problem(state.level(), releases));
     }
 
     public Maintenance maintenance() {

@@ -21,11 +21,9 @@ import java.util.function.Consumer;
 final class Drains {
     private final ClusterState state;
     private final Workers workers;
-    private final Upgrades upgrades;
     private final PendingChange request = new PendingChange();
 
-    Drains(ClusterState state, Workers workers, Upgrades upgrades) {
-        this.upgrades = upgrades;
+    Drains(ClusterState state, Workers workers) {
         this.state = state;
         this.workers = workers;
     }
@@ -40,9 +38,6 @@ final class Drains {
     }
 
     Optional<String> problem(WorkersDrained drain) {
-        if (state.level() < drain.level()) {
-            return upgrades.levelProblem(drain.level());
-        }
         Optional<String> unknown = drain.workers().stream()
                 .filter(id -> state.worker(id).isEmpty())
                 .findFirst();
@@ -113,15 +108,12 @@ final class Drains {
                     && state.worker(worker.id()).isEmpty()
                     && state.incarnationOf(worker.member()) > 0
                     && !wasReplaced(worker)) {
-                WorkersDrained drained = new WorkersDrained(List.of(worker.id()), true);
-                if (state.level() >= drained.level()) {
-                    batch.add(drained);
-                    effects.accept(new Log(
-                            Log.Severity.WARNING,
-                            "Worker " + worker.id()
-                                    + " was removed from the cluster and has rejoined on its former disk, so it is"
-                                    + " drained. Stop it, or run 'quorate drain " + worker.id() + " --cancel'."));
-                }
+                batch.add(new WorkersDrained(List.of(worker.id()), true));
+                effects.accept(new Log(
+                        Log.Severity.WARNING,
+                        "Worker " + worker.id()
+                                + " was removed from the cluster and has rejoined on its former disk, so it is"
+                                + " drained. Stop it, or run 'quorate drain " + worker.id() + " --cancel'."));
             }
         }
     }

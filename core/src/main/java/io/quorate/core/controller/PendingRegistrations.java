@@ -1,6 +1,5 @@
 package io.quorate.core.controller;
 
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.controller.liveness.Admission;
@@ -27,8 +26,8 @@ import java.util.function.Consumer;
 /**
  * Heartbeats of workers that await registration. Each gets its response once the registration is committed or rejected.
  *
- * <p>Redis endpoints are registered afterwards, because a worker may have registered below the feature level that
- * stores them.
+ * <p>Redis endpoints are registered afterwards, because they depend on the cluster's mapping of Redis
+ * databases, which a worker learns from its first response.
  */
 final class PendingRegistrations {
     private record Waiting(long requestId, Heartbeat heartbeat) {}
@@ -78,7 +77,6 @@ final class PendingRegistrations {
                 }
                 case Verdict.Known known -> drop(each, new NotReady("try again"), effects);
                 case Verdict.Wait wait -> drop(each, new NotReady(wait.reason()), effects);
-                case Verdict.TooOld old -> drop(each, new NotReady(old.reason()), effects);
                 case Verdict.Reject reject -> drop(each, reject.rejection(), effects);
             }
         }
@@ -93,7 +91,7 @@ final class PendingRegistrations {
         // Until its first response, a worker does not know the cluster's mapping.
         boolean knowsMapping =
                 state.redisConfig().database() == 0 || heartbeat.watermark().confirmed() == heartbeat.incarnation();
-        if (state.level() >= FeatureLevel.V0_4 && knowsMapping) {
+        if (knowsMapping) {
             endpoints.put(heartbeat.worker(), heartbeat.address().redis());
         }
     }

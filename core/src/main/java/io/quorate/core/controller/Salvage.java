@@ -1,7 +1,6 @@
 package io.quorate.core.controller;
 
 import io.quorate.core.access.AccessRules;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.SalvageRecord;
@@ -11,7 +10,6 @@ import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.output.ControllerEffect;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.MetadataBatch;
-import io.quorate.core.controller.state.MetadataRecord.LevelRaised;
 import io.quorate.core.controller.state.MetadataRecord.Salvaged;
 import io.quorate.core.controller.state.MetadataRecord.StaleDisksAccepted;
 import io.quorate.core.controller.state.PartitionState;
@@ -40,7 +38,6 @@ final class Salvage {
     private final ClusterState state;
     private final Workers workers;
     private final PartitionReconciler partitions;
-    private final Upgrades upgrades;
     private final StaleDisks staleDisks;
     private final long reportDeadlineNanos;
     private final PendingChange request = new PendingChange();
@@ -56,7 +53,6 @@ final class Salvage {
             ClusterState state,
             Workers workers,
             PartitionReconciler partitions,
-            Upgrades upgrades,
             StaleDisks staleDisks,
             OptionalLong recoveredMillis,
             long heartbeatTimeoutMillis,
@@ -64,7 +60,6 @@ final class Salvage {
         this.state = state;
         this.workers = workers;
         this.partitions = partitions;
-        this.upgrades = upgrades;
         this.staleDisks = staleDisks;
         this.recoveredMillis = recoveredMillis;
         this.reportDeadlineNanos = now.monotonicNanos() + heartbeatTimeoutMillis * Now.NANOS_PER_MILLI;
@@ -80,7 +75,7 @@ final class Salvage {
 
     /** Suspends the controller until a salvage, because a worker has seen a change that the state is missing. */
     void rollbackDetected(String worker, Now now, Consumer<ControllerEffect> effects) {
-        if (!isRequired() && state.level() >= FeatureLevel.V0_2) {
+        if (!isRequired()) {
             recoveredMillis = OptionalLong.of(now.wallMillis());
             effects.accept(new ControllerEffect.Log(
                     ControllerEffect.Log.Severity.WARNING,
@@ -93,7 +88,7 @@ final class Salvage {
     SalvagePlan plan(Now now) {
         List<SurvivingReplicas> affected = affected(now);
         List<String> onStaleDisks =
-                staleHeartbeats(now).stream().map(Heartbeat::worker).toList();
+                staleDisks.held(now).stream().map(Heartbeat::worker).toList();
         Stream<String> unreachable = state.workers().keySet().stream()
                 .flatMap(id -> workers.memberOf(id).stream())
                 .filter(member -> !workers.alive(member))
@@ -122,20 +117,12 @@ final class Salvage {
     }
 
     /**
-     * Returns the heartbeats of workers with stale disks, if every other node can read the record that accepts them.
-     */
-    private List<Heartbeat> staleHeartbeats(Now now) {
-        boolean readable = upgrades.blockers(FeatureLevel.V0_3, downWorkers()).isEmpty();
-        return readable ? staleDisks.held(now) : List.of();
-    }
-
-    /**
      * Returns the partitions to restart. A stale disk must not vote in a normal election, so all its partitions
      * restart.
      */
     private List<SurvivingReplicas> affected(Now now) {
         boolean required = isRequired();
-        List<Heartbeat> stale = staleHeartbeats(now);
+        List<Heartbeat> stale = staleDisks.held(now);
         Map<Integer, Map<Member, PartitionReport>> onStaleDisks = new TreeMap<>();
         stale.forEach(heartbeat -> heartbeat
                 .reports()
@@ -174,7 +161,7 @@ final class Salvage {
             return Optional.of(
                     "Still waiting for workers to report, so the plan is not final. Try again in a few seconds.");
         }
-        return upgrades.blockers(FeatureLevel.V0_2, downWorkers()).or(() -> tooFewWorkers(affected));
+        return tooFewWorkers(affected);
     }
 
     private Optional<String> tooFewWorkers(List<SurvivingReplicas> affected) {
@@ -228,7 +215,7 @@ final class Salvage {
                 salvage,
                 Stream.concat(
                                 liveWorkers().flatMap(tracker -> workers.memberOf(tracker.id).stream()),
-                                staleHeartbeats(now).stream().map(Heartbeat::member))
+                                staleDisks.held(now).stream().map(Heartbeat::member))
                         .toList(),
                 restarted(affected(now)),
                 liveWorkers().mapToLong(tracker -> tracker.mapVersion).reduce(state.mapVersion(), Math::max)
@@ -237,18 +224,14 @@ final class Salvage {
         if (request.record().isEmpty()) {
             accepted = new StaleDisksAccepted(
                     state.mapVersion(),
-                    staleHeartbeats(now).stream().map(RegisteredWorker::of).toList());
+                    staleDisks.held(now).stream().map(RegisteredWorker::of).toList());
         }
         request.add(requestId, salvaged, problem, () -> state.salvages().contains(salvage), effects);
     }
 
-    /** Adds a confirmed salvage to the batch. The abandoned workers do not block the feature level. */
+    /** Adds a confirmed salvage to the batch. */
     void propose(MetadataBatch batch) {
-        request.record()
-                .filter(record -> record.level() > state.level())
-                .ifPresent(record -> batch.add(new LevelRaised(record.level())));
         if (!accepted.workers().isEmpty()) {
-            batch.add(new LevelRaised(accepted.level()));
             batch.add(accepted);
         }
         request.propose(batch);
@@ -273,13 +256,6 @@ final class Salvage {
 
     private Stream<WorkerTracker> liveWorkers() {
         return workers.all().stream().filter(WorkerTracker::up);
-    }
-
-    private List<String> downWorkers() {
-        return workers.all().stream()
-                .filter(WorkerTracker::down)
-                .map(tracker -> tracker.id)
-                .toList();
     }
 
     private int writeQuorum() {

@@ -75,9 +75,7 @@ final class Upgrades {
     }
 
     private Optional<String> problem(List<String> ids) {
-        // Release 0.1.0 cannot read the record that removes a worker.
-        int level = new WorkersForgotten(ids).level();
-        return ids.stream().flatMap(id -> problem(id).stream()).findFirst().or(() -> blockers(level, ids));
+        return ids.stream().flatMap(id -> problem(id).stream()).findFirst();
     }
 
     private Optional<String> problem(String id) {
@@ -99,21 +97,8 @@ final class Upgrades {
         if (state.level() >= needed) {
             return Optional.empty();
         }
-        return blockers(needed, List.of())
-                .or(() -> Optional.of(
-                        state.workers().isEmpty()
-                                ? "The cluster has no workers yet. Start one first."
-                                : "The cluster is raising its feature level. Try again in a few seconds."));
-    }
-
-    /**
-     * Describes the nodes that keep the cluster below this feature level, each with a remedy; empty if there are none.
-     *
-     * @param leaving the workers to ignore
-     */
-    Optional<String> blockers(int needed, List<String> leaving) {
-        if (state.level() >= needed) {
-            return Optional.empty();
+        if (state.workers().isEmpty()) {
+            return Optional.of("The cluster has no workers yet. Start one first.");
         }
         if (controllers.isEmpty()) {
             return Optional.of("The controllers have not reported yet whether one runs an older release. Try again"
@@ -121,14 +106,11 @@ final class Upgrades {
         }
         List<String> causes = new ArrayList<>();
         List<String> unreachableWorkers = new ArrayList<>();
-        software(leaving).forEach((node, software) -> {
+        software(List.of()).forEach((node, software) -> {
             String id = node.substring(node.indexOf(' ') + 1);
             if (!software.equals(Software.UNKNOWN)) {
                 if (software.level() < needed) {
-                    causes.add(
-                            software.lacksPeerLevel()
-                                    ? Software.tooOld(node, software.version())
-                                    : node + " runs an older release, " + software.version() + ": upgrade it");
+                    causes.add(node + " runs an older release, " + software.version() + ": upgrade it");
                 }
             } else if (node.startsWith(WORKER)) {
                 unreachableWorkers.add(id);
@@ -142,10 +124,10 @@ final class Upgrades {
                     + ": start each or, if it is permanently lost, run 'quorate forget "
                     + String.join(" ", unreachableWorkers) + "'");
         }
-        return causes.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        "Every node must first report that it supports this, but " + String.join("; ", causes) + ".");
+        return Optional.of(
+                causes.isEmpty()
+                        ? "The cluster is raising its feature level. Try again in a few seconds."
+                        : "Every node must first report that it supports this, but " + String.join("; ", causes) + ".");
     }
 
     /** Returns the nodes without a node certificate, and the unreachable workers, which may not have one. */

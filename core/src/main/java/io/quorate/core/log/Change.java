@@ -28,14 +28,14 @@ public sealed interface Change {
      * Sets a key. An entry changes a key at most once.
      *
      * @param key 1 to {@link io.quorate.api.Limits#MAX_KEY_BYTES} bytes
-     * @param record its revision is the entry's (term, index) or, from feature level 4, that of a transaction's intent
+     * @param record its revision is the entry's (term, index) or that of a transaction's intent
      */
     record Put(Bytes key, Record record) implements Change {}
 
     record Delete(Bytes key) implements Change {}
 
     /**
-     * Stores a page of a collection. The same entry, or staged write, sets its key. From feature level 4.
+     * Stores a page of a collection. The same entry, or staged write, sets its key.
      *
      * @param record its revision is the entry's. A page never expires. A {@linkplain PageKeys#garbage garbage record} is
      *     made to expire at once, so that the store's search for expired records finds it
@@ -48,13 +48,12 @@ public sealed interface Change {
         }
     }
 
-    /** Removes a page, or all pages of a collection if the key {@linkplain PageKeys#isId is an ID}. From feature level 4. */
+    /** Removes a page, or all pages of a collection if the key {@linkplain PageKeys#isId is an ID}. */
     record DeletePage(Bytes key) implements Change {}
 
     /**
      * Removes the client keys and the pages in the ranges. The same entry changes no other key.
      *
-     * @param keys anything but {@link KeyRanges#ALL} requires feature level 4
      */
     record Clear(KeyRanges keys) implements Change {
         public Clear() {
@@ -81,7 +80,7 @@ public sealed interface Change {
      */
     record PutSystem(Bytes id, Record record) implements Change {}
 
-    /** Delivers a message to subscribers once the entry is committed. It changes no state. From feature level 4. */
+    /** Delivers a message to subscribers once the entry is committed. It changes no state. */
     record Publish(Publication publication) implements Change {}
 
     /** Only advances log time, so that records expire on every replica. */

@@ -51,7 +51,7 @@ public final class PageKeys {
     }
 
     /**
-     * Returns the key of a garbage record, from feature level 6.
+     * Returns the key of a garbage record.
      *
      * @param page the first root that it lists. A page is detached only once
      */

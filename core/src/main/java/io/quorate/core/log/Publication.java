@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * @param isShard whether it was sent with SPUBLISH, whose channels are separate from the others
  * @param after the publisher's previous message if that is in another partition's log; it is delivered first
  * @param offset the bytes of the message that earlier fragments hold
- * @param totalBytes the size of the whole message. From feature level 5, a large one is logged as consecutive fragments
+ * @param totalBytes the size of the whole message. A large one is logged as consecutive fragments
  */
 public record Publication(
         Bytes channel, Bytes message, boolean isShard, Optional<Predecessor> after, int offset, int totalBytes) {

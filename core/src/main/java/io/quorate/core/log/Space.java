@@ -6,7 +6,7 @@ public enum Space {
     KEYS(1),
     /** Quorate's own records: outcomes for retries, sessions, intents, decisions and a setting; see {@link SystemKeys}. */
     SYSTEM(2),
-    /** The pages of Redis collections, from feature level 4; see {@link PageKeys}. */
+    /** The pages of Redis collections; see {@link PageKeys}. */
     PAGES(3);
 
     private final int code;

@@ -10,9 +10,9 @@ import java.nio.ByteBuffer;
 
 /**
  * The keys of {@link Space#SYSTEM}. The ID of an idempotency key is its 16-byte digest. The ID of a session has 17
- * bytes: {@code 'S'}, then the term and index at which the session was opened. So has the ID of a retry record, from
- * feature level 4: {@code 'G'}, the gateway in eight bytes, and the retry session and the first atomic command in four
- * each. The ID of a transaction's record is {@code 'T'} and its row in four bytes. From level 5, that of a staged
+ * bytes: {@code 'S'}, then the term and index at which the session was opened. So has the ID of a retry record:
+ * {@code 'G'}, the gateway in eight bytes, and the retry session and the first atomic command in four
+ * each. The ID of a transaction's record is {@code 'T'} and its row in four bytes. That of a staged
  * part is {@code 'P'} and its number in four bytes.
  */
 public final class SystemKeys {
@@ -26,13 +26,13 @@ public final class SystemKeys {
 
     public static final int MAX_BYTES = SESSION_BYTES;
 
-    /** The ID of the setting for keyspace notifications, from feature level 4. */
+    /** The ID of the setting for keyspace notifications. */
     public static final Bytes NOTIFICATIONS = Bytes.utf8("notify-keyspace-e");
 
     /** The ID of the {@link StagedParts}. */
     public static final Bytes STAGED = ofPart(-1);
 
-    /** The ID of the set of Redis databases that refuse writes, from feature level 6. */
+    /** The ID of the set of Redis databases that refuse writes. */
     public static final Bytes READ_ONLY = numbered((byte) 'R', 0);
 
     private SystemKeys() {}
@@ -67,7 +67,7 @@ public final class SystemKeys {
                 .array());
     }
 
-    /** Returns the ID of an intent or a decision, from feature level 4. */
+    /** Returns the ID of an intent or a decision. */
     public static Bytes ofTransaction(int row) {
         return numbered(TRANSACTION, row);
     }

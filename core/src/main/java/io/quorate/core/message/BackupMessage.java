@@ -16,7 +16,6 @@ public sealed interface BackupMessage {
      *
      * @param token a random number that the controller also writes to the target, by which a worker verifies that it
      *     sees the same target
-     * @param id its epoch is 0 from a controller of release 0.3.0 below feature level 4
      * @param covered how far the target covers the worker's partitions, so that a new leader knows where to resume
      * @param toCopy the partitions that need a full backup
      * @param catalogued the files that the worker no longer needs to retain

@@ -126,11 +126,8 @@ public sealed interface ClientRequest {
         }
     }
 
-    /**
-     * Gateway → leader, from feature level 4: a write with keys in several partitions. Only release 0.3.0 uses their
-     * number.
-     */
-    record Transact(WriteRequest request, int partitions) implements ClientRequest {
+    /** Gateway → leader: a write with keys in several partitions. */
+    record Transact(WriteRequest request) implements ClientRequest {
         @Override
         public int partition(Partitioning partitioning) {
             return partitioning.of(request.key());
@@ -138,7 +135,7 @@ public sealed interface ClientRequest {
     }
 
     /**
-     * A step of a transaction, from feature level 4. Only the client's request is authorized, because a revoked permission
+     * A step of a transaction. Only the client's request is authorized, because a revoked permission
      * must not leave keys locked.
      *
      * @param round the latest backup round that the sender knows
@@ -158,7 +155,7 @@ public sealed interface ClientRequest {
         }
     }
 
-    /** Redis commands, from feature level 4. The leader checks the permissions for each key when a command uses it. */
+    /** Redis commands. The leader checks the permissions for each key when a command uses it. */
     record Redis(RedisBatch request) implements ClientRequest {
         @Override
         public int partition(Partitioning partitioning) {
@@ -169,9 +166,9 @@ public sealed interface ClientRequest {
     /**
      * A linearizable scan of one partition.
      *
-     * @param avoidsTransactions from feature level 4: whether it fails with {@link Problem#CONDITION_FAILED} if a transaction
+     * @param avoidsTransactions whether it fails with {@link Problem#CONDITION_FAILED} if a transaction
      *     across partitions has ever used the partition
-     * @param pattern from feature level 6, and not with {@code avoidsTransactions}: a Redis glob pattern that the returned
+     * @param pattern not with {@code avoidsTransactions}: a Redis glob pattern that the returned
      *     keys match; empty for all keys
      */
     record Scan(ScanRequest request, boolean avoidsTransactions, Bytes pattern) implements ClientRequest {
@@ -198,7 +195,7 @@ public sealed interface ClientRequest {
     }
 
     /**
-     * Asks for a partition's {@link KeyCounts}, from feature level 6. A failure is reported like that of a scan.
+     * Asks for a partition's {@link KeyCounts}. A failure is reported like that of a scan.
      *
      * @param database limits the reply to the prefix of this Redis database; 0 for all keys
      * @param awaitsLocks whether it waits for transactions and long requests, which it could otherwise count in part

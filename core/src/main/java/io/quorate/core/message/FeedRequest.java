@@ -1,6 +1,6 @@
 package io.quorate.core.message;
 
-/** Asks a partition's leader for pub/sub messages, from feature level 4. Positions are valid on every later leader. */
+/** Asks a partition's leader for pub/sub messages. Positions are valid on every later leader. */
 public sealed interface FeedRequest {
     /** The timeout for a leader's reply, not counting the wait of a long poll. */
     int REPLY_TIMEOUT_MILLIS = 1_000;
@@ -19,7 +19,7 @@ public sealed interface FeedRequest {
     }
 
     /**
-     * From feature level 5, a long poll for the keys that change after an entry. Each is the channel of an empty message. The
+     * A long poll for the keys that change after an entry. Each is the channel of an empty message. The
      * position is gone if keys were flushed.
      */
     record ChangedKeys(int partition, long afterIndex, int waitMillis) implements FeedRequest {

@@ -14,7 +14,7 @@ public sealed interface ForwardedReply {
     record NotLeader(long requestId, long term) implements ForwardedReply {}
 
     /**
-     * A long request is making progress, and this request is that one or waits for it. From feature level 5.
+     * A long request is making progress, and this request is that one or waits for it.
      *
      * @param isRunning true if it is the long one. Any other is in no log, and must be sent again
      */

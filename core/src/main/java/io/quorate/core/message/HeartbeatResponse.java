@@ -15,7 +15,6 @@ public sealed interface HeartbeatResponse {
      * @param map present if the worker's partition map is outdated
      * @param access present if the worker's access rules are outdated
      * @param level the cluster's feature level
-     * @param levelProblem below feature level 4, the nodes that block it, and the remedy
      * @param degraded whether clients should use other workers
      */
     record Accepted(
@@ -25,7 +24,6 @@ public sealed interface HeartbeatResponse {
             Optional<ClusterMap> map,
             Optional<AccessRules> access,
             int level,
-            Optional<String> levelProblem,
             boolean degraded,
             RedisConfig redis)
             implements HeartbeatResponse {}

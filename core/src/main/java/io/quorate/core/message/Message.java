@@ -16,9 +16,6 @@ public sealed interface Message {
      * @param round follows all backup rounds that a predecessor of a new leader may have answered
      */
     record Directives(List<Directive> directives, RoundId round) implements Message {
-        public Directives(List<Directive> directives) {
-            this(directives, RoundId.NONE);
-        }
 
         public Directives {
             directives = List.copyOf(directives);
@@ -36,7 +33,7 @@ public sealed interface Message {
     record MapChanged(ClusterMap map) implements Message {}
 
     /**
-     * Controller → worker, from feature level 4: the part of a new partition map that differs from any map since a
+     * Controller → worker: the part of a new partition map that differs from any map since a
      * version. A worker with an older map ignores it, and gets the whole map in a heartbeat response.
      *
      * @param changes the new map with only the routes and workers that have changed
@@ -50,7 +47,7 @@ public sealed interface Message {
     record IdleHeartbeat(long sequence, long wallMillis, long mapVersion, long quietMillis) implements Message {}
 
     /**
-     * Worker → controller, from feature level 4: a short heartbeat from a worker in which only the log has advanced.
+     * Worker → controller: a short heartbeat from a worker in which only the log has advanced.
      *
      * @param durableSequence the sequence number of its watermark
      */
@@ -85,7 +82,7 @@ public sealed interface Message {
     /** Leader → gateway. */
     record ForwardReply(ForwardedReply reply) implements Message {}
 
-    /** Worker → worker, from feature level 4. */
+    /** Worker → worker. */
     record Query(long id, PeerQuery query) implements Message {}
 
     /** The reply to the {@link Query} with that ID. */

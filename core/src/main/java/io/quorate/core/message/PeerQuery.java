@@ -3,7 +3,7 @@ package io.quorate.core.message;
 import io.quorate.api.Bytes;
 import java.util.List;
 
-/** A query to other workers about their Redis clients and scripts, from feature level 4. Numbers are decimal. */
+/** A query to other workers about their Redis clients and scripts. Numbers are decimal. */
 public record PeerQuery(Kind kind, List<Bytes> arguments) {
     /** The order is part of the wire format. */
     public enum Kind {
@@ -21,19 +21,19 @@ public record PeerQuery(Kind kind, List<Bytes> arguments) {
         LOAD_SCRIPT,
         /**
          * Returns the source of the script with the given SHA-1, or null. Further arguments after an empty SHA-1 kill
-         * running scripts instead; release 0.4.0 answers that with null.
+         * running scripts instead.
          */
         FETCH_SCRIPT,
         /** Returns 1 or 0 for each SHA-1. */
         HAS_SCRIPTS,
         FLUSH_SCRIPTS,
-        /** From feature level 5, like the kinds after it. Discards the cached libraries of functions. */
+        /** Discards the cached libraries of functions. */
         FUNCTIONS_CHANGED,
         /** Closes the connections that match the filters of CLIENT KILL, and returns their number. */
         KILL_CLIENTS,
         /** Returns the lines of MONITOR since the sender's previous query. */
         MONITOR,
-        /** From feature level 7, like the kinds after it. Stores the positions of SCAN cursors. */
+        /** Stores the positions of SCAN cursors. */
         STORE_CURSORS,
         /** Returns the position of a SCAN cursor, given the database and the cursor, or null. */
         FETCH_CURSOR,

@@ -6,7 +6,6 @@ import io.quorate.core.cluster.Member;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import java.util.List;
-import java.util.OptionalLong;
 
 /** The messages of the replication protocol. Each concerns one partition in one term. */
 public final class Replication {
@@ -37,7 +36,7 @@ public final class Replication {
      * commit index.
      *
      * @param commitIndex the leader's commit index, possibly beyond these entries
-     * @param logTimeMillis the leader's log time at sending; empty below feature level 4
+     * @param logTimeMillis the leader's log time at sending
      */
     public record Append(
             int partition,
@@ -46,15 +45,10 @@ public final class Replication {
             LogPosition previous,
             long commitIndex,
             List<Entry> entries,
-            OptionalLong logTimeMillis)
+            long logTimeMillis)
             implements Request {
         public Append {
             entries = List.copyOf(entries);
-        }
-
-        public Append(
-                int partition, long term, Member leader, LogPosition previous, long commitIndex, List<Entry> entries) {
-            this(partition, term, leader, previous, commitIndex, entries, OptionalLong.empty());
         }
     }
 
@@ -68,7 +62,7 @@ public final class Replication {
     /** The log matches the leader's up to {@code index}, as established by appends of this term, and is durable. */
     public record Appended(int partition, long term, Member from, long index, long appliedIndex) implements Reply {}
 
-    /** How far the follower's store is behind. From level 6, it precedes each acknowledgement, until it has been 0 once. */
+    /** How far the follower's store is behind. It precedes each acknowledgement, until it has been 0 once. */
     public record Backlog(int partition, long term, Member from, int percent) implements Reply {}
 
     /** The log does not contain {@code previous}. The leader resumes after {@code hint}, the last possible match. */

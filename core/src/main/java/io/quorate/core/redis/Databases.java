@@ -1,14 +1,10 @@
 package io.quorate.core.redis;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Command;
 import io.quorate.api.Limits;
-import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.core.access.Permissions;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -33,17 +29,7 @@ public final class Databases {
 
     public static final Bytes COMMON_PREFIX = Bytes.utf8("{redis:");
 
-    private static final Bytes FLUSH_KEY_PREFIX = Bytes.utf8("flushdb:");
-
     private Databases() {}
-
-    /**
-     * Whether this is the key of a {@link Command.Clear} with which a gateway of release 0.3.0 flushes database 0 below
-     * feature level 4. Such a clear must not delete the other databases.
-     */
-    public static boolean isFlushKey(Bytes key) {
-        return key.startsWith(FLUSH_KEY_PREFIX);
-    }
 
     /** Whether a stored key and its value are a marker. An ordinary value can have the same key. */
     public static boolean isMarker(Bytes storedKey, Value value) {
@@ -59,14 +45,6 @@ public final class Databases {
     public static String markerStays(Bytes storedKey) {
         return "the key " + storedKey
                 + " marks a Redis database, and must stay; to delete its keys, run FLUSHDB in that" + " database";
-    }
-
-    /** Whether one of the databases has a marker among these records. */
-    public static boolean anyIsMarked(Function<Bytes, Optional<Record>> records) {
-        return PREFIXES.subList(1, COUNT).stream()
-                .anyMatch(prefix -> records.apply(prefix)
-                        .filter(record -> isMarker(prefix, record.value()))
-                        .isPresent());
     }
 
     /** The inverse of {@link #stored}. */

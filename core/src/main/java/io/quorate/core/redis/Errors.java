@@ -6,7 +6,6 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.api.ScanOutcome;
 import io.quorate.core.access.Denial;
-import io.quorate.core.cluster.FeatureLevel;
 import java.util.Locale;
 
 /** Error replies, using Redis's wording where it has an equivalent. */
@@ -25,8 +24,6 @@ public final class Errors {
             "CROSSSLOT Keys in request don't hash to the same slot: give them a tag in braces, as {user7}:name, or use one of the databases 1 to 255, as in redis://host:7001/1"
                     + PROFILE_ADVICE;
     public static final String ABORTED = "EXECABORT Transaction discarded because of previous errors.";
-    public static final String NO_FIELD_EXPIRY = "ERR fields cannot expire until every node runs release 0.4.0";
-    public static final String NO_DOCUMENTS = "ERR JSON documents cannot be used until every node runs release 0.6.0";
     static final String DEADLINE = "TRYAGAIN the read was not answered in time";
 
     public static final Reply.ErrorReply NO_SCRIPT = failure("NOSCRIPT No matching script. Please use EVAL.");
@@ -66,17 +63,12 @@ public final class Errors {
         }
     }
 
-    /** Release 0.5.0 cannot export, import or restore an element of more than {@link Limits#MAX_LARGE_VALUE_BYTES}. */
-    public static void checkHeap(long length, int maxArgumentBytes, int level) throws CommandException {
+    public static void checkHeap(long length, int maxArgumentBytes) throws CommandException {
         if (length > maxArgumentBytes) {
             throw CommandException.limit("ERR the value is longer than " + maxArgumentBytes + " bytes"
                     + (length > Limits.MAX_STRING_BYTES
                             ? ""
                             : ": raise the workers' heap with QUORATE_JAVA_OPTS=-Xmx"));
-        }
-        if (length > Limits.MAX_LARGE_VALUE_BYTES && level < FeatureLevel.V0_6) {
-            throw CommandException.limit("ERR the value is longer than " + Limits.MAX_LARGE_VALUE_BYTES
-                    + " bytes, which is the limit until every node runs release 0.6.0");
         }
     }
 

@@ -6,11 +6,9 @@ import io.quorate.api.Limits;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.collection.TreeBuilder;
-import io.quorate.core.log.FieldTimes;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Publication;
 import io.quorate.core.redis.Budget.Usage;
@@ -213,7 +211,7 @@ public final class Keyspace {
     /** Like {@link #checkLength}, for what MAX_VALUE_BYTES does not limit. */
     public void checkHeap(long length) throws CommandException {
         if (length > Limits.MAX_LARGE_VALUE_BYTES) {
-            Errors.checkHeap(length, context.environment().maxArgumentBytes(), partition.level());
+            Errors.checkHeap(length, context.environment().maxArgumentBytes());
         }
     }
 
@@ -242,10 +240,6 @@ public final class Keyspace {
         if (!isRemoved && !context.environment().acceptsCollections() && !exists(key)) {
             budget.stop("ERR a worker with STORAGE=json stores only strings: a "
                     + collection.type().label() + " requires STORAGE=rocksdb");
-        } else if (!collection.fieldTimes().isNone()
-                && partition.level() < FeatureLevel.V0_4
-                && stored(key).map(FieldTimes::of).orElse(FieldTimes.NONE).isNone()) {
-            budget.stop(Errors.NO_FIELD_EXPIRY);
         } else if (!isRemoved) {
             put(key, encode(key, collection), new Lifetime.Keep());
         }
@@ -347,9 +341,6 @@ public final class Keyspace {
         if (!canExist(key)) {
             refuse(key);
             return;
-        }
-        if (partition.level() < FeatureLevel.V0_6 && StoredCollection.isDocument(value)) {
-            budget.stop(Errors.NO_DOCUMENTS);
         }
         if (context.events().has(KeyspaceEvents.NEW)
                 && !exists(key)

@@ -1,7 +1,6 @@
 package io.quorate.core.redis;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.PageNumbers;
 import io.quorate.core.collection.PageSink;
@@ -100,7 +99,7 @@ public final class PageOverlay implements PageSource, PageSink {
 
     @Override
     public boolean acceptsGarbage() {
-        return partition.level() >= FeatureLevel.V0_5;
+        return true;
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 /** A RESP reply. Its encoding depends on the protocol version. */
 public sealed interface Reply {
 
-    /** The maximum nesting of arrays, sets and maps. Below feature level 7, which adds documents, it is 128. */
+    /** The maximum nesting of arrays, sets and maps. */
     int MAX_DEPTH = 136;
 
     /** An upper bound of the bytes that the type and length of a reply take. */

@@ -20,7 +20,7 @@ public interface ScriptEngine {
 
         Bytes source();
 
-        /** Whether only a long request compiles it, which a leader of release 0.5.0 does not do. */
+        /** Whether only a long request compiles it. */
         default boolean isLarge() {
             return false;
         }

@@ -30,7 +30,6 @@ import io.quorate.core.backup.Restore;
 import io.quorate.core.backup.Restore.Stage;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.backup.RestorePoint.Location;
-import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.message.BackupMessage;
@@ -60,7 +59,7 @@ public final class BackupCodecV1 {
     private static final Codec<ClockOffset> NON_ZERO_OFFSET =
             Codec.of((out, offset) -> out.zigzag(offset.millis()), ClusterCodecV1::readClockOffset);
 
-    /** Kind 2, a full backup with a clock offset, exists from feature level 4 on. */
+    /** Kind 2 is a full backup with a clock offset. */
     private static final Codec<BackupFile> FILE = record(file -> {
         String name = file.field(TEXT, BackupFile::name);
         long bytes = file.field(LONG, BackupFile::bytes);
@@ -115,9 +114,7 @@ public final class BackupCodecV1 {
 
     static final Codec<BackupMessage> MESSAGE = union(
             "backup message kind",
-            variant(1, Round.class, f -> round(FIXED64.as(RoundId::nanos, nanos -> new RoundId(0, nanos)), f))
-                    .when(round -> round.id().epoch() == 0),
-            variant(7, Round.class, f -> round(TransactionCodecV1.ROUND, f)),
+            variant(7, Round.class, BackupCodecV1::round),
             variant(
                     2,
                     CommitPositions.class,
@@ -176,11 +173,11 @@ public final class BackupCodecV1 {
                 f.field(ZIGZAG, FullBackup::takenMillis));
     }
 
-    private static Round round(Codec<RoundId> id, Codec.Fields<Round> f) {
+    private static Round round(Codec.Fields<Round> f) {
         return new Round(
                 f.field(PLAN, Round::plan),
                 f.field(FIXED64, Round::token),
-                f.field(id, Round::id),
+                f.field(TransactionCodecV1.ROUND, Round::id),
                 f.field(POSITIONS, Round::covered),
                 f.field(PARTITIONS, Round::toCopy),
                 f.field(list(MAX_ITEMS, TEXT), Round::catalogued),

@@ -23,6 +23,11 @@ final class ClusterCodecV1 {
         return partition;
     }
 
+    /** Writes a number of partitions that no reader uses. Release 0.6.0 requires it to be valid. */
+    static void writeUnusedPartitions(ByteWriter writer) {
+        writer.nonNegative(1);
+    }
+
     static void writePosition(ByteWriter writer, LogPosition position) {
         writer.nonNegative(position.term());
         writer.nonNegative(position.index());

@@ -13,7 +13,6 @@ import static io.quorate.core.wire.Codecs.NAME;
 import static io.quorate.core.wire.Codecs.PARTITION;
 import static io.quorate.core.wire.Codecs.POSITION;
 
-import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.message.Directive;
 import io.quorate.core.message.Directive.Create;
@@ -109,11 +108,6 @@ final class ControlCodecV1 {
 
     static final Codec.Union<Message> MESSAGE = union(
             "message kind",
-            variant(
-                            1,
-                            Directives.class,
-                            f -> new Directives(f.field(list(WireLimits.MAX_BATCH, DIRECTIVE), Directives::directives)))
-                    .when(batch -> batch.round().equals(RoundId.NONE)),
             variant(
                     2,
                     DirectiveReplies.class,

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The Redis commands with which exports and migrations use a partition's leader, from feature level 6 (ADR 86, 87). They
+ * The Redis commands with which exports and migrations use a partition's leader (ADR 86, 87). They
  * take stored keys. A {@code key} stands for the part of its database that is in its partition.
  *
  * <pre>
@@ -21,8 +21,8 @@ import java.util.stream.Stream;
  * </pre>
  *
  * <p>{@code ON} takes effect when no key of the partition is locked. {@code NOWAIT} takes effect at once, and replies with
- * those of the keys whose databases an earlier write may still change (ADR 103). It and further keys, which must be in the
- * same partition, require feature level 7.
+ * those of the keys whose databases an earlier write may still change (ADR 103). Further keys must be in the
+ * same partition.
  */
 public final class CopyCommandsV1 {
     public static final Bytes PREFIX = Bytes.utf8("QUORATE.");

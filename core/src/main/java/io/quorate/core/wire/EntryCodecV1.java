@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>A body is a {@linkplain RecordCodecV1 record} without its version and revision, and with its modification time
- * relative to log time. From feature level 4 on, a non-zero clock offset precedes the changes as {@code CLOCK_OFFSET
+ * relative to log time. A non-zero clock offset precedes the changes as {@code CLOCK_OFFSET
  * zigzag} and is included in the count.
  */
 public final class EntryCodecV1 {

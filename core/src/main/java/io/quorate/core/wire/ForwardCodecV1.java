@@ -3,7 +3,6 @@ package io.quorate.core.wire;
 import io.quorate.api.Bytes;
 import io.quorate.api.Consistency;
 import io.quorate.api.Outcome;
-import io.quorate.api.Partitioning;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.ReadRequest;
 import io.quorate.api.Revision;
@@ -29,7 +28,7 @@ import java.util.List;
  * <pre>
  * request = kind:u8 requestId partition remainingMillis:zigzag mapVersion body
  * body    = WRITE: write | WRITE_WITH_OPTIONS: acks explain:flag write | READ, READ_LOCAL: key | SCAN: scan | WATCH: watch
- *         | RUN: request | FEED: feed | TRANSACT: partitions acks explain:flag write | STEP: round step
+ *         | RUN: request | FEED: feed | TRANSACT: unused acks explain:flag write | STEP: round step
  *         | SCAN_WITHOUT_TRANSACTIONS: scan | COUNT: database awaitsLocks:flag | SCAN_MATCHING: scan pattern:bytes
  * reply   = kind:u8 requestId (NOT_LEADER: term | BUSY: isRunning:flag | WATCHED_WITH_ENTRIES: outcome entries | others: outcome)
  * </pre>
@@ -73,9 +72,9 @@ final class ForwardCodecV1 {
                 }
                 CommandCodecV1.writeRequest(writer, write);
             }
-            case ClientRequest.Transact(WriteRequest write, int partitions) -> {
+            case ClientRequest.Transact(WriteRequest write) -> {
                 head(writer, TRANSACT, request);
-                writer.nonNegative(partitions);
+                ClusterCodecV1.writeUnusedPartitions(writer);
                 writeOptions(writer, write);
                 CommandCodecV1.writeRequest(writer, write);
             }
@@ -142,11 +141,8 @@ final class ForwardCodecV1 {
             case WRITE -> new ClientRequest.Write(CommandCodecV1.readRequest(reader));
             case WRITE_WITH_OPTIONS -> new ClientRequest.Write(readWithOptions(reader));
             case TRANSACT -> {
-                int partitions = reader.nonNegativeInt();
-                if (!Partitioning.isValid(partitions)) {
-                    throw reader.malformed("invalid number of partitions " + partitions);
-                }
-                yield new ClientRequest.Transact(readWithOptions(reader), partitions);
+                reader.nonNegativeInt();
+                yield new ClientRequest.Transact(readWithOptions(reader));
             }
             case STEP ->
                 new ClientRequest.Step(

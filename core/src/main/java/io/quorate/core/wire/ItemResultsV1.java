@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * Encodes the per-command results of an atomic write: {@code version:u8 count (flags:u8 [result:bytes] [record])...}.
- * Across partitions, from feature level 4, the revision of each command's key follows.
+ * Across partitions, the revision of each command's key follows.
  */
 public final class ItemResultsV1 {
     static final int VERSION = 1;

@@ -58,7 +58,7 @@ final class MapCodecV1 {
         return map;
     });
 
-    /** The map, each worker's region, each worker's Redis endpoints, and the partitioner. It needs feature level 5. */
+    /** The map, each worker's region, each worker's Redis endpoints, and the partitioner. */
     static final Codec<ClusterMap> WITH_REDIS = record(f -> {
         ClusterMap plain = withRegions(f);
         Map<String, WorkerAddress> workers = new TreeMap<>(plain.workers());
@@ -73,7 +73,7 @@ final class MapCodecV1 {
 
     private MapCodecV1() {}
 
-    /** Whether only {@link #WITH_REDIS} can hold the map. No map below feature level 5 needs it. */
+    /** Whether only {@link #WITH_REDIS} can hold the map. */
     static boolean needsRedisLayout(ClusterMap map) {
         return map.partitioner() != Partitioner.SHA256
                 || map.workers().values().stream()

@@ -25,7 +25,7 @@ import io.quorate.core.message.PeerQuery;
 import io.quorate.core.redis.Reply;
 import java.util.List;
 
-/** The layouts of pub/sub feeds and of queries between workers, from feature level 4. */
+/** The layouts of pub/sub feeds and of queries between workers. */
 final class PubSubCodecV1 {
     private static final int MAX = WireLimits.MAX_ENCODED_BYTES;
 

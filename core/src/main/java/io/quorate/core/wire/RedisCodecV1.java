@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * Encodes Redis requests, their outcomes, retry records and the notification setting, from feature level 4. This is on the hot path, so it is written
+ * Encodes Redis requests, their outcomes, retry records and the notification setting. This is on the hot path, so it is written
  * by hand.
  *
  * <pre>
@@ -40,7 +40,7 @@ import java.util.OptionalInt;
  * </pre>
  *
  * <p>An optional field is preceded by a flag. The type of a reply is its first byte in RESP3, or {@code 0} for a null
- * array. From feature level 7, {@code v} precedes a reply for RESP2 and one for RESP3.
+ * array. {@code v} precedes a reply for RESP2 and one for RESP3.
  */
 public final class RedisCodecV1 {
 

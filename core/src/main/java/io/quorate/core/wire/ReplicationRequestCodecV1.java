@@ -7,29 +7,26 @@ import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.message.Replication;
 import java.util.List;
-import java.util.OptionalLong;
 
 /**
  * Encodes a batch of replication requests. This is on the hot path, so it is written by hand.
  * <pre>
  * batch = count (kind:u8 partition term leader:member body)...
- * body  = APPEND: previous:position (previous.index - commitIndex):zigzag count entry...
+ * body  = APPEND: logTime:zigzag previous:position (previous.index - commitIndex):zigzag count entry...
  *       | SNAPSHOT_CHUNK: transfer position logTime:zigzag idempotencyRecords sequence last:flag forced:flag data:bytes
  *       | LEASE_REQUEST: sentNanos:fixed64 | CHECKSUM_REQUEST: comparison | REPAIR_REQUEST, TRACE: index
  * </pre>
  */
 final class ReplicationRequestCodecV1 {
-    private static final int APPEND = 1;
     private static final int LEASE_REQUEST = 2;
     private static final int SNAPSHOT_CHUNK = 3;
     private static final int CHECKSUM_REQUEST = 4;
     private static final int REPAIR_REQUEST = 5;
     private static final int TRACE = 6;
 
-    /** From feature level 4 on: the leader's log time (zigzag), then the body of an append. */
-    private static final int TIMED_APPEND = 7;
+    private static final int APPEND = 7;
 
-    /** From feature level 4 on: a non-zero clock offset (zigzag), then the body of a snapshot chunk. */
+    /** A non-zero clock offset (zigzag), then the body of a snapshot chunk. */
     private static final int OFFSET_SNAPSHOT_CHUNK = 8;
 
     private static final int MIN_BYTES = 5;
@@ -49,8 +46,7 @@ final class ReplicationRequestCodecV1 {
     private static void writeRequest(ByteWriter writer, Replication.Request request, MemberTable members) {
         switch (request) {
             case Replication.Append append -> {
-                head(writer, append.logTimeMillis().isPresent() ? TIMED_APPEND : APPEND, request, members);
-                append.logTimeMillis().ifPresent(writer::zigzag);
+                head(writer, APPEND, request, members);
                 writeAppend(writer, append);
             }
             case Replication.LeaseRequest lease -> {
@@ -82,8 +78,7 @@ final class ReplicationRequestCodecV1 {
         long term = reader.nonNegative();
         Member leader = members.readInline(reader);
         return switch (kind) {
-            case APPEND -> readAppend(reader, partition, term, leader, OptionalLong.empty());
-            case TIMED_APPEND -> readAppend(reader, partition, term, leader, OptionalLong.of(reader.zigzag()));
+            case APPEND -> readAppend(reader, partition, term, leader);
             case LEASE_REQUEST -> new Replication.LeaseRequest(partition, term, leader, reader.fixed64());
             case SNAPSHOT_CHUNK -> readChunk(reader, partition, term, leader, ClockOffset.NONE);
             case OFFSET_SNAPSHOT_CHUNK ->
@@ -96,13 +91,14 @@ final class ReplicationRequestCodecV1 {
     }
 
     private static void writeAppend(ByteWriter writer, Replication.Append append) {
+        writer.zigzag(append.logTimeMillis());
         ClusterCodecV1.writePosition(writer, append.previous());
         writer.below(append.previous().index(), append.commitIndex());
         writer.list(append.entries(), WireLimits.MAX_ENTRIES, EntryCodecV1::write);
     }
 
-    private static Replication.Request readAppend(
-            ByteReader reader, int partition, long term, Member leader, OptionalLong logTimeMillis) {
+    private static Replication.Request readAppend(ByteReader reader, int partition, long term, Member leader) {
+        long logTimeMillis = reader.zigzag();
         LogPosition previous = ClusterCodecV1.readPosition(reader);
         long commitIndex = reader.below(previous.index());
         List<Entry> entries = reader.list(WireLimits.MAX_ENTRIES, EntryCodecV1.MIN_BYTES, EntryCodecV1::read);

@@ -73,7 +73,6 @@ final class ScanCodecV1 {
                 f -> new Count(partition, f.field(INT, Count::database), f.field(Codecs.FLAG, Count::awaitsLocks)));
     }
 
-    /** From feature level 6. */
     static Codec<Scan> matching(int partition) {
         return record(f -> new Scan(
                 f.field(request(partition), Scan::request),

@@ -50,7 +50,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The layouts of the records and messages of transactions across partitions, from feature level 4. */
+/** The layouts of the records and messages of transactions across partitions. */
 public final class TransactionCodecV1 {
     private static final int VERSION = 1;
 

@@ -4,7 +4,7 @@ import io.quorate.api.Bytes;
 import java.util.List;
 
 /**
- * One step in the transfer of a large message between workers, from feature level 5. Its frame has the checksum.
+ * One step in the transfer of a large message between workers. Its frame has the checksum.
  *
  * <pre>
  * packet = 0x81 kind:u8 transfer:fixed64 requestId:fixed64 number data:bytes

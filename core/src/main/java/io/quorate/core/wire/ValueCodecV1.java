@@ -16,7 +16,7 @@ final class ValueCodecV1 {
     private static final int RAW = 1;
     private static final int LITERAL = 0;
 
-    /** From feature level 4, this code and the next ones are the {@link CollectionType}s. */
+    /** This code and the next ones are the {@link CollectionType}s. */
     private static final int FIRST_COLLECTION = 8;
 
     private ValueCodecV1() {}

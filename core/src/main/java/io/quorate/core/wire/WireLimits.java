@@ -5,7 +5,7 @@ package io.quorate.core.wire;
  * rejects it before allocating memory.
  */
 public final class WireLimits {
-    /** The maximum length of a message that is sent in fragments, from feature level 5. */
+    /** The maximum length of a message that is sent in fragments. */
     public static final int MAX_FRAGMENTED_BYTES = Integer.MAX_VALUE;
 
     /** The maximum length of any other encoding, including a snapshot chunk. */

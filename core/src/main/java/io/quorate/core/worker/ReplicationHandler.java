@@ -33,7 +33,7 @@ final class ReplicationHandler {
     void registered() {
         List<Map.Entry<Sender, Replication.Append>> waiting = List.copyOf(deferred.entrySet());
         deferred.clear();
-        waiting.forEach(each -> request(each.getKey().worker(), each.getValue()));
+        waiting.forEach(each -> handle(each.getKey().worker(), each.getValue()));
     }
 
     private void defer(String from, Replication.Request request) {
@@ -47,23 +47,25 @@ final class ReplicationHandler {
                             append.leader(),
                             append.previous(),
                             append.commitIndex(),
-                            List.of()));
+                            List.of(),
+                            append.logTimeMillis()));
         }
     }
 
     void request(String from, Replication.Request request) {
-        if (request instanceof Replication.Append append
-                && append.logTimeMillis().isPresent()) {
+        if (request instanceof Replication.Append append) {
             // Sampled on arrival, even before registration, because a deferred sample would be stale.
             replicas.find(append.partition())
-                    .ifPresent(held -> held.replica()
-                            .clock()
-                            .observe(append.term(), append.logTimeMillis().getAsLong()));
+                    .ifPresent(held -> held.replica().clock().observe(append.term(), append.logTimeMillis()));
         }
-        if (!context.isRegistered()) {
+        if (context.isRegistered()) {
+            handle(from, request);
+        } else {
             defer(from, request);
-            return;
         }
+    }
+
+    private void handle(String from, Replication.Request request) {
         Optional<ReplicaRoles> held = replicas.find(request.partition());
         if (held.isEmpty()) {
             context.emit(new Effect.SendReply(

@@ -169,12 +169,6 @@ public final class WorkerCore {
         context.level(level);
     }
 
-    /** Records why the cluster is below feature level 4, for the requests that are rejected meanwhile. */
-    public void levelProblem(String problem, Now now) {
-        context.at(now);
-        gateway.levelWait().report(problem, context.nanos());
-    }
-
     public int level() {
         return context.level();
     }

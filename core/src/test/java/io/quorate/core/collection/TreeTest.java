@@ -238,7 +238,7 @@ class TreeTest {
         List<Item> seen = new ArrayList<>();
         long cursor = 0;
         do {
-            Dictionary.Scanned page = fixture.open().dictionary().scan(cursor, random.nextInt(1, 20));
+            Dictionary.Scanned page = fixture.open().dictionary().scan(cursor, random.nextInt(1, 20), 1);
             fixture.open().dictionary().range(page.from(), page.to()).stream()
                     .filter(item -> lasting.containsKey(item.key()))
                     .forEach(seen::add);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.AccessRules.User;
+import io.quorate.core.access.Grant;
 import io.quorate.core.access.Security;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Software;
@@ -66,23 +67,18 @@ class AccessScenarioTest {
 
     @Test
     void nothingIsCommittedThatAnOlderNodeCannotRead() {
-        assertThat(TestCluster.withOldData(3, 3, 2).access(FIRST))
-                .hasValueSatisfying(reason -> assertThat(reason).contains("older release"));
-    }
-
-    @Test
-    void anOldPasswordIsRetainedOnlyWhenEveryNodeCanReadIt() {
-        AccessRules rotating = FIRST.withUser("root", new User("new", "h", List.of("admin")));
+        AccessRules ofLevel8 = FIRST.withRole("r", List.of(new Grant(Grant.Kind.REDIS, "+@fast")));
         TestCluster cluster = TestCluster.withOldData(3, 3, 2);
-        Software previous = new Software("1", FeatureLevel.V0_5, true);
-        cluster.workers.values().forEach(worker -> worker.software = previous);
-        cluster.run(1_000);
-        cluster.input(new ControllerInput.ControllersProbed(new TreeMap<>(Map.of("c1", CERTIFIED))));
-        assertThat(cluster.run(1_000).access(FIRST)).isEmpty();
+        assertThat(cluster.access(ofLevel8))
+                .hasValueSatisfying(reason -> assertThat(reason).contains("older release"));
 
-        assertThat(cluster.access(rotating.succeeding(FIRST)))
-                .hasValueSatisfying(reason -> assertThat(reason).contains("Every node must first report"));
-        assertThat(upgraded().access(rotating)).isEmpty();
+        cluster.input(
+                new ControllerInput.ControllersProbed(new TreeMap<>(Map.of("c1", CERTIFIED, "c2", Software.UNKNOWN))));
+        assertThat(cluster.access(ofLevel8).orElseThrow())
+                .contains("controller c2 is not responding", "quorate controller remove c2")
+                .doesNotContain("older release");
+
+        assertThat(cluster.upgraded().access(ofLevel8)).isEmpty();
     }
 
     @Test

@@ -57,7 +57,7 @@ class AdmissionTest {
         Workers workers = new Workers(stage.settings, stage.state(), Map.of(), stage.now());
         StaleDisks staleDisks =
                 new StaleDisks(stage.state(), workers, new Watermarks(stage.state()), ControllerRules.STANDARD);
-        return new Admission(stage.state(), workers, stage.settings, staleDisks, ControllerRules.STANDARD, () -> false)
+        return new Admission(stage.state(), workers, stage.settings, staleDisks, () -> false)
                 .evaluate(heartbeat, stage.now());
     }
 

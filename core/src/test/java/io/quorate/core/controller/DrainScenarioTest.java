@@ -5,11 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.controller.state.GroupChange;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,8 +91,6 @@ class DrainScenarioTest {
                 .hasValueSatisfying(why -> assertThat(why).contains("2 workers would remain"));
         assertThat(cluster.drain(true, "w9"))
                 .hasValueSatisfying(why -> assertThat(why).contains("Worker w9 is not registered"));
-        assertThat(TestCluster.withOldData(4, 3, 2).drain(true, "w2"))
-                .hasValueSatisfying(why -> assertThat(why).contains("older release"));
     }
 
     private static TestCluster withDrainedWorker() {
@@ -142,26 +137,6 @@ class DrainScenarioTest {
     }
 
     @Test
-    void aControllerThatWasNeverStartedIsNamedAndCanBeRemoved() {
-        TestCluster cluster = TestCluster.withOldData(4, 3, 2);
-        Software current = new Software("test", FeatureLevel.CURRENT);
-        SortedMap<String, Software> received =
-                new TreeMap<>(Map.of("c1", current, "c2", current, "c3", Software.UNKNOWN));
-        cluster.input(new ControllerInput.ControllersProbed(received));
-
-        assertThat(List.of(cluster.drain(true, "w2"), cluster.controller.levelProblem(FeatureLevel.V0_2)))
-                .allSatisfy(why -> assertThat(why.orElseThrow())
-                        .contains("controller c3 is not responding", "quorate controller remove c3")
-                        .doesNotContain("older release"));
-        GroupChange removal = new GroupChange(received.keySet(), Set.of("c1", "c2"));
-        assertThat(cluster.controller.groupProblem(removal, received)).isEmpty();
-
-        Map<String, Software> oldLeaver = Map.of("c1", current, "c2", current, "c3", Software.FIRST_RELEASE);
-        assertThat(cluster.controller.groupProblem(removal, oldLeaver).orElseThrow())
-                .contains("c3 runs release 0.1.0", "install 0.6.0");
-    }
-
-    @Test
     void aClusterWithoutWorkersAllowsMembershipChangesAndExplainsOtherRejections() {
         TestCluster cluster = TestCluster.withOldData(0, 3, 2).upgraded();
         Software current = new Software("test", FeatureLevel.CURRENT);
@@ -169,6 +144,6 @@ class DrainScenarioTest {
         assertThat(cluster.controller.groupProblem(
                         new GroupChange(Set.of("c1", "c2"), Set.of("c1")), Map.of("c1", current, "c2", current)))
                 .isEmpty();
-        assertThat(cluster.drain(true, "w2").orElseThrow()).contains("no workers yet");
+        assertThat(cluster.drain(true, "w2").orElseThrow()).contains("w2 is not registered");
     }
 }

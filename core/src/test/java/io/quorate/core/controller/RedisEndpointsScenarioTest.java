@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioner;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.controller.state.ControllerSettings;
 import io.quorate.core.controller.state.MetadataCodec;
@@ -65,16 +64,6 @@ class RedisEndpointsScenarioTest {
                 .flatMap(MetadataCommand::records)
                 .filteredOn(MetadataRecord.RedisAdvertised.class::isInstance)
                 .hasSize(2);
-    }
-
-    @Test
-    void endpointsAreStoredOnlyWhenTheFeatureLevelHasRisen() {
-        TestCluster cluster = TestCluster.withOldData(3, 3, 2);
-        RedisEndpoints redis = restartWith(cluster, "w1", 16);
-        assertThat(inMap(cluster, "w1")).isEqualTo(RedisEndpoints.NONE);
-        assertThat(cluster.log).allMatch(command -> command.level() < FeatureLevel.V0_4);
-
-        assertThat(inMap(cluster.upgraded(), "w1")).isEqualTo(redis);
     }
 
     @Test

@@ -18,6 +18,7 @@ import io.quorate.core.controller.state.ControllerSettings;
 import io.quorate.core.controller.state.ElectedLeader;
 import io.quorate.core.controller.state.MetadataCodec;
 import io.quorate.core.controller.state.MetadataCommand;
+import io.quorate.core.controller.state.MetadataRecord;
 import io.quorate.core.controller.state.Move;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.message.Directive;
@@ -85,20 +86,27 @@ final class TestCluster {
         }
     }
 
-    /** Like {@link #of(int, int, int)}, but with the metadata that the first release created. */
+    /** Like {@link #of(int, int, int)}, but at the feature level of the previous release. */
     static TestCluster withOldData(int workers, int replicas, int writeQuorum) {
-        TestCluster cluster = of(workers, replicas, writeQuorum);
+        return atLevel(FeatureLevel.OLDEST_PEER, of(workers, replicas, writeQuorum))
+                .run(1_500);
+    }
+
+    /** Restarts the controller on the metadata that a release with this feature level would have written. */
+    static TestCluster atLevel(int level, TestCluster cluster) {
         List<MetadataCommand> commands = List.copyOf(cluster.log);
         cluster.log.clear();
         cluster.controller = new ControllerCore(cluster.settings, CLUSTER);
         for (MetadataCommand command : commands) {
             var old = command.records().stream()
-                    .filter(record -> record.level() == FeatureLevel.FIRST)
+                    .map(record -> record instanceof MetadataRecord.LevelRaised
+                            ? new MetadataRecord.LevelRaised(level)
+                            : record)
                     .toList();
             cluster.commit(MetadataCodec.encode(new MetadataCommand(command.epoch(), old)));
         }
         cluster.activate();
-        return cluster.run(1_500);
+        return cluster;
     }
 
     /** Creates a cluster with four partitions. */
@@ -226,7 +234,7 @@ final class TestCluster {
         return submit(new AdminRequest.Salvage(gone));
     }
 
-    private Optional<String> submit(AdminRequest request) {
+    Optional<String> submit(AdminRequest request) {
         long asked = ++lastRequestId;
         input(new ControllerInput.AdminRequested(asked, request));
         run(100);

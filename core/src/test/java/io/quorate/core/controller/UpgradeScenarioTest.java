@@ -3,10 +3,13 @@ package io.quorate.core.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.cluster.RedisConfig;
+import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.controller.state.GroupChange;
 import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.core.message.HeartbeatResponse.Rejected;
+import io.quorate.core.port.AdminRequest;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -17,7 +20,9 @@ import org.junit.jupiter.api.Test;
 class UpgradeScenarioTest {
     private static final Software NEW = new Software("2", FeatureLevel.CURRENT);
 
-    private static void controllersRun(TestCluster cluster, Software... software) {
+    private static final Software PREVIOUS = new Software("0.6.0", FeatureLevel.OLDEST_PEER);
+
+    static void controllersRun(TestCluster cluster, Software... software) {
         Map<String, Software> received = new TreeMap<>();
         for (Software each : software) {
             received.put("c" + (received.size() + 1), each);
@@ -35,12 +40,12 @@ class UpgradeScenarioTest {
     @Test
     void theLevelRisesWhenTheLastNodeIsUpgraded() {
         TestCluster cluster = TestCluster.withOldData(3, 3, 2);
-        run(cluster, "w3", Software.FIRST_RELEASE);
-        controllersRun(cluster, NEW, Software.FIRST_RELEASE);
-        assertThat(cluster.run(1_000).state().level()).isEqualTo(FeatureLevel.FIRST);
+        run(cluster, "w3", PREVIOUS);
+        controllersRun(cluster, NEW, PREVIOUS);
+        assertThat(cluster.run(1_000).state().level()).isEqualTo(FeatureLevel.OLDEST_PEER);
 
         controllersRun(cluster, NEW, NEW);
-        assertThat(cluster.run(1_000).state().level()).isEqualTo(FeatureLevel.FIRST);
+        assertThat(cluster.run(1_000).state().level()).isEqualTo(FeatureLevel.OLDEST_PEER);
 
         run(cluster, "w3", NEW);
         assertThat(cluster.state().level()).isEqualTo(FeatureLevel.CURRENT);
@@ -49,7 +54,7 @@ class UpgradeScenarioTest {
     @Test
     void thePreviousReleaseIsAcceptedAndKeepsTheClusterAtItsLevel() {
         TestCluster cluster = TestCluster.withOldData(3, 3, 2);
-        run(cluster, "w3", new Software("0.6.0", FeatureLevel.V0_6));
+        run(cluster, "w3", PREVIOUS);
         controllersRun(cluster, NEW);
         assertThat(cluster.run(1_000).state().level()).isEqualTo(FeatureLevel.V0_6);
         assertThat(cluster.response(cluster.heartbeat(cluster.worker("w3"))))
@@ -62,11 +67,11 @@ class UpgradeScenarioTest {
     @Test
     void anUnreachableControllerBlocksTheLevel() {
         TestCluster cluster = TestCluster.withOldData(3, 3, 2);
-        assertThat(cluster.state().level()).isEqualTo(FeatureLevel.FIRST);
+        assertThat(cluster.state().level()).isEqualTo(FeatureLevel.OLDEST_PEER);
 
         controllersRun(cluster, NEW, Software.UNKNOWN);
 
-        assertThat(cluster.run(1_000).state().level()).isEqualTo(FeatureLevel.FIRST);
+        assertThat(cluster.run(1_000).state().level()).isEqualTo(FeatureLevel.OLDEST_PEER);
     }
 
     @Test
@@ -74,7 +79,7 @@ class UpgradeScenarioTest {
         TestCluster cluster = TestCluster.withOldData(3, 3, 2);
         controllersRun(cluster, NEW);
         cluster.run(1_000);
-        cluster.worker("w1").software = Software.FIRST_RELEASE;
+        cluster.worker("w1").software = PREVIOUS;
         cluster.kill("w1");
         cluster.worker("w1").start();
 
@@ -82,13 +87,13 @@ class UpgradeScenarioTest {
 
         assertThat(response)
                 .isInstanceOfSatisfying(
-                        Rejected.class, refused -> assertThat(refused.detail()).contains("w1 runs release 0.1.0"));
+                        Rejected.class, refused -> assertThat(refused.detail()).contains("w1 runs release 0.6.0"));
     }
 
     @Test
     void aForgottenWorkerNoLongerBlocksTheLevel() {
         TestCluster cluster = TestCluster.withOldData(4, 3, 2);
-        run(cluster, "w4", Software.FIRST_RELEASE);
+        run(cluster, "w4", PREVIOUS);
         controllersRun(cluster, NEW);
         assertThat(cluster.forget("w4"))
                 .hasValueSatisfying(reason -> assertThat(reason).contains("not down"));
@@ -96,7 +101,7 @@ class UpgradeScenarioTest {
         cluster.kill("w4");
         cluster.run(10_000).until(20_000, TestCluster::allHealthy);
 
-        assertThat(cluster.state().level()).isEqualTo(FeatureLevel.FIRST);
+        assertThat(cluster.state().level()).isEqualTo(FeatureLevel.OLDEST_PEER);
         assertThat(cluster.forget("w4")).isEmpty();
         assertThat(cluster.state().workers()).containsOnlyKeys("w1", "w2", "w3");
         assertThat(cluster.state().level()).isEqualTo(FeatureLevel.CURRENT);
@@ -104,9 +109,9 @@ class UpgradeScenarioTest {
     }
 
     @Test
-    void aWorkerIsNotForgottenWhileItIsNeededOrAnOlderReleaseIsRunning() {
+    void aWorkerIsNotForgottenWhileItIsNeeded() {
         TestCluster cluster = TestCluster.withOldData(3, 3, 2);
-        controllersRun(cluster, NEW, Software.FIRST_RELEASE);
+        controllersRun(cluster, NEW, PREVIOUS);
         cluster.kill("w3");
         cluster.run(10_000);
         assertThat(cluster.forget("w3"))
@@ -116,9 +121,7 @@ class UpgradeScenarioTest {
         cluster.run(1_000).until(20_000, TestCluster::allHealthy);
         cluster.run(10_000);
 
-        assertThat(cluster.forget("w3"))
-                .hasValueSatisfying(reason -> assertThat(reason).contains("controller c2"));
-        assertThat(cluster.state().workers()).containsKey("w3");
+        assertThat(cluster.forget("w3")).isEmpty();
         assertThat(cluster.forget("w9"))
                 .hasValueSatisfying(reason -> assertThat(reason).contains("Worker w9 is not registered"));
     }
@@ -153,28 +156,15 @@ class UpgradeScenarioTest {
     }
 
     @Test
-    void aWorkerThatIsTooOldIsToldWhatToInstallAndKeepsRunning() {
-        TestCluster cluster = TestCluster.withOldData(3, 3, 2);
-        run(cluster, "w1", new Software("0.4.0", FeatureLevel.V0_4));
-
-        assertThat(cluster.response(cluster.heartbeat(cluster.worker("w1"))))
-                .isInstanceOfSatisfying(
-                        HeartbeatResponse.NotReady.class,
-                        response -> assertThat(response.reason()).contains("w1 runs release 0.4.0", "install 0.6.0"));
-        assertThat(cluster.logLines)
-                .filteredOn(line -> line.contains("install 0.6.0"))
-                .hasSize(1);
-    }
-
-    @Test
     void aControllerAndAWorkerThatAreLostTogetherAreNamedAndCanBeRemoved() {
         TestCluster cluster = TestCluster.withOldData(4, 3, 2);
         cluster.kill("w4");
         cluster.failOver();
         controllersRun(cluster, NEW, NEW, Software.UNKNOWN);
         cluster.run(20_000).until(20_000, TestCluster::allHealthy);
-        var accepted = (HeartbeatResponse.Accepted) cluster.response(cluster.heartbeat(cluster.worker("w1")));
-        assertThat(accepted.levelProblem().orElseThrow()).contains("quorate controller remove c3", "quorate forget w4");
+        RedisConfig ofLevel8 = RedisConfig.NONE.with(new SizeLimit(1, 200, SizeLimit.Policy.ALLKEYS_LRM));
+        assertThat(cluster.submit(new AdminRequest.SetRedis(ofLevel8)).orElseThrow())
+                .contains("quorate controller remove c3", "quorate forget w4");
 
         GroupChange removal = new GroupChange(Set.of("c1", "c2", "c3"), Set.of("c1", "c2"));
         assertThat(cluster.controller.groupProblem(removal, cluster.controller.controllers()))

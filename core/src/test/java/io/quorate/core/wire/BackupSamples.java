@@ -26,7 +26,7 @@ public final class BackupSamples {
 
     static final List<BackupMessage> MESSAGES = List.of(
             new BackupMessage.Round(
-                    PLAN, -5, new RoundId(0, 99), Map.of(2, END), List.of(2), List.of("increments/1-2"), true),
+                    PLAN, -5, new RoundId(1, 99), Map.of(2, END), List.of(2), List.of("increments/1-2"), true),
             new BackupMessage.CommitPositions(-5, 99, Map.of(2, END)),
             new BackupMessage.Stored(
                     -5,

@@ -53,10 +53,10 @@ class EntryCodecV1Test {
     void aLeaderIsWrittenInFullOncePerBatch() {
         List<Replication.Request> requests = new ArrayList<>();
         for (int partition = 0; partition < 64; partition++) {
-            requests.add(new Replication.Append(partition, 7, Samples.W1, new LogPosition(7, 100), 100, List.of()));
+            requests.add(new Replication.Append(partition, 7, Samples.W1, new LogPosition(7, 100), 100, List.of(), 0));
         }
         Bytes encoded = MessageCodecV1.encode(new Message.ReplicationRequests(requests));
-        assertThat(encoded.length()).isLessThanOrEqualTo(2 + 1 + 19 + 64 * 8);
+        assertThat(encoded.length()).isLessThanOrEqualTo(2 + 1 + 19 + 64 * 9);
     }
 
     @Test

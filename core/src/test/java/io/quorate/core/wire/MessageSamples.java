@@ -27,6 +27,7 @@ import io.quorate.api.WatchOutcome;
 import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.backup.BackupFile;
+import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.LogPosition;
@@ -134,12 +135,14 @@ final class MessageSamples {
     }
 
     private static Message directives() {
-        return new Message.Directives(List.of(
-                new Directive.Create(3, 7, W1),
-                new Directive.Drop(4, 8),
-                new Directive.Fence(5, 9, 8),
-                new Directive.Lead(6, 10, CONFIGURATION, List.of(W2), 4),
-                new Directive.SetLearners(7, 11, List.of())));
+        return new Message.Directives(
+                List.of(
+                        new Directive.Create(3, 7, W1),
+                        new Directive.Drop(4, 8),
+                        new Directive.Fence(5, 9, 8),
+                        new Directive.Lead(6, 10, CONFIGURATION, List.of(W2), 4),
+                        new Directive.SetLearners(7, 11, List.of())),
+                new RoundId(1, 2));
     }
 
     private static Message directiveReplies() {
@@ -192,7 +195,7 @@ final class MessageSamples {
     }
 
     private static void addClockOffsets(Map<String, Message> samples) {
-        var append = new Replication.Append(3, 7, W1, POSITION, 310, List.of(), OptionalLong.of(TIME));
+        var append = new Replication.Append(3, 7, W1, POSITION, 310, List.of(), TIME);
         var chunk = new Replication.SnapshotChunk(
                 3, 7, W1, 9, POSITION, TIME, Samples.OFFSET, 5, 2, true, false, Bytes.EMPTY);
         var copy = new BackupFile.FullBackup("c", 900, 1, 2, POSITION, 17, Samples.OFFSET, 18);
@@ -204,8 +207,8 @@ final class MessageSamples {
 
     private static Message requests() {
         return new Message.ReplicationRequests(List.of(
-                new Replication.Append(3, 7, W1, POSITION, 310, List.of(Samples.entry())),
-                new Replication.Append(4, 7, W1, LogPosition.START, 0, List.of()),
+                new Replication.Append(3, 7, W1, POSITION, 310, List.of(Samples.entry()), TIME),
+                new Replication.Append(4, 7, W1, LogPosition.START, 0, List.of(), 0),
                 new Replication.LeaseRequest(3, 7, W1, -5),
                 new Replication.SnapshotChunk(
                         3, 7, W1, 9, POSITION, TIME, ClockOffset.NONE, 5, 2, true, false, Bytes.copyOf(new byte[] {1, 2

@@ -16,6 +16,7 @@ import io.quorate.api.ScanRequest;
 import io.quorate.api.WatchOutcome;
 import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.PartitionRoute;
 import io.quorate.core.cluster.WorkerAddress;
@@ -51,7 +52,9 @@ final class RandomMessages {
     Message message() {
         int count = values.below(MAX_ELEMENTS);
         return switch (values.below(11)) {
-            case 0 -> new Message.Directives(values.several(count, this::directive));
+            case 0 ->
+                new Message.Directives(
+                        values.several(count, this::directive), new RoundId(values.number(), values.anyLong()));
             case 1 -> new Message.DirectiveReplies(values.several(count, this::directiveReply));
             case 2 ->
                 values.anyBoolean()

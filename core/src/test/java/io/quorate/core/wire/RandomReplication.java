@@ -3,7 +3,6 @@ package io.quorate.core.wire;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.message.Replication;
-import java.util.OptionalLong;
 
 /** Random replication requests and replies. */
 final class RandomReplication {
@@ -33,7 +32,7 @@ final class RandomReplication {
                         values.position(),
                         values.number(),
                         values.several(values.below(4), log::entry),
-                        values.anyBoolean() ? OptionalLong.empty() : OptionalLong.of(values.anyLong()));
+                        values.anyLong());
         };
     }
 

@@ -123,7 +123,7 @@ final class TransactionSamples {
         var entry = new Revision(3, 12);
         var round =
                 new BackupMessage.Round(new BackupPlan("/b", 1, 2, 3), 4, ROUND, Map.of(), List.of(), List.of(), true);
-        samples.put("transact", forward(new ClientRequest.Transact(write.withAcks(3), 16)));
+        samples.put("transact", forward(new ClientRequest.Transact(write.withAcks(3))));
         samples.put("run", forward(new ClientRequest.Redis(run.acrossPartitions())));
         samples.put("scan", forward(new ClientRequest.Scan(new ScanRequest(4, KEY, KEY, 1, 1, ScanDetail.KEYS), true)));
         samples.put(

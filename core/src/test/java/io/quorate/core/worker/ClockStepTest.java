@@ -12,7 +12,6 @@ import io.quorate.api.ScanOutcome;
 import io.quorate.api.Value;
 import io.quorate.api.WatchOutcome;
 import io.quorate.api.WriteRequest;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.wire.ItemResultsV1;
@@ -30,7 +29,6 @@ final class ClockStepTest {
 
     private final ScenarioCluster cluster = new ScenarioCluster();
     private final ScenarioScript script = new ScenarioScript(cluster);
-    private int level = FeatureLevel.V0_3;
 
     private void run(String... lines) {
         for (String line : lines) {
@@ -56,7 +54,6 @@ final class ClockStepTest {
 
     private void setClock(String id, long errorMillis) {
         cluster.worker(id).clockAhead(errorMillis);
-        cluster.worker(id).act(core -> core.level(level));
         run("wait 0ms", "settle", "wait 5ms", "settle");
     }
 
@@ -68,7 +65,6 @@ final class ClockStepTest {
         ALL.forEach(cluster::crash);
         run("wait " + duration);
         ALL.forEach(cluster::start);
-        cluster.all().forEach(worker -> worker.act(core -> core.level(level)));
     }
 
     private long now() {
@@ -308,15 +304,5 @@ final class ClockStepTest {
         run("put a=1 at w1 ttl 5s", "settle");
         elect("w2", 2);
         assertLivesAtLeastUntil("w2", written + 5_000);
-    }
-
-    @Test
-    void theOffsetIsLoggedOnlyWhenEveryNodeCanReadIt() {
-        level = FeatureLevel.V0_3 - 1;
-        startAndCorrect(HOUR);
-        run("expect w1 last 1-1");
-        level = FeatureLevel.V0_3;
-        setClocks(0);
-        run("expect w1 last 1-2 entry 2 time");
     }
 }

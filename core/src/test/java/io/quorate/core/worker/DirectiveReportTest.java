@@ -6,6 +6,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
@@ -142,7 +143,7 @@ class DirectiveReportTest {
     }
 
     private void send(Directive order) {
-        core.received("c1", new Message.Directives(List.of(order)), NOW);
+        core.received("c1", new Message.Directives(List.of(order), RoundId.NONE), NOW);
         core.endIteration(NOW);
     }
 }

@@ -7,6 +7,7 @@ import io.quorate.api.Command;
 import io.quorate.api.IdempotencyKey;
 import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
@@ -83,7 +84,7 @@ class ReplacedDiskTest {
     }
 
     private void order(Directive order) {
-        iterate(running -> running.received("c1", new Message.Directives(List.of(order)), at(0)), 0);
+        iterate(running -> running.received("c1", new Message.Directives(List.of(order), RoundId.NONE), at(0)), 0);
     }
 
     private List<Effect> reply(Replication.Reply reply, long millis) {

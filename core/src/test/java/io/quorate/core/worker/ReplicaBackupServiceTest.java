@@ -33,13 +33,15 @@ class ReplicaBackupServiceTest {
         }
     }
 
+    private long rounds;
+
     private List<String> round(String id, long covered) {
         ScenarioWorker worker = cluster.worker(id);
         worker.act(core -> core.backup(worker.now())
                 .round(new BackupMessage.Round(
                         new BackupPlan("", 1, 1, 0),
                         0,
-                        RoundId.NONE,
+                        new RoundId(1, ++rounds),
                         Map.of(ScenarioCluster.PARTITION, new LogPosition(1, covered)),
                         List.of(),
                         List.of(),

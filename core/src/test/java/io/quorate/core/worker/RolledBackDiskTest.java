@@ -2,6 +2,7 @@ package io.quorate.core.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
@@ -106,7 +107,7 @@ class RolledBackDiskTest {
     }
 
     private List<Effect> order(Directive order) {
-        return iterate(running -> running.received("c1", new Message.Directives(List.of(order)), NOW));
+        return iterate(running -> running.received("c1", new Message.Directives(List.of(order), RoundId.NONE), NOW));
     }
 
     private List<Effect> reply(Replication.Reply reply) {

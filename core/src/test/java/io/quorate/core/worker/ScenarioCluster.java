@@ -7,6 +7,7 @@ import io.quorate.api.Record;
 import io.quorate.api.ScanRequest;
 import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
@@ -169,7 +170,7 @@ final class ScenarioCluster {
 
     void order(String id, Directive order) {
         worker(id).responses.clear();
-        act(id, (core, now) -> core.received("controller", new Message.Directives(List.of(order)), now));
+        act(id, (core, now) -> core.received("controller", new Message.Directives(List.of(order), RoundId.NONE), now));
     }
 
     void write(String name, String at, WriteRequest request, long timeoutNanos) {
@@ -285,7 +286,8 @@ final class ScenarioCluster {
                     append.leader(),
                     append.previous(),
                     append.commitIndex(),
-                    entries);
+                    entries,
+                    append.logTimeMillis());
             return new Sent(sent.from(), sent.to(), new Message.ReplicationRequests(List.of(shorter)));
         });
     }

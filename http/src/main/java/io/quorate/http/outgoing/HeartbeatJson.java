@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioner;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.cluster.Software;
@@ -45,7 +46,6 @@ public final class HeartbeatJson {
             .put("diskLow", false)
             .put("accessVersion", 0)
             .put("loops", 1)
-            .putNull("levelProblem")
             .putNull("partitioner")
             .putNull("health")
             .putNull("controller")
@@ -70,9 +70,8 @@ public final class HeartbeatJson {
     /** An optional member of a user; defaults to an empty string. */
     private static final String OLD_PASSWORD = "oldPassword";
 
-    private static final HeartbeatResponse CONTROLLER_TOO_OLD = new HeartbeatResponse.Rejected(
-            HeartbeatResponse.Rejected.Kind.OTHER_SETTINGS,
-            Software.tooOld("the active controller", "0.3.0 or earlier"));
+    private static final HeartbeatResponse CLUSTER_TOO_OLD =
+            new HeartbeatResponse.Rejected(HeartbeatResponse.Rejected.Kind.OTHER_SETTINGS, Software.CLUSTER_TOO_OLD);
 
     private HeartbeatJson() {}
 
@@ -136,6 +135,10 @@ public final class HeartbeatJson {
                 && accepted.redis().equals(RedisConfig.NONE)) {
             members.remove("redis");
         }
+        if (response instanceof HeartbeatResponse.Accepted) {
+            // Release 0.6.0 takes a controller without this member for one that is too old.
+            members.putNull("levelProblem");
+        }
         return response instanceof HeartbeatResponse.Accepted accepted && !accepted.degraded()
                 ? members.without("degraded")
                 : members;
@@ -195,9 +198,11 @@ public final class HeartbeatJson {
             boolean known = tree.isObject()
                     && tree.path("version").isInt()
                     && tree.path("version").intValue() == VERSION;
-            // Controllers send this member, if only as null, since release 0.4.0.
-            if (known && type == HeartbeatResponse.class && tree.has("fullReportWanted") && !tree.has("levelProblem")) {
-                return Optional.of(type.cast(CONTROLLER_TOO_OLD));
+            if (known
+                    && type == HeartbeatResponse.class
+                    && tree.has("fullReportWanted")
+                    && tree.path("level").asInt(FeatureLevel.FIRST) < FeatureLevel.OLDEST_PEER) {
+                return Optional.of(type.cast(CLUSTER_TOO_OLD));
             }
             return known ? Optional.of(MAPPER.treeToValue(withDefaults((ObjectNode) tree), type)) : Optional.empty();
         } catch (JacksonException | IllegalArgumentException malformed) {

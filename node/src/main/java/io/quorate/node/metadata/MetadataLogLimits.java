@@ -37,9 +37,6 @@ public final class MetadataLogLimits {
 
     public static final int HANDSHAKE_MILLIS = 4_000;
 
-    /** The handshake timeout while plaintext is allowed: a 0.1.0 controller never responds to a TLS handshake. */
-    public static final int PLAINTEXT_FALLBACK_MILLIS = 1_000;
-
     /**
      * The default election timeout. Under CPU starvation heartbeats are delayed by hundreds of milliseconds, so a
      * shorter timeout would repeatedly depose healthy leaders.

@@ -2,7 +2,7 @@ package io.quorate.node.peer;
 
 /** Limits of peer links. */
 public final class PeerLimits {
-    /** The maximum payload of a frame. Releases before 0.3.0 accept 8 MiB; only Redis requests and replies are larger. */
+    /** The maximum payload of a frame. Only Redis requests and replies exceed 8 MiB. */
     public static final int MAX_FRAME_BYTES = 20 << 20;
 
     /** The maximum payload of a frame before the handshake completes. */

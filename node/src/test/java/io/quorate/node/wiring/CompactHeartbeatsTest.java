@@ -35,7 +35,7 @@ class CompactHeartbeatsTest {
     private final List<Message> toWorker = new ArrayList<>();
     private final List<Heartbeat> received = new ArrayList<>();
     private boolean linked = true;
-    private Optional<String> levelProblem = Optional.empty();
+    private int level = FeatureLevel.OLDEST_PEER;
     private long quietMillis = 1_800;
     private Watermark watermark = Watermark.NONE;
     private HeartbeatResponse response = heardAs(0, false);
@@ -55,8 +55,7 @@ class CompactHeartbeatsTest {
                 fullReportWanted,
                 Optional.empty(),
                 Optional.empty(),
-                FeatureLevel.V0_2,
-                levelProblem,
+                level,
                 false,
                 RedisConfig.NONE);
     }
@@ -122,15 +121,7 @@ class CompactHeartbeatsTest {
         requestAnswered(1);
         ClusterMap map = new ClusterMap(8, Optional.of(CLUSTER), 1, 1, 1, Map.of(), Map.of());
         response = new HeartbeatResponse.Accepted(
-                CLUSTER,
-                2,
-                false,
-                Optional.of(map),
-                Optional.empty(),
-                FeatureLevel.V0_2,
-                levelProblem,
-                false,
-                RedisConfig.NONE);
+                CLUSTER, 2, false, Optional.of(map), Optional.empty(), level, false, RedisConfig.NONE);
 
         assertThat(worker.send(heartbeat(2, List.of()), 0)).isTrue();
         deliver();
@@ -231,9 +222,9 @@ class CompactHeartbeatsTest {
     }
 
     @Test
-    void aNewLevelProblemTriggersAnHttpHeartbeat() {
+    void aNewLevelTriggersAnHttpHeartbeat() {
         requestAnswered(1);
-        levelProblem = Optional.of("w2 is missing");
+        level = FeatureLevel.CURRENT;
         response = heardAs(2, false);
         assertThat(worker.send(heartbeat(2, List.of()), 0)).isTrue();
 

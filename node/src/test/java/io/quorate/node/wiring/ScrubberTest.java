@@ -69,7 +69,6 @@ class ScrubberTest {
         List<Integer> corrupted = new ArrayList<>();
         try (RocksMemory memory = RocksMemory.allocate(RocksSettings.DEFAULT);
                 RocksStore store = RocksStore.open(directory.resolve("store"), memory)) {
-            Rocks.enableBlobs(store);
             for (int partition = 0; partition < 3; partition++) {
                 write(store, partition);
             }

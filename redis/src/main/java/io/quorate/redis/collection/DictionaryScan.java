@@ -1,7 +1,6 @@
 package io.quorate.redis.collection;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.Dictionary;
 import io.quorate.core.collection.PackedStrings;
@@ -32,7 +31,7 @@ final class DictionaryScan {
     private static final int COMPACT_ELEMENT_BYTES = 64;
 
     /**
-     * From feature level 7, a cursor is the upper 21 bits of a hash, at the top of the positive 32-bit integers. Any other
+     * A cursor is the upper 21 bits of a hash, at the top of the positive 32-bit integers. Any other
      * number comes from Redis or from an earlier release, and starts the iteration again.
      */
     private static final long FIRST_CURSOR = (1L << 31) - (1L << 21);
@@ -56,9 +55,7 @@ final class DictionaryScan {
             // A dictionary that is not hashed, or that fits into the count, is returned whole anyway.
             boolean mayBeSplit = dictionary.isHashed() && dictionary.size() > options.count();
             long count = cursor == 0 && mayBeSplit && isCompact(type, dictionary) ? MAX_COUNT : options.count();
-            Dictionary.Scanned found = keyspace.partition().level() >= FeatureLevel.V0_6
-                    ? scan(dictionary, cursor, count)
-                    : dictionary.scan(cursor, count);
+            Dictionary.Scanned found = scan(dictionary, cursor, count);
             return Reply.array(Reply.bulk(Long.toString(found.cursor())), new Reply.Array(read(hash, found, options)));
         };
     }

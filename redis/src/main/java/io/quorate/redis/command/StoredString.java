@@ -5,7 +5,6 @@ import io.quorate.api.Lifetime;
 import io.quorate.api.Limits;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.collection.ChunkedString;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.PageUnavailable;
@@ -151,11 +150,7 @@ public final class StoredString {
     public boolean extend(long end) throws CommandException {
         checkLength(end);
         boolean grows = end > length();
-        growTo(
-                Math.max((int) end, length()),
-                keyspace.partition().level() < FeatureLevel.V0_5
-                        ? Limits.MAX_VALUE_BYTES
-                        : keyspace.context().environment().chunkStringsAboveBytes());
+        growTo(Math.max((int) end, length()), keyspace.context().environment().chunkStringsAboveBytes());
         return grows;
     }
 

@@ -114,7 +114,7 @@ public final class DeliveryCommands {
 
     /**
      * Undoes the gateway's deliveries up to the last number that are not open, and those of other gateways that were last
-     * renewed by that sequence number. Renews the open ones unless they share a lease. Replies with the number of pops
+     * renewed by that sequence number.  Replies with the number of pops
      * undone, the key that has got each pop beyond {@link #MAX_RETURNS}, and the last sequence number.
      */
     private Reply sweep(Arguments arguments, Keyspace keyspace) throws CommandException {
@@ -124,7 +124,6 @@ public final class DeliveryCommands {
         long undone = 0;
         List<Reply> reply = new ArrayList<>();
         boolean isFull = false;
-        boolean renews = !pending.hasSharedLease(arguments.integer(1));
         for (PendingDeliveries.Lease lease : pending.collect()) {
             boolean isOwn = lease.gateway() == arguments.integer(1);
             boolean isLost = isOwn
@@ -144,8 +143,6 @@ public final class DeliveryCommands {
                     undone++;
                     isFull = keyspace.budget().changedBytes() > MAX_SWEPT_BYTES;
                 }
-            } else if (isOwn && !isLost && renews) {
-                pending.renew(lease);
             }
         }
         pending.save();

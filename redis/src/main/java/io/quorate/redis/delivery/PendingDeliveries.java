@@ -20,14 +20,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The pops of one database that no client is known to have received. From feature level 5.
+ * The pops of one database that no client is known to have received.
  *
  * <p>They are two hashes that listings omit, with the field {@code gateway:u64 number:u64} for each delivery. One has the
  * {@link Popped} elements. The other, which is read every second, has only {@code popped:u64 renewed:u64}. In both,
  * the empty field keeps the key from being deleted and created with every job. Among the leases, it holds the last
  * sequence number.
  *
- * <p>From feature level 7, a gateway with deliveries also has the field {@code gateway:u64} among the leases. Its value,
+ * <p>A gateway with deliveries also has the field {@code gateway:u64} among the leases. Its value,
  * {@code renewed:u64}, renews them all, so that a renewal is small however many there are. From feature level 8,
  * the leases also have the {@link ReturnCounts}.
  *
@@ -78,7 +78,7 @@ final class PendingDeliveries {
         }
         elements.dictionary().put(pair(gateway, number), popped.encode());
         renew(new Lease(gateway, number, sequence(), 0));
-        if (keyspace.partition().level() >= FeatureLevel.V0_6 && !hasSharedLease(gateway)) {
+        if (!hasSharedLease(gateway)) {
             leases.dictionary().put(single(gateway), single(sequence()));
         }
     }
@@ -110,11 +110,11 @@ final class PendingDeliveries {
         return sequence;
     }
 
-    void renew(Lease lease) {
+    private void renew(Lease lease) {
         leases.dictionary().put(pair(lease.gateway(), lease.number()), pair(lease.popped(), nextSequence()));
     }
 
-    boolean hasSharedLease(long gateway) {
+    private boolean hasSharedLease(long gateway) {
         return leases.dictionary().get(single(gateway)).isPresent();
     }
 

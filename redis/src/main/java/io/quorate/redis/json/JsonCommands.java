@@ -3,7 +3,6 @@ package io.quorate.redis.json;
 import static java.util.Map.entry;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
@@ -93,7 +92,8 @@ public final class JsonCommands {
                 .noneMatch(spec -> spec.name().equals(logged.keyword(0)) && spec.acceptsArity(logged.count()))) {
             throw Errors.arity(logged.name());
         }
-        return command.run(new Call(logged, keyspace, meter(keyspace), Dialect.valueOf(arguments.keyword(2))));
+        return command.run(
+                new Call(logged, keyspace, new Meter(keyspace.budget()), Dialect.valueOf(arguments.keyword(2))));
     }
 
     public static List<CommandSpec<LeaderCommand>> all() {
@@ -146,27 +146,20 @@ public final class JsonCommands {
     }
 
     private static LeaderCommand handler(Call.Command command) {
-        return (arguments, keyspace) -> command.run(new Call(arguments, keyspace, meter(keyspace), Dialect.OWN));
-    }
-
-    /** Even a read needs the feature level, because an earlier release cannot decode some replies. */
-    private static Meter meter(Keyspace keyspace) throws CommandException {
-        if (keyspace.partition().level() < FeatureLevel.V0_6) {
-            throw CommandException.limit(Errors.NO_DOCUMENTS);
-        }
-        return new Meter(keyspace.budget());
+        return (arguments, keyspace) ->
+                command.run(new Call(arguments, keyspace, new Meter(keyspace.budget()), Dialect.OWN));
     }
 
     /** Returns what JSON.GET does for a path in a document that exists. */
     public static Bytes select(Keyspace keyspace, Bytes key, Bytes path) throws CommandException {
-        Meter meter = meter(keyspace);
+        Meter meter = new Meter(keyspace.budget());
         Path parsed = PathParser.parse(path, meter);
         return Queries.text(new Document(keyspace, key, meter, Dialect.OWN), parsed, parsed.isLegacy());
     }
 
     /** Applies a merge patch to a document, or to nothing if the key does not exist. */
     public static void patch(Keyspace keyspace, Bytes key, Bytes patch) throws CommandException {
-        Meter meter = meter(keyspace);
+        Meter meter = new Meter(keyspace.budget());
         Document document = new Document(keyspace, key, meter, Dialect.OWN);
         Node target = document.exists() ? document.root() : Node.of(Bytes.EMPTY, meter);
         document.replace(Assignments.merged(target, Node.of(Parser.canonical(patch, meter), meter)));

@@ -7,7 +7,6 @@ import io.quorate.api.CollectionSummary;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.redis.Arguments;
@@ -119,7 +118,7 @@ public final class KeyCommands {
         for (Bytes key : arguments.from(1)) {
             Bytes stored = Databases.stored(keyspace.context().database(), key);
             Revision revision = keyspace.revision(stored);
-            if (revision.equals(Revision.NONE) && keyspace.partition().level() >= FeatureLevel.V0_4) {
+            if (revision.equals(Revision.NONE)) {
                 Revision removal = latest(keyspace.partition().watchRemoval(stored), keyspace, stored);
                 revision = removal.equals(Revision.NONE)
                         ? removal

@@ -3,7 +3,6 @@ package io.quorate.redis.key;
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
 import io.quorate.api.ScanRequest;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
@@ -98,9 +97,7 @@ public final class ListingCalls {
         RedisEnvironment environment = keyspace.context().environment();
         int database = keyspace.context().database();
         Optional<Bytes> spelled = position(arguments.at(1));
-        long cursor = spelled.isPresent()
-                ? 0
-                : ScanOptions.cursor(arguments.at(1), keyspace.partition().level() >= FeatureLevel.V0_6);
+        long cursor = spelled.isPresent() ? 0 : ScanOptions.cursor(arguments.at(1));
         // An unknown cursor starts again, which may repeat keys but misses none.
         Bytes from =
                 spelled.or(() -> environment.scanPosition(database, cursor)).orElse(Bytes.EMPTY);

@@ -34,17 +34,15 @@ public record ScanOptions(Glob glob, int count, Optional<String> type) {
 
     /**
      * Parses the cursor of SCAN. A program may have stored one of Redis or of an earlier release, and may have rounded it.
-     *
-     * @param isSmall whether the next cursor will be a 32-bit integer. If not, it would be rounded too, without end.
      */
-    public static long cursor(Bytes given, boolean isSmall) throws CommandException {
+    public static long cursor(Bytes given) throws CommandException {
         String text = given.length() > ListingCalls.MAX_CURSOR_DIGITS
                 ? ""
                 : new String(given.toArray(), StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT);
         if (INTEGER.matcher(text).matches() && text.length() <= MAX_EXACT_DIGITS) {
             return Math.max(FOREIGN_CURSOR, Long.parseLong(text));
         }
-        if (isSmall && (INTEGER.matcher(text).matches() || ROUNDED.matcher(text).matches())) {
+        if (INTEGER.matcher(text).matches() || ROUNDED.matcher(text).matches()) {
             return FOREIGN_CURSOR;
         }
         throw new CommandException("ERR invalid cursor");

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * The indexes of a database, as the key {@link ReservedKeys#INDEXES} stores them. From feature level 7.
+ * The indexes of a database, as the key {@link ReservedKeys#INDEXES} stores them.
  * <pre>
  * catalog = version:varint count:varint command* crc32c:u32
  * command = count:varint argument:string*

@@ -87,9 +87,6 @@ public final class IndexCommands {
     }
 
     private static Reply save(IndexCatalog catalog, Keyspace keyspace) throws CommandException {
-        if (keyspace.partition().level() < FeatureLevel.V0_6) {
-            throw CommandException.limit("ERR indexes cannot be used until every node runs release 0.6.0");
-        }
         Value encoded = catalog.encode();
         if (catalog.definitions().size() > MAX_INDEXES || encoded.bytes().length() > Limits.MAX_VALUE_BYTES) {
             throw CommandException.limit("ERR a database has at most " + MAX_INDEXES

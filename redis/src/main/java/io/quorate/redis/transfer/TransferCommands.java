@@ -7,7 +7,6 @@ import io.quorate.api.Limits;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.collection.ChunkedString;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.StoredCollection;
@@ -209,16 +208,10 @@ public final class TransferCommands {
     }
 
     private static StoredCollection create(Keyspace keyspace, Element first, boolean isLast) throws CommandException {
-        if (StringElements.fitsOneRecord(first)) {
-            if (isLast) {
-                // These chunks are never stored, so any store and any feature level accept them.
-                return new StoredCollection(
-                        CollectionType.STRING, keyspace.changes().pages());
-            }
-            if (keyspace.partition().level() < FeatureLevel.V0_5) {
-                throw new CommandException("ERR a string of up to " + Limits.MAX_VALUE_BYTES
-                        + " bytes cannot be written in parts until every node runs release 0.5.0");
-            }
+        if (isLast && StringElements.fitsOneRecord(first)) {
+            // These chunks are never stored, so any store accepts them.
+            return new StoredCollection(
+                    CollectionType.STRING, keyspace.changes().pages());
         }
         return keyspace.newCollection(Elements.typeOf(first));
     }

@@ -11,7 +11,6 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.Reply;
@@ -90,12 +89,6 @@ class CollectionBatchesTest extends RedisScenario {
         assertThat(storedPages()).isEmpty();
     }
 
-    /** At this level the short budget is final, so its limits can be observed. */
-    @Override
-    int level() {
-        return FeatureLevel.V0_3;
-    }
-
     @Test
     void aCollectionKeepsItsPagesThroughARenameANewTtlAndFlushesOfOtherDatabases() {
         call(1, "RPUSH a " + ELEMENTS, "RENAME a q", "EXPIRE q 1000");
@@ -156,21 +149,22 @@ class CollectionBatchesTest extends RedisScenario {
     }
 
     @Test
-    void anOverwriteThatReadsTooMuchIsNotAcknowledged() {
+    void anOverwriteThatReadsTooMuchRunsAgainAsALongRequest() {
         call(0, "RPUSH q " + ELEMENTS);
         List<String> keys = IntStream.range(0, 17).mapToObj(key -> "k" + key).toList();
         keys.forEach(key -> call(0, "SETRANGE " + key + " 1048575 x"));
 
-        assertThat(call(0, "MSET " + String.join(" 1 ", keys) + " 1;MGET " + String.join(" ", keys), "STRLEN k0"))
-                .endsWith("nothing was changed 1048576");
+        assertThat(callWithLong(
+                        1, 0, "MSET " + String.join(" 1 ", keys) + " 1;MGET " + String.join(" ", keys), "STRLEN k0"))
+                .endsWith(" 1 1]] 1");
     }
 
     @Test
-    void aReplyThatWouldNotFitIntoAFrameIsRefused() {
+    void aReplyThatWouldNotFitIntoAFrameIsBuiltByALongRequest() {
         call(0, "SETRANGE k 1048575 x");
 
-        assertThat(call(0, String.join(";", Collections.nCopies(19, "GET k"))).length())
-                .isLessThan(100);
+        assertThat(callWithLong(1, 0, String.join(";", Collections.nCopies(19, "GET k"))))
+                .contains("1048576 bytes");
     }
 
     @Test

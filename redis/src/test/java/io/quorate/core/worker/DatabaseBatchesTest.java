@@ -3,15 +3,11 @@ package io.quorate.core.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Command;
-import io.quorate.api.Outcome;
-import io.quorate.api.WriteRequest;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Authorizer;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Grant;
 import io.quorate.core.access.Security;
-import io.quorate.core.message.ClientReply;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.wire.EntryCodecV1;
@@ -84,43 +80,6 @@ class DatabaseBatchesTest extends RedisScenario {
         run("deliver", "release w1", "deliver", "settle");
         assertThat(call(1, "GET a")).isEqualTo("1");
         assertThat(call(0, "GET a")).isEqualTo("nil");
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aFlushFromAGatewayBelowLevel4IsRejectedOnceADatabaseIsMarked(boolean isEvicted) {
-        call(0, "SET a 1");
-        assertThat(clear(Bytes.utf8("flushdb:1"))).isInstanceOf(Outcome.Applied.class);
-        assertThat(call(0, "GET a")).isEqualTo("nil");
-        call(255, "SET a 1");
-        if (isEvicted) {
-            run("checkpoint w1", "evict w1");
-        }
-        assertThat(clear(Bytes.utf8("flushdb:1")))
-                .isInstanceOfSatisfying(
-                        Outcome.NotApplied.class,
-                        not -> assertThat(not.problem().redisError()).isEqualTo("TRYAGAIN"));
-        assertThat(call(255, "GET a")).isEqualTo("1");
-        assertThat(clear(Bytes.utf8("1"))).as("FLUSHALL").isInstanceOf(Outcome.Applied.class);
-        assertThat(call(255, "GET a")).isEqualTo("nil");
-    }
-
-    @Test
-    void aFlushFromAGatewayBelowLevel4SeesAMarkerThatIsWrittenDuringItsLoads() {
-        run("hold w1 loads");
-        send(1, "SET a 1");
-        run("deliver");
-        cluster.write("clear", "w3", WriteRequest.of(new Command.Clear(Bytes.utf8("flushdb:1"))), TIMEOUT_NANOS);
-        run("deliver", "release w1", "settle", "wait 10ms", "settle");
-        assertThat(cluster.result("clear")).contains("misdirected");
-        assertThat(call(1, "GET a")).isEqualTo("1");
-    }
-
-    private Outcome clear(Bytes key) {
-        String name = "clear" + ++requestId;
-        cluster.write(name, "w3", WriteRequest.of(new Command.Clear(key)), TIMEOUT_NANOS);
-        run("settle", "wait 10ms", "settle");
-        return ((ClientReply.Written) cluster.response(name)).outcome();
     }
 
     @Test

@@ -3,14 +3,13 @@ package io.quorate.core.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.cluster.FeatureLevel;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** As in release 0.2.0, the strings that a command deletes or overwrites do not count toward the limit on reads. */
+/** The strings that a command deletes or overwrites do not count toward the limit on reads. */
 class OmittedValuesTest extends RedisScenario {
     private static final List<String> KEYS =
             IntStream.range(0, 18).mapToObj(number -> "k" + number).toList();
@@ -23,20 +22,14 @@ class OmittedValuesTest extends RedisScenario {
         }
     }
 
-    /** At this level the short budget is final, so its limits can be observed. */
-    @Override
-    int level() {
-        return FeatureLevel.V0_3;
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void largeStringsCanBeCountedAndDeletedTogether(boolean isEvicted) {
         store(KEYS, 1 << 20, isEvicted);
 
-        assertThat(call(1, "EXISTS " + ALL)).isEqualTo("18");
-        assertThat(call(1, "MGET " + ALL)).contains("read fewer at a time");
-        assertThat(call(1, "STRLEN k3;DEL " + ALL + ";INCR k4")).isEqualTo("[1048576 18 1]");
+        assertThat(callWithLong(0, 1, "EXISTS " + ALL)).isEqualTo("18");
+        assertThat(callWithLong(1, 1, "MGET " + ALL)).contains("1048576 bytes");
+        assertThat(callWithLong(0, 1, "STRLEN k3;DEL " + ALL + ";INCR k4")).isEqualTo("[1048576 18 1]");
     }
 
     @ParameterizedTest
@@ -45,7 +38,10 @@ class OmittedValuesTest extends RedisScenario {
         call(1, "RPUSH list" + " element".repeat(2_000));
         store(KEYS, 1 << 20, isEvicted);
 
-        assertThat(call(1, KEYS.stream().map(key -> "SET " + key + " v EX 100").collect(Collectors.joining(";"))))
+        assertThat(callWithLong(
+                        0,
+                        1,
+                        KEYS.stream().map(key -> "SET " + key + " v EX 100").collect(Collectors.joining(";"))))
                 .isEqualTo("[OK" + " OK".repeat(17) + "]");
     }
 

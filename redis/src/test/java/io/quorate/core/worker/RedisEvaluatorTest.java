@@ -3,7 +3,6 @@ package io.quorate.core.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Publication;
@@ -46,6 +45,12 @@ class RedisEvaluatorTest {
             return Optional.of(this);
         }
 
+        /** Every command is tried on the event loop first. */
+        @Override
+        public boolean isLarge(AtomicCommand atomicCommand) {
+            return false;
+        }
+
         @Override
         public Bytes sha1() {
             return Bytes.utf8("endless");
@@ -68,12 +73,7 @@ class RedisEvaluatorTest {
     @BeforeEach
     void w1Leads() {
         run("workers w1 w2 w3 quorum 2", "create term 1", "sync", "lead w1 term 1", "settle");
-        cluster.all()
-                .forEach(worker -> worker.act(core -> {
-                    // At this level the short budget is final, so its limits can be observed.
-                    core.level(FeatureLevel.V0_3);
-                    core.attach(new Endless());
-                }));
+        cluster.all().forEach(worker -> worker.act(core -> core.attach(new Endless())));
     }
 
     @Test
@@ -275,17 +275,14 @@ class RedisEvaluatorTest {
             run("settle", "wait 10ms");
         }
         assertThat(replies()).singleElement().asString().endsWith("nothing was changed");
-        assertThat(scriptRuns).isEqualTo(5);
+        assertThat(cluster.worker("w1").longRequests()).isGreaterThanOrEqualTo(5);
         assertThat(call("GET a")).containsExactly("1");
     }
 
     @Test
     void aRefusedCommandIsNotChargedForWorkThatItDidNotDo() {
         call("ZADD z 1 " + "m".repeat(1_000_000));
-        assertThat(call("ZUNION 60000" + " z".repeat(60_000)))
-                .singleElement()
-                .asString()
-                .endsWith("nothing was changed");
+        assertLong("ZUNION 60000" + " z".repeat(60_000));
         send("LLEN l");
         run("settle", "wait 50ms", "settle");
         assertThat(replies()).containsExactly("0");
@@ -295,10 +292,7 @@ class RedisEvaluatorTest {
     void theFieldsOfStreamEntriesAreCountedBeforeTheReplyIsBuilt() {
         call("XADD k 1-1" + " f v".repeat(30_000));
         run("wait 50ms");
-        assertThat(call("XREAD STREAMS" + " k".repeat(40) + " 0".repeat(40)))
-                .singleElement()
-                .asString()
-                .contains("fields and values");
+        assertLong("XREAD STREAMS" + " k".repeat(40) + " 0".repeat(40));
     }
 
     @Test
@@ -306,11 +300,8 @@ class RedisEvaluatorTest {
         call("SADD s " + "m".repeat(1_000_000));
         IntStream.range(0, 200).forEach(set -> call("SADD t" + set + " a"));
         run("wait 50ms");
-        assertThat(call("SDIFF s"
-                        + IntStream.range(0, 200).mapToObj(set -> " t" + set).collect(Collectors.joining())))
-                .singleElement()
-                .asString()
-                .contains("bytes of large elements");
+        assertLong(
+                "SDIFF s" + IntStream.range(0, 200).mapToObj(set -> " t" + set).collect(Collectors.joining()));
     }
 
     @Test
@@ -376,6 +367,14 @@ class RedisEvaluatorTest {
                 .filter(each -> each.channel().equals(Bytes.utf8("__keyspace@0__:" + key)))
                 .map(each -> each.message().toString())
                 .toList();
+    }
+
+    /** Checks that the command exceeds the short budget, and so leaves the event loop. */
+    private void assertLong(String command) {
+        int before = cluster.worker("w1").longRequests();
+        send(command);
+        run("settle", "wait 50ms", "settle");
+        assertThat(cluster.worker("w1").longRequests()).isEqualTo(before + 1);
     }
 
     private void failOver() {

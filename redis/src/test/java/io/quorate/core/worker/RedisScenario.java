@@ -1,5 +1,7 @@
 package io.quorate.core.worker;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.api.Bytes;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.cluster.FeatureLevel;
@@ -43,10 +45,6 @@ abstract class RedisScenario {
         cluster.all().forEach(this::attach);
     }
 
-    int level() {
-        return FeatureLevel.CURRENT;
-    }
-
     String gateway() {
         return "w3";
     }
@@ -87,7 +85,7 @@ abstract class RedisScenario {
             }
         };
         worker.act(core -> {
-            core.level(level());
+            core.level(FeatureLevel.CURRENT);
             core.attach(environment);
         });
     }
@@ -136,6 +134,16 @@ abstract class RedisScenario {
             replies.addAll(done().replies());
         }
         return text(replies);
+    }
+
+    /** Like {@link #call}, and checks how many of the commands have exceeded the short budget. */
+    String callWithLong(int expected, int database, String... lines) {
+        int before = cluster.worker("w1").longRequests();
+        String replies = call(database, lines);
+        assertThat(cluster.worker("w1").longRequests() - before)
+                .as("long requests")
+                .isEqualTo(expected);
+        return replies;
     }
 
     void awaitReply() {

@@ -8,7 +8,6 @@ import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.core.backup.BackupPlan;
 import io.quorate.core.backup.RoundId;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
 import io.quorate.core.log.StagedParts;
@@ -23,7 +22,6 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -108,24 +106,6 @@ class StagedWritesTest extends RedisScenario {
     @Test
     void freshPagesAreLoggedOnce() {
         assertThat(bytesLoggedForTheList(this)).isBetween(LIST_BYTES, LIST_BYTES * 11 / 10);
-    }
-
-    @Nested
-    class BeforeTheUpgrade extends RedisScenario {
-        @Override
-        int level() {
-            return FeatureLevel.V0_4;
-        }
-
-        @Test
-        void freshPagesAreStaged() {
-            assertThat(bytesLoggedForTheList(this)).isGreaterThan(LIST_BYTES * 18 / 10);
-        }
-
-        @Test
-        void noRestorePointDividesAWrite() {
-            assertThat(unansweredRoundsDuringAWrite(this)).isPositive();
-        }
     }
 
     @Test

@@ -6,7 +6,6 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,23 +107,6 @@ class WriteThrottleTest extends RedisScenario {
         backlog("w2", 0);
 
         assertThat(millisToSet(LARGE)).isLessThanOrEqualTo(2 * STEP_MILLIS);
-    }
-
-    @Test
-    void aFollowerReportsNothingThatAnOlderLeaderCannotRead() {
-        run("crash w2", "restart w2", "wait 1s", "settle");
-        cluster.worker("w2").act(core -> core.level(FeatureLevel.V0_5 - 1));
-        backlog("w2", 100);
-        millisToSet(LARGE);
-        run("wait 20ms", "settle");
-
-        assertThat(millisToSet(LARGE)).isLessThanOrEqualTo(STEP_MILLIS);
-
-        cluster.worker("w2").act(core -> core.level(FeatureLevel.V0_5));
-        millisToSet(LARGE);
-        run("wait 20ms", "settle");
-
-        assertThat(millisToSet(LARGE)).isBetween(250, 270);
     }
 
     private static WriteRequest put() {

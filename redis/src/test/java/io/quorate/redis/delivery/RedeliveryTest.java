@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Databases;
@@ -64,10 +63,8 @@ class RedeliveryTest {
         assertThat(gateway.redelivered()).isEqualTo(2);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {FeatureLevel.V0_5, FeatureLevel.V0_6})
-    void onlyTheUnconfirmedPopsOfASilentGatewayAreUndone(int level) {
-        partition.level = level;
+    @Test
+    void onlyTheUnconfirmedPopsOfASilentGatewayAreUndone() {
         calls("RPUSH l a b");
         gateway.confirm(pop("LPOP l"));
         pop("LPOP l");
@@ -141,19 +138,6 @@ class RedeliveryTest {
 
         assertThat(field(ReservedKeys.ELEMENTS, GATEWAY + "0000000000000002"))
                 .contains(hex(start + "7fffffffffffffff000000055250555348000000016c0000000161"));
-    }
-
-    @Test
-    void aPopFromBeforeAnUpgradeIsRenewedAfterIt() {
-        calls("RPUSH l a b");
-        partition.level = FeatureLevel.V0_5;
-        pop("LPOP l");
-        assertThat(field(ReservedKeys.LEASES, GATEWAY)).isEmpty();
-        partition.level = FeatureLevel.V0_6;
-        sweep(20, gateway, other);
-        gateway.confirm(pop("LPOP l"));
-        sweep(20, gateway, other);
-        assertThat(calls("LLEN l")).containsExactly(Reply.ZERO);
     }
 
     @Test

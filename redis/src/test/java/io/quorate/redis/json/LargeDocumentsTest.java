@@ -6,7 +6,6 @@ import io.quorate.api.Bytes;
 import io.quorate.api.CollectionSummary;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Value;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Reply;
@@ -158,17 +157,5 @@ class LargeDocumentsTest {
                 Optional.empty(),
                 Lifetime.FOREVER,
                 StringElements.of(Value.document(text)).toList())));
-    }
-
-    @Test
-    void noDocumentIsStoredBelowItsFeatureLevel() {
-        call("JSON.SET", "k", "$", "1");
-        Bytes payload = ((Reply.Bulk) partition.call("DUMP", "k")).bytes();
-        call("DEL", "k");
-        partition.level = FeatureLevel.V0_5;
-        assertThat(call("JSON.TYPE", "k")).contains("release 0.6.0");
-        assertThat(call("RESTORE", "k", 0, payload)).contains("release 0.6.0");
-        assertThat(upload("1")).contains("release 0.6.0");
-        assertThat(call("EXISTS", "k")).isEqualTo("0");
     }
 }

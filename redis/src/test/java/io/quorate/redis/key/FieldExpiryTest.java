@@ -9,9 +9,7 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.core.access.Permissions;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.collection.CollectionType;
-import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.redis.CommandEngine;
 import io.quorate.core.redis.Databases;
@@ -56,10 +54,10 @@ class FieldExpiryTest {
         assertThat(HexFormat.of().formatHex(value.bytes().toArray())).isEqualTo(FIXTURE);
         assertThat(RecordCodecV1.dueMillis(RecordCodecV1.encode(Record.of(value, Revision.NONE, 0, 2_000_000))))
                 .isEqualTo(1_000_100);
-        assertThat(StoredCollection.levelOf(value)).isEqualTo(FeatureLevel.V0_4);
         redis.call("HPERSIST h FIELDS 2 a b");
-        assertThat(StoredCollection.levelOf(redis.keyspace.stored(KEY).orElseThrow()))
-                .isEqualTo(FeatureLevel.V0_3);
+        assertThat(redis.keyspace.stored(KEY).orElseThrow().bytes().at(0))
+                .as("the version")
+                .isEqualTo((byte) 1);
     }
 
     @ParameterizedTest

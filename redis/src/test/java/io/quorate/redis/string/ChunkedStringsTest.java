@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Value;
-import io.quorate.core.cluster.FeatureLevel;
-import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
@@ -169,21 +167,16 @@ class ChunkedStringsTest {
         partition.call(change);
         assertThat(partition.pages).as("by default").isEmpty();
 
-        chunkAbove(THRESHOLD);
-        partition.level = FeatureLevel.V0_4;
-        partition.call("SET", "key", value);
-        partition.call(change);
         Reply expected = partition.call("DUMP", "key");
-        assertThat(partition.pages).as("beside release 0.4.0").isEmpty();
 
-        partition.level = FeatureLevel.V0_5;
+        chunkAbove(THRESHOLD);
         partition.call("SET", "key", value, "EX", 7);
         partition.call("BITOP", "NOT", "not", "key");
         partition.call("BITFIELD", "key", "GET", "u8", 0);
         assertThat(partition.pages).as("after whole values and reads").isEmpty();
         partition.call(change);
         assertThat(partition.wasLong).isFalse();
-        assertThat(StoredCollection.levelOf(stored("key"))).isEqualTo(FeatureLevel.V0_5);
+        assertThat(Keyspace.isCollection(stored("key"))).isTrue();
         assertThat(partition.call("DUMP", "key").equals(expected)).isTrue();
         assertNumber(7, "TTL", "key");
 

@@ -86,8 +86,7 @@ public final class ScanCommand {
     /** @param layout see {@link ScanPositions.Position} */
     public static Prepared of(Arguments arguments, ClientState client, DatabaseScans scans, short layout)
             throws CommandException {
-        long cursor =
-                ScanOptions.cursor(arguments.at(1), client.shared().cursors().isEnabled());
+        long cursor = ScanOptions.cursor(arguments.at(1));
         ScanOptions options = ScanOptions.of(arguments);
         if (!scans.isPossible(options.glob().prefix())) {
             return Prepared.ofReply(reply(0, List.of()));

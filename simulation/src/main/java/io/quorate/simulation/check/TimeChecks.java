@@ -1,7 +1,6 @@
 package io.quorate.simulation.check;
 
 import io.quorate.api.Record;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Entry;
@@ -32,7 +31,7 @@ public final class TimeChecks {
     private static final long OFFSET_SLACK_MILLIS = 2_000;
 
     /** The times at which a leader created an entry. */
-    private record Created(long nanos, long logTimeMillis, long offsetMillis, boolean hasOffsets) {
+    private record Created(long nanos, long logTimeMillis, long offsetMillis) {
         long distanceMillis() {
             return logTimeMillis - nanos / Now.NANOS_PER_MILLI;
         }
@@ -65,13 +64,12 @@ public final class TimeChecks {
         WorkerProcess process = new WorkerProcess(worker.id, worker.processEpoch());
         Created created = entries.get(entry.position());
         if (created == null) {
-            boolean hasOffsets = worker.core().orElseThrow().level() >= FeatureLevel.V0_3;
             created = new Created(
-                    time.nanos(), entry.logTimeMillis(), entry.clockOffset().millis(), hasOffsets);
+                    time.nanos(), entry.logTimeMillis(), entry.clockOffset().millis());
             entries.put(entry.position(), created);
             check(worker, entry, created);
         }
-        if (created.hasOffsets() && created.nanos() >= startedNanos.getOrDefault(process, Long.MAX_VALUE)) {
+        if (created.nanos() >= startedNanos.getOrDefault(process, Long.MAX_VALUE)) {
             received.add(new Follower(process, entry.term()));
         }
     }
@@ -79,7 +77,7 @@ public final class TimeChecks {
     private void check(SimulatedWorker leader, Entry entry, Created created) {
         long errorMillis =
                 created.logTimeMillis() - created.offsetMillis() - leader.now().wallMillis();
-        if (created.hasOffsets() && Math.abs(errorMillis) > OFFSET_SLACK_MILLIS) {
+        if (Math.abs(errorMillis) > OFFSET_SLACK_MILLIS) {
             throw violation(leader, entry, "an offset that differs from its wall clock by " + errorMillis + " ms");
         }
         Created barrier = barriers.putIfAbsent(entry.term(), created);
@@ -130,7 +128,7 @@ public final class TimeChecks {
      */
     public boolean matchesStored(Optional<Entry> applied, Record stored, Record returned) {
         boolean isCurrent = applied.map(entry -> entries.get(entry.position()))
-                .filter(created -> created.hasOffsets() && created.nanos() > time.lastClockStepNanos())
+                .filter(created -> created.nanos() > time.lastClockStepNanos())
                 .isPresent();
         return withoutOffset(stored).equals(withoutOffset(returned))
                 && (!isCurrent

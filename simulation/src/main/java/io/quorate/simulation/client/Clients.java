@@ -135,8 +135,7 @@ public final class Clients {
         Timeline time = cluster.time;
         SimulatedWorker worker = up.get();
         watches.maintain(worker);
-        Optional<FeatureClient> chosen =
-                chooseClient(worker.core().orElseThrow().level());
+        Optional<FeatureClient> chosen = chooseClient(worker);
         if (chosen.isPresent()) {
             operations++;
             chosen.get().operate(worker, faultFree);
@@ -160,14 +159,17 @@ public final class Clients {
         }
     }
 
-    private Optional<FeatureClient> chooseClient(int level) {
-        double requested =
-                features.stream().mapToDouble(client -> client.share(level)).sum();
+    private Optional<FeatureClient> chooseClient(SimulatedWorker worker) {
+        double requested = features.stream().mapToDouble(FeatureClient::share).sum();
         double meanPauseSeconds = cluster.profile().maxCallPauseMicros() / 2e6;
         double allowed = Math.min(MAX_FEATURE_SHARE, MAX_FEATURE_RATE * meanPauseSeconds);
         double drawn = cluster.time.random().nextDouble() * Math.max(1, requested / allowed);
+        // A worker serves Redis clients only after its first heartbeat response.
+        if (!worker.isConfirmed()) {
+            return Optional.empty();
+        }
         for (FeatureClient client : features) {
-            drawn -= client.share(level);
+            drawn -= client.share();
             if (drawn < 0) {
                 return Optional.of(client);
             }

@@ -10,10 +10,8 @@ import io.quorate.api.Problem;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
-import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
@@ -86,8 +84,8 @@ final class CollectionCalls implements FeatureClient {
     }
 
     @Override
-    public double share(int level) {
-        return cluster.has(Feature.COLLECTIONS) && level >= FeatureLevel.V0_3 ? SHARE : 0;
+    public double share() {
+        return cluster.has(Feature.COLLECTIONS) ? SHARE : 0;
     }
 
     @Override
@@ -169,9 +167,6 @@ final class CollectionCalls implements FeatureClient {
             if (replies.get(i) instanceof Reply.ErrorReply(String text)
                     && text.startsWith(Problem.DISK_FULL.redisError())) {
                 requireFaults(request, text);
-                rejected.put(call, log);
-            } else if (replies.get(i) instanceof Reply.ErrorReply(String text)
-                    && text.startsWith(Errors.NO_FIELD_EXPIRY)) {
                 rejected.put(call, log);
             } else if (call.form() == CollectionCall.Form.READ) {
                 previous = log.explain(call, reply, previous, request.startIndex())

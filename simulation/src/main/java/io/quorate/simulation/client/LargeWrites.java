@@ -2,7 +2,6 @@ package io.quorate.simulation.client;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.redis.Reply;
 import io.quorate.simulation.cluster.Feature;
@@ -51,8 +50,8 @@ final class LargeWrites implements FeatureClient {
     }
 
     @Override
-    public double share(int level) {
-        return cluster.has(Feature.LONG_REQUESTS) && level >= FeatureLevel.V0_4 ? SHARE : 0;
+    public double share() {
+        return cluster.has(Feature.LONG_REQUESTS) ? SHARE : 0;
     }
 
     @Override

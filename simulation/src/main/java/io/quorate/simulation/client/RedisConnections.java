@@ -3,7 +3,6 @@ package io.quorate.simulation.client;
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.api.Revision;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Publication;
 import io.quorate.core.message.ClientReply;
@@ -114,8 +113,8 @@ final class RedisConnections implements FeatureClient {
     }
 
     @Override
-    public double share(int level) {
-        return cluster.has(Feature.PIPELINES) && level >= FeatureLevel.V0_3 ? SHARE : 0;
+    public double share() {
+        return cluster.has(Feature.PIPELINES) ? SHARE : 0;
     }
 
     @Override

@@ -8,7 +8,6 @@ import io.quorate.api.Revision;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Space;
@@ -88,8 +87,7 @@ final class ScanCalls {
                 1 + random.nextInt(MAX_KEYS),
                 ScanRequest.MAX_BYTES,
                 random.nextInt(4) == 0 ? ScanDetail.KEYS : ScanDetail.VALUES);
-        boolean isUpgraded = worker.core().orElseThrow().level() >= FeatureLevel.V0_5;
-        boolean matches = isUpgraded
+        boolean matches = worker.isConfirmed()
                 && request.limit() == MAX_KEYS / 2
                 && !request.prefix().isEmpty();
         Bytes pattern = matches ? PATTERN : Bytes.EMPTY;
@@ -104,7 +102,7 @@ final class ScanCalls {
                         acknowledged.getOrDefault(partition, 0L),
                         invariants.establishedTerm(partition),
                         faultFree));
-        boolean counts = isUpgraded && request.limit() <= MAX_KEYS / 3;
+        boolean counts = worker.isConfirmed() && request.limit() <= MAX_KEYS / 3;
         // A count that waits for a long write can time out without any fault.
         boolean awaitsLocks = request.limit() == 1 && !(faultFree && cluster.has(Feature.LONG_REQUESTS));
         worker.request(

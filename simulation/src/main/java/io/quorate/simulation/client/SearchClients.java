@@ -1,7 +1,6 @@
 package io.quorate.simulation.client;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Space;
 import io.quorate.core.redis.Arguments;
@@ -65,8 +64,8 @@ final class SearchClients extends DatabaseClient {
     }
 
     @Override
-    public double share(int level) {
-        return cluster.has(Feature.SEARCH) && level >= FeatureLevel.V0_6 ? SHARE : 0;
+    public double share() {
+        return cluster.has(Feature.SEARCH) ? SHARE : 0;
     }
 
     @Override

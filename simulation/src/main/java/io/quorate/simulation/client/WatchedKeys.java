@@ -1,7 +1,6 @@
 package io.quorate.simulation.client;
 
 import io.quorate.api.Revision;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Reply;
@@ -38,9 +37,9 @@ final class WatchedKeys implements FeatureClient {
     }
 
     @Override
-    public double share(int level) {
+    public double share() {
         boolean isOn = cluster.has(Feature.LONG_REQUESTS) || cluster.has(Feature.PIPELINES);
-        return isOn && level >= FeatureLevel.V0_4 ? SHARE : 0;
+        return isOn ? SHARE : 0;
     }
 
     @Override
@@ -51,10 +50,7 @@ final class WatchedKeys implements FeatureClient {
             List<Reply> numbers = ((Reply.Array) reply).items();
             var watched =
                     new Revision(((Reply.Int) numbers.getFirst()).number(), ((Reply.Int) numbers.getLast()).number());
-            // A leader that has not learned of feature level 5 yet does not track removals.
-            if (!cluster.has(Feature.UPGRADE) || !watched.equals(Revision.NONE)) {
-                change(database, worker, transactions(key), () -> exec(database, worker, key, watched));
-            }
+            change(database, worker, transactions(key), () -> exec(database, worker, key, watched));
         });
     }
 

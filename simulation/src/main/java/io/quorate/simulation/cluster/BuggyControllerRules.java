@@ -1,6 +1,7 @@
 package io.quorate.simulation.cluster;
 
 import io.quorate.core.cluster.Configuration;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.Watermark;
@@ -15,7 +16,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** The controller rules, with the injected bug if there is one. */
-record BuggyControllerRules(Optional<InjectedBug> bug, int partitions, int oldestPeerLevel) implements ControllerRules {
+record BuggyControllerRules(Optional<InjectedBug> bug, SimulatedCluster.Topology topology) implements ControllerRules {
     private boolean is(InjectedBug candidate) {
         return bug.filter(candidate::equals).isPresent();
     }
@@ -83,7 +84,7 @@ record BuggyControllerRules(Optional<InjectedBug> bug, int partitions, int oldes
 
     @Override
     public int initialLevel() {
-        return oldestPeerLevel;
+        return topology.grows() ? FeatureLevel.CURRENT : FeatureLevel.OLDEST_PEER;
     }
 
     @Override
@@ -96,6 +97,6 @@ record BuggyControllerRules(Optional<InjectedBug> bug, int partitions, int oldes
     /** Low enough that repairs are queued even with only four partitions. */
     @Override
     public int maxConcurrentRepairs() {
-        return Math.clamp(partitions / 2, 2, STANDARD.maxConcurrentRepairs());
+        return Math.clamp(topology.partitions() / 2, 2, STANDARD.maxConcurrentRepairs());
     }
 }

@@ -37,7 +37,7 @@ public enum Feature {
     REGIONS(0.25),
     /** The partitioner of Redis Cluster. */
     CRC16(0.25),
-    /** The cluster starts on an older release. */
+    /** The cluster starts on the previous release. */
     UPGRADE(0.35);
 
     private final double shareOfSeeds;

@@ -11,10 +11,8 @@ public interface FeatureClient {
     /**
      * Returns the share of a run's operations that these clients ask for; 0 if their features are off. If many features are
      * on, all clients get proportionally less.
-     *
-     * @param level the feature level of the worker that would receive the operation
      */
-    double share(int level);
+    double share();
 
     /** Sends some requests to the worker. If {@code faultFree}, they must succeed. */
     void operate(SimulatedWorker worker, boolean faultFree);

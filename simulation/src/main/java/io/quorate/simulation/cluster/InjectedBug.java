@@ -114,11 +114,8 @@ public enum InjectedBug {
             Rule.LEADER_INHERITS_STAGED_PARTS, "a new leader ignores the unfinished large write of its predecessor"),
     FRESH_PAGES_FORGOTTEN(
             Rule.DISCARD_DROPS_FRESH_PAGES, "a discarded large write leaves the pages that it has logged"),
-    RESTORE_POINT_DIVIDES_WRITE(
-            Rule.RESTORE_POINT_KEEPS_WRITE_WHOLE, "a restore point may fall between the entries of a large write"),
     RESTORE_IGNORES_LARGE_WRITE("a restore neither completes nor discards a large write that is partly applied"),
-    LARGE_WRITES_STARVE_BACKUP(
-            Rule.RESTORE_POINT_AWAITS_NO_WRITE, "there is no restore point while a large write is partly applied"),
+    LARGE_WRITES_STARVE_BACKUP(Rule.RESTORE_POINT_AWAITS_NO_WRITE, "there is no restore point during a large write"),
     LONG_EXEC_MISSES_REMOVAL(
             Rule.LONG_REQUEST_SEES_REMOVALS,
             "WATCH misses a key that was created and deleted, if EXEC is a long request"),
@@ -212,7 +209,6 @@ public enum InjectedBug {
                     STAGED_PARTS_FORGOTTEN,
                     FRESH_PAGES_FORGOTTEN,
                     LONG_EXEC_MISSES_REMOVAL -> List.of(Feature.LONG_REQUESTS);
-            case RESTORE_POINT_DIVIDES_WRITE -> List.of(Feature.LONG_REQUESTS, Feature.BACKUPS, Feature.UPGRADE);
             case RESTORE_IGNORES_LARGE_WRITE, LARGE_WRITES_STARVE_BACKUP ->
                 List.of(Feature.LONG_REQUESTS, Feature.BACKUPS);
             case DELIVERY_LEASE_NEVER_ENDS -> List.of(Feature.REDELIVERY);

@@ -10,26 +10,19 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Tracks which release each node runs. All nodes run the current code, but an older release reports a lower feature
+ * Tracks which release each node runs. All nodes run the current code, but the previous release reports a lower feature
  * level and must never receive data of a higher level.
  */
 public final class Releases {
-    private final int olderLevel;
     private final Set<String> older = new TreeSet<>();
 
     /** @param processes those that start on the older release */
-    Releases(int olderLevel, Stream<String> processes) {
-        this.olderLevel = olderLevel;
+    Releases(Stream<String> processes) {
         processes.forEach(older::add);
     }
 
-    /** The level at which the cluster is created. Simulated controllers accept workers from this level on. */
-    int initialLevel() {
-        return olderLevel;
-    }
-
     public Software of(String process) {
-        return new Software("simulated", older.contains(process) ? olderLevel : FeatureLevel.CURRENT);
+        return new Software("simulated", older.contains(process) ? FeatureLevel.OLDEST_PEER : FeatureLevel.CURRENT);
     }
 
     public List<String> older() {
@@ -50,7 +43,7 @@ public final class Releases {
             throw new Violation(
                     Invariant.EVERY_PROCESS_READS,
                     "feature level %d is written while %s supports only level %d"
-                            .formatted(level, process, olderLevel));
+                            .formatted(level, process, FeatureLevel.OLDEST_PEER));
         });
     }
 }

@@ -5,7 +5,6 @@ import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.Configuration;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.RedisConfig;
@@ -33,7 +32,6 @@ public final class SimulatedCluster {
 
     private static final int MAX_ADDED_WORKERS = 2;
     private static final int MAX_ADDED_NODES = 4;
-    private static final double PREVIOUS_RELEASE = 0.2;
 
     public final Timeline time;
     public final SimulatedNetwork network;
@@ -93,16 +91,7 @@ public final class SimulatedCluster {
         this.controllers = new SimulatedControllers(this);
         this.nodes = topology.grows() ? Optional.of(new SimulatedNodes(this)) : Optional.empty();
         Stream<String> processes = Stream.concat(workers.stream().map(worker -> worker.id), controllers.ids().stream());
-        this.releases = has(Feature.UPGRADE)
-                ? new Releases(olderLevel(), processes)
-                : new Releases(topology.grows() ? FeatureLevel.CURRENT : FeatureLevel.OLDEST_PEER, Stream.empty());
-    }
-
-    /** Only the previous release is certain to have the partitioner and the loops. */
-    private int olderLevel() {
-        return has(Feature.CRC16) || has(Feature.LOOPS) || time.chance(PREVIOUS_RELEASE)
-                ? FeatureLevel.OLDEST_PEER
-                : time.random().nextInt(FeatureLevel.OLDEST_PEER);
+        this.releases = new Releases(has(Feature.UPGRADE) ? processes : Stream.empty());
     }
 
     /** Lets the workers report their health. Call it before {@link #start}. */
@@ -248,7 +237,7 @@ public final class SimulatedCluster {
     }
 
     ControllerRules controllerRules() {
-        return new BuggyControllerRules(bug, topology.partitions(), releases.initialLevel());
+        return new BuggyControllerRules(bug, topology);
     }
 
     public boolean hasBug(InjectedBug candidate) {

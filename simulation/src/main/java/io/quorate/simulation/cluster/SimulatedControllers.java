@@ -1,7 +1,6 @@
 package io.quorate.simulation.cluster;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.SalvageRecord;
 import io.quorate.core.cluster.Software;
@@ -214,10 +213,9 @@ public final class SimulatedControllers {
                         : release(each));
         boolean atOnce = cluster.hasBug(InjectedBug.GROUP_CHANGES_AT_ONCE) && started && joining > 1;
         if (!atOnce
-                && (committedState().level() < FeatureLevel.V0_2
-                        || new GroupChange(ids(), releases.keySet())
-                                .problem(committedState().level(), releases)
-                                .isPresent())) {
+                && new GroupChange(ids(), releases.keySet())
+                        .problem(committedState().level(), releases)
+                        .isPresent()) {
             added.forEach(SimulatedController::crash);
             return;
         }
@@ -238,7 +236,6 @@ public final class SimulatedControllers {
     }
 
     private void commitMembers(List<SimulatedController> next) {
-        cluster.releases().checkReadBy(ids().stream(), FeatureLevel.V0_2);
         setMembers(next);
         if (!hasMajority()
                 || next.stream().filter(each -> !holders.contains(each)).count() >= majority()) {

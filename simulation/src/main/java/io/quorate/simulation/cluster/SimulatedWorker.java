@@ -365,7 +365,7 @@ public final class SimulatedWorker implements SimulatedLogWriter.Host {
     }
 
     /**
-     * Whether a restart is within the fault model. At feature levels without watermarks, a stale disk is detected only
+     * Whether a restart is within the fault model. Unless it is below the recorded watermark, a stale disk is detected only
      * by its incarnation, which a restart raises.
      */
     public boolean mayRestart() {
@@ -373,7 +373,7 @@ public final class SimulatedWorker implements SimulatedLogWriter.Host {
     }
 
     /** Whether a controller has confirmed the registration of this incarnation. */
-    boolean isConfirmed() {
+    public boolean isConfirmed() {
         return confirmed == incarnation;
     }
 

@@ -2,7 +2,6 @@ package io.quorate.simulation.copy;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.redis.Databases;
@@ -30,8 +29,8 @@ public final class ChangeFollower extends DatabaseClient {
     }
 
     @Override
-    public double share(int level) {
-        return cluster.has(Feature.READ_ONLY_DATABASES) && level >= FeatureLevel.V0_5 ? SHARE : 0;
+    public double share() {
+        return cluster.has(Feature.READ_ONLY_DATABASES) ? SHARE : 0;
     }
 
     @Override

@@ -9,7 +9,6 @@ import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import io.quorate.api.json.ElementJson;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Space;
@@ -58,8 +57,8 @@ public final class Exports extends DatabaseClient {
     }
 
     @Override
-    public double share(int level) {
-        return cluster.has(Feature.EXPORT_SNAPSHOTS) && level >= FeatureLevel.V0_5 ? SHARE : 0;
+    public double share() {
+        return cluster.has(Feature.EXPORT_SNAPSHOTS) ? SHARE : 0;
     }
 
     @Override

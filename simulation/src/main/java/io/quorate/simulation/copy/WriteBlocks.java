@@ -2,7 +2,6 @@ package io.quorate.simulation.copy;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
@@ -48,21 +47,17 @@ public final class WriteBlocks extends DatabaseClient {
     }
 
     @Override
-    public double share(int level) {
-        return cluster.has(Feature.READ_ONLY_DATABASES) && level >= FeatureLevel.V0_5 ? SHARE : 0;
+    public double share() {
+        return cluster.has(Feature.READ_ONLY_DATABASES) ? SHARE : 0;
     }
 
     /** Without faults, the writes of the other clients must succeed. */
     @Override
     public void operate(SimulatedWorker worker, boolean faultFree) {
         if (!faultFree && !isActive) {
-            boolean isUpgraded = worker.core().orElseThrow().level() >= FeatureLevel.V0_6;
             isUsed = true;
             isActive = true;
-            block(
-                    time.chance(0.7) ? DATABASE : neighbor,
-                    isUpgraded && time.chance(0.7) ? CopyCommandsV1.NO_WAIT : "ON",
-                    1);
+            block(time.chance(0.7) ? DATABASE : neighbor, time.chance(0.7) ? CopyCommandsV1.NO_WAIT : "ON", 1);
         }
     }
 

@@ -9,7 +9,6 @@ import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
@@ -89,11 +88,11 @@ public final class CacheClients extends DatabaseClient {
     }
 
     @Override
-    public double share(int level) {
+    public double share() {
         boolean isNeeded = cluster.has(Feature.SIZE_LIMITS)
                 || cluster.has(Feature.EXPORT_SNAPSHOTS)
                 || cluster.has(Feature.READ_ONLY_DATABASES);
-        return isNeeded && level >= FeatureLevel.V0_5 ? SHARE : 0;
+        return isNeeded ? SHARE : 0;
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.quorate.simulation.queue;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.simulation.check.ReplicaChecks;
 import io.quorate.simulation.cluster.Feature;
 import io.quorate.simulation.cluster.SimulatedCluster;
@@ -26,10 +25,8 @@ public final class QueueClients extends DatabaseClient {
     }
 
     @Override
-    public double share(int level) {
-        return (cluster.has(Feature.LONG_REQUESTS) || cluster.has(Feature.REDELIVERY)) && level >= FeatureLevel.V0_4
-                ? SHARE
-                : 0;
+    public double share() {
+        return (cluster.has(Feature.LONG_REQUESTS) || cluster.has(Feature.REDELIVERY)) ? SHARE : 0;
     }
 
     @Override
@@ -54,9 +51,7 @@ public final class QueueClients extends DatabaseClient {
         if (jobs.isUsed()) {
             jobs.awaitEnd();
         }
-        if (cluster.controllers().committedState().level() >= FeatureLevel.V0_6) {
-            new Jobs(this, neighbor).runWithoutFaults();
-        }
+        new Jobs(this, neighbor).runWithoutFaults();
         counters.check();
         sequence.check();
     }

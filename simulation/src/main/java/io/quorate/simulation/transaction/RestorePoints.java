@@ -3,7 +3,6 @@ package io.quorate.simulation.transaction;
 import io.quorate.api.Partitioning;
 import io.quorate.core.backup.BackupPlan;
 import io.quorate.core.backup.RoundId;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.log.Change;
@@ -140,7 +139,7 @@ public final class RestorePoints {
                 }
             });
         }
-        if (cluster.isFaultFree() && (resolvesLargeWrites() || !cluster.hasRedisClients())) {
+        if (cluster.isFaultFree()) {
             List<Long> terms = IntStream.range(0, cluster.topology().partitions())
                     .mapToObj(invariants::establishedTerm)
                     .toList();
@@ -170,13 +169,6 @@ public final class RestorePoints {
         }
     }
 
-    /** Below feature level 7, a backup may be restored by a release that does not. */
-    private boolean resolvesLargeWrites() {
-        return cluster.workers().stream()
-                .flatMap(worker -> worker.core().stream())
-                .anyMatch(core -> core.level() >= FeatureLevel.V0_6);
-    }
-
     public void received(Message message) {
         if (message instanceof Message.Directives && cluster.isFaultFree()) {
             directiveNanos.add(time.nanos());
@@ -185,13 +177,6 @@ public final class RestorePoints {
 
     public void add(Effect.ReportCommitPosition report) {
         long index = report.position().index();
-        if (!resolvesLargeWrites()
-                && invariants.restore(report.partition(), index).hasOpenLargeWrite()) {
-            throw new Violation(
-                    Invariant.LARGE_WRITES_ARE_ATOMIC,
-                    "partition %d: the restore point at %s divides a large write"
-                            .formatted(report.partition(), report.position()));
-        }
         Round round = rounds.get(report.round().id());
         if (round != null) {
             round.positions().put(report.partition(), index);

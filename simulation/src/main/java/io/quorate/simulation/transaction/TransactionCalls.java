@@ -11,7 +11,6 @@ import io.quorate.api.Record;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.backup.RoundId;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
@@ -155,8 +154,8 @@ public final class TransactionCalls implements FeatureClient {
     }
 
     @Override
-    public double share(int level) {
-        return cluster.has(Feature.TRANSACTIONS) && level >= FeatureLevel.V0_3 ? SHARE : 0;
+    public double share() {
+        return cluster.has(Feature.TRANSACTIONS) ? SHARE : 0;
     }
 
     /** Starts some calls within a few milliseconds, at any workers. */
@@ -182,9 +181,7 @@ public final class TransactionCalls implements FeatureClient {
         time.within(
                 1,
                 BURST_MICROS,
-                () -> workers.get()
-                        .filter(worker -> worker.core().orElseThrow().level() >= FeatureLevel.V0_3)
-                        .ifPresent(action));
+                () -> workers.get().filter(SimulatedWorker::isConfirmed).ifPresent(action));
     }
 
     private void probe(TransactionCall committed) {
@@ -211,7 +208,7 @@ public final class TransactionCalls implements FeatureClient {
     private void send(SimulatedWorker worker, Sent sent) {
         TransactionCall call = sent.call();
         int form = sent.attempt() > 1 ? 0 : time.random().nextInt(3);
-        if (sent.attempt() == 1 && mayBeLong(worker, call) && time.chance(LONG_REQUESTS)) {
+        if (sent.attempt() == 1 && mayBeLong(call) && time.chance(LONG_REQUESTS)) {
             request(
                     worker,
                     run(call.longRequest(), call.writes()),
@@ -247,9 +244,8 @@ public final class TransactionCalls implements FeatureClient {
     }
 
     /** A long request does not lock the keys that it only reads, so one with both would be serialized before its commit. */
-    private boolean mayBeLong(SimulatedWorker worker, TransactionCall call) {
+    private boolean mayBeLong(TransactionCall call) {
         return cluster.has(Feature.LONG_REQUESTS)
-                && worker.core().orElseThrow().level() >= FeatureLevel.V0_4
                 && call.keys().stream().map(partitioning::of).distinct().count() == 1
                 && (!call.writes() || (call.deletes().isEmpty() && call.puts().containsAll(call.keys())));
     }

@@ -2,7 +2,6 @@ package io.quorate.storage.backup;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
-import io.quorate.api.Partitioner;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.backup.BackupFile.FullBackup;
 import io.quorate.core.backup.BackupFile.Increment;
@@ -223,8 +222,7 @@ public final class Archive {
 
     void write(Label label) {
         ByteWriter out = new ByteWriter();
-        byte version =
-                label.redis().equals(RedisConfig.NONE) ? BackupFormatV1.VERSION : BackupFormatV1.VERSION_WITH_REDIS;
+        byte version = BackupFormatV1.VERSION_WITH_REDIS;
         labelOf(label.cluster(), version).write(out, label);
         String name = LABELS + "/" + label.cluster();
         storage.put(name, format.seal(name, out.toArray(), version));
@@ -359,25 +357,12 @@ public final class Archive {
         return readVersioned(name, (version, in) -> pageLayout(version).read(in));
     }
 
-    /** Writes a page in the oldest version that can hold it, and returns its size before compression. */
+    /** Writes a page, and returns its size before compression. */
     int writePage(String name, CatalogPage page) {
-        byte version = page.restorePoints().stream()
-                .map(Archive::oldestVersion)
-                .max(Comparator.naturalOrder())
-                .orElse(BackupFormatV1.VERSION);
         ByteWriter content = new ByteWriter();
-        pageLayout(version).write(content, page);
-        storage.put(name, format.seal(name, content.toArray(), version));
+        BackupCodecV1.PAGE_WITH_REDIS.write(content, page);
+        storage.put(name, format.seal(name, content.toArray(), BackupFormatV1.VERSION_WITH_POINT_SETTINGS));
         return content.size();
-    }
-
-    private static byte oldestVersion(RestorePoint point) {
-        if (point.redis().isPresent()) {
-            return BackupFormatV1.VERSION_WITH_POINT_SETTINGS;
-        }
-        return point.partitioner() == Partitioner.SHA256
-                ? BackupFormatV1.VERSION
-                : BackupFormatV1.VERSION_WITH_PARTITIONER;
     }
 
     private static Codec<CatalogPage> pageLayout(int version) {

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A replica's stored key counts, from feature level 6. They name the state that they describe, because an earlier release
+ * A replica's stored key counts. They name the state that they describe, because a release before 0.5.0
  * writes the store without updating them. Version 2, from level 8, has the same layout, but its bytes are compact sizes.
  * <pre>
  * record = version:u8 keyGeneration term index count (database keys expiring bytes isMarked:flag)* crc32c:fixed32

@@ -17,7 +17,7 @@ import io.quorate.core.wire.MalformedException;
  *     64     4  CRC32C of all preceding bytes
  * </pre>
  *
- * <p>A replica without an offset is written in version 2, which older releases read. Offsets need feature level 4.
+ * <p>A replica without an offset is written in version 2.
  */
 public final class ReplicaStateV3 {
     private static final int VERSION = 3;

@@ -11,6 +11,7 @@ import io.quorate.core.access.AccessRules;
 import io.quorate.core.backup.BackupFile;
 import io.quorate.core.backup.BackupPlan;
 import io.quorate.core.backup.CatalogPage;
+import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Configuration;
@@ -66,7 +67,7 @@ final class BackedUpCluster {
     int copies;
 
     /** The settings of the restore points; empty for a cluster of release 0.5.0. */
-    Optional<RedisConfig> redis = Optional.empty();
+    Optional<RedisConfig> redis = Optional.of(RedisConfig.NONE);
 
     RedisConfig labelled = RedisConfig.NONE;
 
@@ -168,7 +169,7 @@ final class BackedUpCluster {
                 now);
         rounds.received(
                 new BackupMessage.CommitPositions(token, nanos, Map.of(0, positions.get(0), 1, positions.get(1))),
-                redis,
+                redis.orElse(RedisConfig.NONE),
                 now);
         states.put(
                 List.copyOf(positions),
@@ -215,8 +216,16 @@ final class BackedUpCluster {
             rounds.opened(writer.coverage(), writer.restorable());
         }
         CatalogPage more = rounds.unwritten();
-        writer.add(more, label());
+        writer.add(redis.isPresent() ? more : withoutSettings(more), label());
         rounds.written(more, now);
+    }
+
+    private static CatalogPage withoutSettings(CatalogPage page) {
+        return new CatalogPage(
+                page.files(),
+                page.restorePoints().stream()
+                        .map(point -> new RestorePoint(point.startedMillis(), point.endedMillis(), point.positions()))
+                        .toList());
     }
 
     private Stream<KeyedRecord> records(int partition) {

@@ -11,7 +11,6 @@ import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.backup.RestorePoint;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.log.Space;
@@ -114,7 +113,7 @@ class BackupFaultsTest {
     @Test
     void anHourLongTargetOutageLosesNoRestorePoint() {
         cluster.run(10).storage.away = true;
-        assertThat(cluster.run(3_600).rounds.problems(cluster.map(), FeatureLevel.CURRENT))
+        assertThat(cluster.run(3_600).rounds.problems(cluster.map()))
                 .containsExactly("worker w1: the target is unreachable");
         cluster.storage.away = false;
         cluster.run(15);

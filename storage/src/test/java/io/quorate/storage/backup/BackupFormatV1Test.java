@@ -89,18 +89,15 @@ class BackupFormatV1Test {
 
     @ParameterizedTest
     @CsvSource({"SHA256, 1, 00010204010305", "CRC16, 2, 0001020401030501"})
-    void onlyAPageWithCrc16HasVersionTwo(Partitioner partitioner, int version, String golden, @TempDir Path target) {
+    void thePagesOfEarlierVersionsAreRead(Partitioner partitioner, byte version, String golden, @TempDir Path target) {
         Archive archive = Archive.at(target.toString(), BackupSecrets.NONE);
         archive.storage.create(List.of(Archive.CATALOG));
         String name = "catalog/0-1";
         var page = new CatalogPage(
                 List.of(),
                 List.of(new RestorePoint(1, 2, List.of(new LogPosition(3, 5)), partitioner, Optional.empty())));
-        archive.writePage(name, page);
+        archive.storage.put(name, PLAIN.seal(name, HexFormat.of().parseHex(golden), version));
 
-        Bytes file = archive.storage.get(name).orElseThrow();
-        assertThat(BackupFormatV1.version(file)).isEqualTo(version);
-        assertThat(HexFormat.of().formatHex(PLAIN.open(name, file).toArray())).isEqualTo(golden);
         assertThat(archive.page(name)).isEqualTo(page);
     }
 

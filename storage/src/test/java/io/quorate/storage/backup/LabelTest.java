@@ -22,11 +22,11 @@ class LabelTest {
             "5142414b03000000003328b52ffd203375010054020000010561646d696e030677726974653a076d6f6e69746f720000011001010101808040070200738e46002c4f30f4b8";
 
     @Test
-    void onlyALabelWithRedisSettingsHasVersion3(@TempDir Path target) throws IOException {
+    void aLabelHasVersion3(@TempDir Path target) throws IOException {
         Archive archive = Archive.at(target.toString(), BackupSecrets.NONE);
         Path file = target.resolve(Archive.LABELS, CLUSTER.toString());
         archive.claim(new Archive.Label(CLUSTER, 0, AccessRules.NONE, RedisConfig.NONE));
-        assertThat(BackupFormatV1.version(Bytes.wrap(Files.readAllBytes(file)))).isEqualTo(1);
+        assertThat(BackupFormatV1.version(Bytes.wrap(Files.readAllBytes(file)))).isEqualTo(3);
         archive.write(new Archive.Label(CLUSTER, 0, AccessRules.NONE, REDIS));
         assertThat(archive.redisConfig()).contains(REDIS);
 

@@ -11,7 +11,6 @@ import io.quorate.transfer.admin.RequestFailedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -43,14 +42,15 @@ public final class UpgradeCommand extends AdminCommand {
             if (StatusCommand.isUnreachable(controller)) {
                 found.add("controller " + controller.id() + " is not responding: start it");
             }
-            tooOld("controller ", controller).ifPresent(found::add);
         }
         for (AdminApi.Worker worker : status.workers()) {
             if (!worker.up()) {
                 found.add("worker " + worker.id() + " is " + worker.status()
                         + (worker.status().equals("down") ? ": start it, or forget it" : ": wait"));
             }
-            tooOld("worker ", worker).ifPresent(found::add);
+        }
+        if (status.health().clusterLevel().orElse(FeatureLevel.FIRST) < FeatureLevel.OLDEST_PEER) {
+            found.add(Software.CLUSTER_TOO_OLD);
         }
         AdminApi.Summary summary = status.partitions();
         if (!summary.healthy()) {
@@ -62,15 +62,6 @@ public final class UpgradeCommand extends AdminCommand {
                             + " replicas, so writes would block during each restart: lower write-quorum, or accept the downtime");
         }
         return found;
-    }
-
-    private static Optional<String> tooOld(String role, AdminApi.Node node) {
-        Software software = new Software(
-                node.version().orElse(Software.FIRST_RELEASE.version()),
-                node.level().orElse(FeatureLevel.FIRST));
-        return software.lacksPeerLevel()
-                ? Optional.of(Software.tooOld(role + node.id(), software.version()))
-                : Optional.empty();
     }
 
     static String rollbackAdvice(int clusterLevel, int releaseLevel) {

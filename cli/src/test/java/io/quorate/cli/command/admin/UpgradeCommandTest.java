@@ -11,7 +11,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class UpgradeCommandTest {
-    private static final String CONTROLLER = "{\"controllers\":[{\"id\":\"c1\",\"version\":\"0.6.0\",\"level\":7}]}";
+    private static final String CONTROLLER =
+            "{\"clusterLevel\":7,\"controllers\":[{\"id\":\"c1\",\"version\":\"0.6.0\",\"level\":7}]}";
     private static final String WORKER = "[{\"id\":\"w1\",\"status\":\"up\",\"version\":\"0.6.0\",\"level\":7}]";
     private static final String PARTITIONS = "{\"partitions\":64,\"replicas\":3,\"writeQuorum\":2}";
 
@@ -34,7 +35,7 @@ class UpgradeCommandTest {
 
     @Test
     void everyBlockerIsListed() {
-        assertThat(blockers(CONTROLLER.replace("0.6.0", "").replace("7", "0"), WORKER, PARTITIONS))
+        assertThat(blockers(CONTROLLER.replace("0.6.0", "").replace("7}", "0}"), WORKER, PARTITIONS))
                 .containsExactly("controller c1 is not responding: start it");
         assertThat(blockers(CONTROLLER, WORKER.replace("up", "down"), PARTITIONS))
                 .containsExactly("worker w1 is down: start it, or forget it");
@@ -53,10 +54,10 @@ class UpgradeCommandTest {
     }
 
     @Test
-    void aReleaseBeforeThePreviousOneBlocks() {
-        assertThat(blockers(CONTROLLER, WORKER.replace("0.6.0", "0.5.0").replace("7", "6"), PARTITIONS))
+    void aClusterBelowTheLevelOfThePreviousReleaseBlocks() {
+        assertThat(blockers(CONTROLLER.replace(":7,", ":6,"), WORKER, PARTITIONS))
                 .singleElement()
                 .asString()
-                .contains("worker w1 runs release 0.5.0", "install 0.6.0");
+                .contains("below feature level 7", "install 0.6.0");
     }
 }

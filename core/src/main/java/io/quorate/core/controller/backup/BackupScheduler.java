@@ -9,7 +9,6 @@ import io.quorate.core.backup.Coverage;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.ClusterMap;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
@@ -176,8 +175,8 @@ public final class BackupScheduler {
                 || now.hasElapsed(partition.awaitedNanos, GAP_MILLIS);
     }
 
-    /** @param redis the settings that are in force now; empty below feature level 7 */
-    public void received(CommitPositions reply, Optional<RedisConfig> redis, Now now) {
+    /** @param redis the settings that are in force now */
+    public void received(CommitPositions reply, RedisConfig redis, Now now) {
         reply.positions().forEach((partition, end) -> {
             if (reply.token() == token && partition < partitions.size()) {
                 partitions.get(partition).end = end;
@@ -273,7 +272,7 @@ public final class BackupScheduler {
     }
 
     /** Returns one line for each problem that blocks uploads or restore points. */
-    public List<String> problems(ClusterMap map, int level) {
+    public List<String> problems(ClusterMap map) {
         List<String> workerProblems = reports.entrySet().stream()
                 .filter(each -> !canStore(each.getKey()))
                 .map(each -> "worker " + each.getKey() + ": "
@@ -284,7 +283,7 @@ public final class BackupScheduler {
         }
         Map<String, List<Integer>> byCause = new LinkedHashMap<>();
         for (int number = 0; number < partitions.size(); number++) {
-            Optional<String> cause = causeOfGap(number, map, level);
+            Optional<String> cause = causeOfGap(number, map);
             if (cause.isPresent()) {
                 byCause.computeIfAbsent(cause.get(), _ -> new ArrayList<>()).add(number);
             }
@@ -295,7 +294,7 @@ public final class BackupScheduler {
     }
 
     /** A restore point needs replies from all leaders to the same round, and all entries up to them. */
-    private Optional<String> causeOfGap(int number, ClusterMap map, int level) {
+    private Optional<String> causeOfGap(int number, ClusterMap map) {
         Partition partition = partitions.get(number);
         if (incompleteRounds <= MAX_MISSED_ROUNDS || !partition.hasMissedRound) {
             return partition.hasLostEntries
@@ -311,9 +310,6 @@ public final class BackupScheduler {
             cause = "there is no leader";
         } else if (!reports.containsKey(leader.get())) {
             cause = "the leader, " + leader.get() + ", does not respond to the controller";
-        } else if (level < FeatureLevel.V0_6) {
-            cause = "the leader is applying large writes, which block restore points until every node runs release"
-                    + " 0.6.0, or it has no quorum";
         } else {
             cause = "the leader does not reach a quorum in time";
         }

@@ -62,7 +62,7 @@ final class RestorePointBuffer {
      * A restore point is complete once every partition has replied in the same round, which makes it a consistent cut.
      * Returns whether this reply has completed one.
      */
-    boolean received(int partition, long requestedNanos, LogPosition position, Optional<RedisConfig> redis, Now now) {
+    boolean received(int partition, long requestedNanos, LogPosition position, RedisConfig redis, Now now) {
         Map<Integer, LogPosition> received = rounds.computeIfAbsent(requestedNanos, _ -> new TreeMap<>());
         received.put(partition, position);
         if (rounds.size() > MAX_OPEN_ROUNDS) {
@@ -75,7 +75,7 @@ final class RestorePointBuffer {
         List<LogPosition> positions = List.copyOf(received.values());
         // Both times are rounded outwards.
         RestorePoint point = new RestorePoint(
-                now.wallMillis() - tookMillis - 1, now.wallMillis() + 1, positions, partitioner, redis);
+                now.wallMillis() - tookMillis - 1, now.wallMillis() + 1, positions, partitioner, Optional.of(redis));
         buffered.add(point);
         repeats = last != null && point.hasStateOf(last) ? repeats + 1 : 0;
         last = point;

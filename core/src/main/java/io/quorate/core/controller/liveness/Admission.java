@@ -4,14 +4,12 @@ import io.quorate.api.Partitioner;
 import io.quorate.core.cluster.Incarnation;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
-import io.quorate.core.cluster.Software;
 import io.quorate.core.controller.liveness.Admission.Verdict.Known;
 import io.quorate.core.controller.liveness.Admission.Verdict.Register;
 import io.quorate.core.controller.liveness.Admission.Verdict.Reject;
 import io.quorate.core.controller.liveness.Admission.Verdict.Wait;
 import io.quorate.core.controller.state.ClusterSettings;
 import io.quorate.core.controller.state.ClusterState;
-import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.ControllerSettings;
 import io.quorate.core.controller.state.RegisteredWorker;
 import io.quorate.core.message.Heartbeat;
@@ -41,12 +39,6 @@ public final class Admission {
         /** The sender must retry. */
         record Wait(String reason) implements Verdict {}
 
-        /**
-         * A registered worker runs a release that is too old. It must retry: a rejection would stop all workers of a
-         * cluster in which one controller was upgraded too far.
-         */
-        record TooOld(String reason) implements Verdict {}
-
         /** The sender is rejected permanently. */
         record Reject(Rejected rejection) implements Verdict {
             Reject(Kind kind, String detail) {
@@ -59,7 +51,6 @@ public final class Admission {
     private final Workers workers;
     private final ControllerSettings settings;
     private final StaleDisks staleDisks;
-    private final ControllerRules rules;
     private final BooleanSupplier stale;
     private final ConflictingHeartbeats conflicts = new ConflictingHeartbeats();
 
@@ -72,10 +63,8 @@ public final class Admission {
             Workers workers,
             ControllerSettings settings,
             StaleDisks staleDisks,
-            ControllerRules rules,
             BooleanSupplier stale) {
         this.staleDisks = staleDisks;
-        this.rules = rules;
         this.stale = stale;
         this.state = state;
         this.workers = workers;
@@ -96,13 +85,6 @@ public final class Admission {
                             + heartbeat.software().version()
                             + ", which does not support the cluster's feature level: start it with the release that the"
                             + " other nodes run");
-        }
-        if (heartbeat.software().level() < rules.oldestPeerLevel()) {
-            String reason = Software.tooOld(
-                    "worker " + heartbeat.worker(), heartbeat.software().version());
-            return state.worker(heartbeat.worker()).isPresent()
-                    ? new Verdict.TooOld(reason)
-                    : new Reject(Kind.OTHER_SETTINGS, reason);
         }
         if (isAbandoned(heartbeat)) {
             return new Reject(

@@ -1,6 +1,5 @@
 package io.quorate.core.controller.liveness;
 
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Watermark;
@@ -57,7 +56,7 @@ public final class Watermarks {
         boolean due = startConfirmed
                 || persistedNanos.isEmpty()
                 || now.hasElapsed(persistedNanos.getAsLong(), PERSIST_INTERVAL_MILLIS);
-        if (!due || state.level() < FeatureLevel.V0_3) {
+        if (!due) {
             return;
         }
         pending.entrySet().removeIf(each -> !state.watermarkOf(each.getKey()).isBehind(each.getValue()));

@@ -1,7 +1,6 @@
 package io.quorate.core.controller.liveness;
 
 import io.quorate.core.cluster.Configuration;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Location;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.Member;
@@ -331,7 +330,7 @@ public final class Workers {
             if (memberOf(sibling)
                     .map(member -> partition.needs(member)
                             || !is(sibling, tracker -> tracker.fullReport && !tracker.held.get(partition.partition())))
-                    .orElse(state.level() >= FeatureLevel.V0_4)) {
+                    .orElse(true)) {
                 return true;
             }
         }

@@ -32,7 +32,7 @@ public final class AccessRulesCodec {
                     Grant::text,
                     text -> Grant.parse(text).orElseThrow(() -> new IllegalArgumentException("invalid grant")));
 
-    /** From feature level 7, the hash of an old password may follow that of the current one, after a space. */
+    /** The hash of an old password may follow that of the current one, after a space. */
     private static final Codec<User> USER = record(f -> {
         String[] hashes =
                 f.field(NAME, user -> String.join(" ", user.passwords())).split(" ", 2);

@@ -256,8 +256,6 @@ public final class ClusterState {
         if (cluster.isEmpty()) {
             cluster = Optional.of(created.cluster());
             settings = Optional.of(created.settings());
-            // A snapshot at a lower feature level would lose the partitioner.
-            raise(new LevelRaised(created.level()), changes);
             changes.settings();
         }
     }
@@ -274,7 +272,7 @@ public final class ClusterState {
     }
 
     private void change(AccessRules rules, StateChanges changes) {
-        if (level >= FeatureLevel.ACCESS_AND_DRAINS && rules.version() == access.version() + 1) {
+        if (rules.version() == access.version() + 1) {
             access = rules;
             changes.accessOrLevel();
         }
@@ -284,7 +282,7 @@ public final class ClusterState {
      * A restore fences all partitions with its term. When it ends, the next term starts so that leaders are elected.
      */
     private void change(BackupState next, StateChanges changes) {
-        if (level < FeatureLevel.V0_2 || next.version() != backup.version() + 1) {
+        if (next.version() != backup.version() + 1) {
             return;
         }
         if (next.isFencing() || backup.isFencing()) {
@@ -325,24 +323,20 @@ public final class ClusterState {
     }
 
     private void advertise(MetadataRecord.RedisAdvertised advertised, StateChanges changes) {
-        if (level >= advertised.level() && workers.containsKey(advertised.worker())) {
+        if (workers.containsKey(advertised.worker())) {
             redis.put(advertised.worker(), advertised.endpoints());
             changes.redisEndpoints();
         }
     }
 
     private void configure(MetadataRecord.RedisConfigured configured, StateChanges changes) {
-        if (level >= configured.level()) {
-            redisConfig = configured.config();
-            changes.accessOrLevel();
-        }
+        redisConfig = configured.config();
+        changes.accessOrLevel();
     }
 
     private void change(MetadataRecord.GrowthChanged changed, StateChanges changes) {
-        if (level >= changed.level()) {
-            growth = Optional.of(changed.next());
-            changes.growth();
-        }
+        growth = Optional.of(changed.next());
+        changes.growth();
     }
 
     private void raise(LevelRaised raised, StateChanges changes) {
@@ -362,7 +356,7 @@ public final class ClusterState {
     }
 
     private void salvage(Salvaged salvaged, StateChanges changes) {
-        if (salvaged.basedOn() != mapVersion || level < salvaged.level()) {
+        if (salvaged.basedOn() != mapVersion) {
             return;
         }
         incarnations.replaceAll((member, last) -> salvaged.survivors().contains(member) ? last : ABANDONED);

@@ -84,12 +84,7 @@ public interface ControllerRules {
         return FeatureLevel.CURRENT;
     }
 
-    /** Returns the feature level that a worker must support to be accepted. */
-    default int oldestPeerLevel() {
-        return FeatureLevel.OLDEST_PEER;
-    }
-
-    /** Returns the lowest feature level of the nodes. A node that has not reported may be running the first release. */
+    /** Returns the lowest feature level of the nodes. That of a node that has not reported is the lowest. */
     default int level(Collection<Software> nodes) {
         return nodes.stream().mapToInt(Software::level).min().orElse(FeatureLevel.FIRST);
     }

@@ -18,10 +18,9 @@ import java.util.function.IntFunction;
  * version:u8 kind:u8 memberTable payload crc32c:fixed32
  * </pre>
  *
- * <p>The version is one more than the {@link FeatureLevel} that the payload needs, so the oldest possible version is
- * written. Version 2 adds the feature level, 3 access rules and drains, 4 salvages and backups, and 5 watermarks.
- * Version 6 adds the partitioner and the Redis endpoints, and version 7 the Redis settings. Equal values have equal
- * encodings. Decoding throws {@link MalformedException}.
+ * <p>The version is one more than the {@link FeatureLevel} that the payload needs, so that the previous release reads
+ * all that it can. Every earlier version is still read. Equal values have equal encodings.
+ * Decoding throws {@link MalformedException}.
  */
 public final class MetadataCodec {
     private static final int FIRST_VERSION = 1;

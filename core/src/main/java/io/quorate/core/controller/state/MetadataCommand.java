@@ -16,6 +16,6 @@ public record MetadataCommand(long epoch, List<MetadataRecord> records) {
 
     /** Returns the feature level that a controller needs to read this command. */
     public int level() {
-        return records.stream().mapToInt(MetadataRecord::level).max().orElse(FeatureLevel.FIRST);
+        return records.stream().mapToInt(MetadataRecord::level).max().orElse(FeatureLevel.OLDEST_PEER);
     }
 }

@@ -58,6 +58,13 @@ import java.util.TreeMap;
 
 /** The layouts of metadata commands and of the cluster state, which {@link MetadataCodec} frames. */
 final class MetadataLayouts {
+    // The feature levels from which a snapshot has each part of the state.
+    private static final int WITH_ACCESS_AND_DRAINS = 2;
+    private static final int WITH_SALVAGES_AND_BACKUPS = 3;
+    private static final int WITH_WATERMARKS = 4;
+    private static final int WITH_PARTITIONER_AND_ENDPOINTS = 5;
+    private static final int WITH_REDIS_SETTINGS = 6;
+
     private static final int MAX_RECORDS = 1 << 16;
     private static final int MAX_WORKERS = 65_536;
     private static final int MAX_MEMBERS_PER_LIST = 1_024;
@@ -252,22 +259,25 @@ final class MetadataLayouts {
                     .forEach(partition -> state.partitions.put(partition.partition(), partition));
             state.level = f.fieldIf(hasLevel, INT, ClusterState::level, FeatureLevel.FIRST);
             state.settings = settings.map(stored -> stored.withPartitioner(f.fieldIf(
-                    state.level >= FeatureLevel.V0_4, PARTITIONER, _ -> stored.partitioner(), Partitioner.SHA256)));
-            if (state.level >= FeatureLevel.ACCESS_AND_DRAINS) {
+                    state.level >= WITH_PARTITIONER_AND_ENDPOINTS,
+                    PARTITIONER,
+                    _ -> stored.partitioner(),
+                    Partitioner.SHA256)));
+            if (state.level >= WITH_ACCESS_AND_DRAINS) {
                 state.access = f.field(AccessRulesCodec.RULES, ClusterState::access);
                 state.drained.addAll(f.field(WORKER_IDS, s -> List.copyOf(s.drained)));
             }
-            if (state.level >= FeatureLevel.V0_2) {
+            if (state.level >= WITH_SALVAGES_AND_BACKUPS) {
                 state.salvages = f.field(list(MAX_SALVAGES, SALVAGE), ClusterState::salvages);
                 state.backup = f.field(BackupCodecV1.STATE, ClusterState::backup);
             }
-            if (state.level >= FeatureLevel.V0_3) {
+            if (state.level >= WITH_WATERMARKS) {
                 state.watermarks = f.field(byMember(WATERMARK), s -> s.watermarks);
             }
-            if (state.level >= FeatureLevel.V0_4) {
+            if (state.level >= WITH_PARTITIONER_AND_ENDPOINTS) {
                 state.redis = f.field(REDIS_BY_WORKER, s -> s.redis);
             }
-            if (state.level >= FeatureLevel.V0_5) {
+            if (state.level >= WITH_REDIS_SETTINGS) {
                 state.redisConfig = f.field(REDIS_CONFIG, ClusterState::redisConfig);
             }
             if (state.level >= FeatureLevel.V0_6) {

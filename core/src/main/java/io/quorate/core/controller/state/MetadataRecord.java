@@ -1,8 +1,6 @@
 package io.quorate.core.controller.state;
 
-import io.quorate.api.Partitioner;
 import io.quorate.core.access.AccessRules;
-import io.quorate.core.access.Declarations;
 import io.quorate.core.backup.BackupState;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.FeatureLevel;
@@ -31,22 +29,20 @@ public sealed interface MetadataRecord {
                     TermsStarted _,
                     LeadersElected _,
                     LeadersEstablished _,
-                    LearnersChanged _ -> FeatureLevel.FIRST;
-            case ClusterCreated created ->
-                created.settings().partitioner() == Partitioner.SHA256 ? FeatureLevel.FIRST : FeatureLevel.V0_4;
+                    LearnersChanged _,
+                    ClusterCreated _,
+                    WorkersForgotten _,
+                    WorkersDrained _,
+                    Salvaged _,
+                    BackupChanged _,
+                    WatermarksRaised _,
+                    StaleDisksAccepted _,
+                    RedisAdvertised _,
+                    GrowthChanged _ -> FeatureLevel.OLDEST_PEER;
             case LevelRaised(int level) -> level;
-            case WorkersForgotten _ -> FeatureLevel.FORGET;
-            case WorkersDrained _ -> FeatureLevel.ACCESS_AND_DRAINS;
-            case AccessChanged(AccessRules rules) when rules.hasRedisRulesOfLevel8() -> FeatureLevel.V0_7;
             case AccessChanged(AccessRules rules) ->
-                rules.hasOldPasswords() || rules.hasRedisRules() || Declarations.areIn(rules)
-                        ? FeatureLevel.V0_6
-                        : FeatureLevel.ACCESS_AND_DRAINS;
-            case Salvaged _, BackupChanged _ -> FeatureLevel.V0_2;
-            case WatermarksRaised _, StaleDisksAccepted _ -> FeatureLevel.V0_3;
-            case RedisAdvertised _ -> FeatureLevel.V0_4;
+                rules.hasRedisRulesOfLevel8() ? FeatureLevel.V0_7 : FeatureLevel.OLDEST_PEER;
             case RedisConfigured(RedisConfig config) -> config.level();
-            case GrowthChanged _ -> FeatureLevel.V0_6;
         };
     }
 

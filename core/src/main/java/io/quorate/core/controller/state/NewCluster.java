@@ -11,13 +11,11 @@ import java.util.UUID;
  * @param predecessor a cluster whose data this one replaces, and whose partitioning, access rules and Redis settings it keeps
  */
 public record NewCluster(UUID id, Optional<ClusterState> predecessor) {
-    /** Adds the records that create it, at a feature level of at least {@code level}. */
+    /** Adds the records that create it, at this feature level. */
     public void propose(ControllerSettings settings, int level, MetadataBatch batch) {
         batch.add(new MetadataRecord.ClusterCreated(id, initialSettings(settings)));
         // A new cluster has nothing to roll back to, so it does not wait for the nodes' reports.
-        if (level > new ClusterState().level()) {
-            batch.add(new MetadataRecord.LevelRaised(level));
-        }
+        batch.add(new MetadataRecord.LevelRaised(level));
         if (settings.isNode()) {
             batch.add(new MetadataRecord.GrowthChanged(Growth.initial(
                     settings.replicas().isEmpty(), settings.writeQuorum().isEmpty())));

@@ -166,7 +166,7 @@ public final class Replicator implements LeaderComponent {
                         previous,
                         replica.commitIndex(),
                         entries,
-                        replica.clock().timeForAppend())));
+                        replica.clock().next())));
     }
 
     public void appended(Progress progress, Replication.Appended reply) {

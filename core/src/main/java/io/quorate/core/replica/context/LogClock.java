@@ -1,9 +1,7 @@
 package io.quorate.core.replica.context;
 
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.SteadyClock;
 import io.quorate.core.log.ClockOffset;
-import java.util.OptionalLong;
 
 /**
  * A replica's clock for log time, by which TTLs count down. It never goes back, and steps of the wall clock only change
@@ -38,9 +36,6 @@ public final class LogClock {
     private long observedNanos;
     private long lastMillis;
 
-    /** Whether the log has an offset, which proves that every node can read one. */
-    private boolean offsetIsLogged;
-
     public LogClock(WorkerContext context) {
         this.context = context;
     }
@@ -72,7 +67,6 @@ public final class LogClock {
         sourceTerm = term;
         observedNanos = context.nanos();
         lastMillis = lastLogTimeMillis;
-        offsetIsLogged = !logged.isNone();
     }
 
     /** Ignores small differences between nodes, so that a change of leader does not move the keys' absolute times. */
@@ -97,18 +91,9 @@ public final class LogClock {
         return lastMillis;
     }
 
-    /** The leader's current offset; none while a node of the cluster cannot read offsets. */
+    /** The leader's current offset. */
     public ClockOffset offset() {
         long millis = context.steadyMillis() + distanceMillis - context.now().wallMillis();
-        return millis != 0 && offsetsSupported() ? new ClockOffset(millis) : ClockOffset.NONE;
-    }
-
-    /** The log time that the leader sends with an append; empty while a node of the cluster cannot read it. */
-    public OptionalLong timeForAppend() {
-        return offsetsSupported() ? OptionalLong.of(next()) : OptionalLong.empty();
-    }
-
-    private boolean offsetsSupported() {
-        return offsetIsLogged || context.level() >= FeatureLevel.V0_3;
+        return millis == 0 ? ClockOffset.NONE : new ClockOffset(millis);
     }
 }

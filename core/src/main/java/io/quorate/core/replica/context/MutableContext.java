@@ -36,7 +36,7 @@ public final class MutableContext extends WorkerContext {
     public void level(int reported) {
         if (reported > level) {
             level = reported;
-            // A leader may have a clock offset that it was not allowed to log.
+            // Work that depends on the level starts at the next tick.
             wakeBy(nanos());
         }
     }

@@ -77,9 +77,9 @@ public abstract sealed class WorkerContext permits MutableContext {
         return now.wallMillis() - steady.steppedMillis();
     }
 
-    /** The cluster's feature level as last reported by a controller. Nothing of a higher level may be written. */
+    /** The cluster's feature level as last reported by a controller, or the lowest possible. Nothing of a higher level may be written. */
     public int level() {
-        return level;
+        return Math.max(level, FeatureLevel.OLDEST_PEER);
     }
 
     /** The latest partition map. */

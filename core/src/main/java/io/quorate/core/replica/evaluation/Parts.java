@@ -25,11 +25,4 @@ public record Parts(List<Bytes> freshIds, Deque<Bytes> freshPages, Deque<Bytes> 
     public boolean isEmpty() {
         return size() == 0;
     }
-
-    /** Moves the fresh pages in front of the other changes, to be staged like them. */
-    public void stageFreshPages() {
-        while (!freshPages.isEmpty()) {
-            others.addFirst(freshPages.removeLast());
-        }
-    }
 }

@@ -1,6 +1,5 @@
 package io.quorate.core.replica.follow;
 
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.log.Entry;
@@ -174,7 +173,7 @@ public final class Follower {
 
     private void reportBacklog() {
         int percent = backpressure.backlogPercent();
-        if ((percent > 0 || hasReportedBacklog) && context.level() >= FeatureLevel.V0_5) {
+        if (percent > 0 || hasReportedBacklog) {
             hasReportedBacklog = percent > 0;
             reply(new Replication.Backlog(replica.partition, replica.term(), context.self, percent));
         }

@@ -1,7 +1,6 @@
 package io.quorate.core.replica.lead;
 
 import io.quorate.core.backup.RoundId;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.message.BackupMessage;
@@ -66,24 +65,17 @@ public final class BackupStream {
     void fixPosition(boolean isEstablished) {
         if (context.round().isAfter(round)) {
             round = context.round();
-            cut = isEstablished && isRestorable() ? replica.table().applied() : null;
+            // A restore resolves a large write that is partly applied (ADR 104).
+            boolean isRestorable = context.rules.enforces(Rule.RESTORE_POINT_AWAITS_NO_WRITE) || staged.isIdle();
+            cut = isEstablished && isRestorable ? replica.table().applied() : null;
         }
-    }
-
-    /** A restore resolves a large write that is partly applied (ADR 104), but that of release 0.5.0 does not. */
-    private boolean isRestorable() {
-        return (context.level() >= FeatureLevel.V0_6 && context.rules.enforces(Rule.RESTORE_POINT_AWAITS_NO_WRITE))
-                || staged.isWhole()
-                || !context.rules.enforces(Rule.RESTORE_POINT_KEEPS_WRITE_WHOLE);
     }
 
     /** Reports the position once the lease confirms it; a deposed leader would omit acknowledged writes. */
     public void reportCommitPosition(BackupMessage.Round asked) {
         emitApplied();
         fixPosition(true);
-        boolean predatesTransactions = asked.id().epoch() == 0 && context.level() < FeatureLevel.V0_3;
-        LogPosition position =
-                predatesTransactions ? replica.table().applied() : asked.id().equals(round) ? cut : null;
+        LogPosition position = asked.id().equals(round) ? cut : null;
         if (position == null) {
             return;
         }

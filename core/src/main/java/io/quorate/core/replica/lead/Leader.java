@@ -172,7 +172,7 @@ public final class Leader {
         load.add(replica.partition, request);
         switch (request) {
             case ClientRequest.Write(WriteRequest write) -> writers.http().write(origin, write, deadlineNanos, null);
-            case ClientRequest.Transact(WriteRequest write, int _) ->
+            case ClientRequest.Transact(WriteRequest write) ->
                 writers.http()
                         .write(
                                 origin,

@@ -10,7 +10,6 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.WriteName;
 import io.quorate.api.WriteRequest;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Space;
@@ -200,23 +199,12 @@ final class WriteEvaluator {
         return leader.locks().blocks(claim) && rules.enforces(Rule.WRITE_AWAITS_INTENTS);
     }
 
-    /**
-     * Removes all keys, in an entry of its own. A gateway of release 0.3.0 also sends FLUSHDB in this way until it has learned
-     * of feature level 4, when other gateways may already have used other databases.
-     */
+    /** Removes all keys, in an entry of its own. */
     private Next clear(Attempt attempt) {
         if (!limits.readOnly.isEmpty()) {
             return attempt.refuse(ReadOnlyDatabases.REJECTION);
         }
-        if (Databases.isFlushKey(attempt.request.key())
-                && Databases.anyIsMarked(key -> attempt.view.read(Space.KEYS, key))) {
-            return new Next.Reject(
-                    Problem.MISDIRECTED,
-                    "FLUSHDB cannot keep the other databases until this worker has learned that every node is upgraded to"
-                            + " 0.3.0; some keys of database 0 remain, so repeat the command");
-        }
-        boolean hasFunctions = leader.worker().level() >= FeatureLevel.V0_3
-                && leader.owns(ReservedKeys.FUNCTIONS)
+        boolean hasFunctions = leader.owns(ReservedKeys.FUNCTIONS)
                 && attempt.view.read(Space.KEYS, ReservedKeys.FUNCTIONS).isPresent();
         if (attempt.view.hasMisses()) {
             return Next.LOAD;

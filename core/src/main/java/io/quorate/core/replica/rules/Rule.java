@@ -60,9 +60,7 @@ public enum Rule {
     LEADER_INHERITS_STAGED_PARTS,
     /** Discarding a large write drops the pages that it has logged before its decision. */
     DISCARD_DROPS_FRESH_PAGES,
-    /** Below feature level 7, a restore point does not fall between the entries of a large write. */
-    RESTORE_POINT_KEEPS_WRITE_WHOLE,
-    /** From feature level 7, it may. Consecutive large writes would otherwise prevent all restore points. */
+    /** A restore point may fall between the entries of a large write. Consecutive large writes would otherwise prevent all restore points. */
     RESTORE_POINT_AWAITS_NO_WRITE,
     /** A long request knows which keys were removed, so that WATCH notices one that was created and deleted. */
     LONG_REQUEST_SEES_REMOVALS,

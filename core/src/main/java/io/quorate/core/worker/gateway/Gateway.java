@@ -6,7 +6,6 @@ import io.quorate.api.Problem;
 import io.quorate.api.ReadRequest;
 import io.quorate.core.activity.SlowRequests;
 import io.quorate.core.cluster.ClusterMap;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.PartitionRoute;
@@ -37,6 +36,9 @@ import java.util.function.Consumer;
  * next leader only if it is idempotent. Otherwise its outcome is unknown if that leader is lost ({@link DeposedWrites}).
  */
 public final class Gateway {
+    /** A wait for the registration ends this long before the request's deadline, so that the client learns the reason. */
+    private static final long REJECTION_MARGIN_NANOS = 200 * Now.NANOS_PER_MILLI;
+
     private final WorkerContext context;
     private final Replicas replicas;
     private final InFlightRequests requests;
@@ -45,7 +47,6 @@ public final class Gateway {
     private final DeposedWrites deposed;
     private final Freshness freshness;
     private final BlockedClients blocked;
-    private final LevelWait levelWait = new LevelWait();
     private final SlowRequests slowRequests;
     private final TreeSet<String> linked = new TreeSet<>();
     private ClusterMap map = ClusterMap.EMPTY;
@@ -81,10 +82,6 @@ public final class Gateway {
 
     public SlowRequests slowRequests() {
         return slowRequests;
-    }
-
-    public LevelWait levelWait() {
-        return levelWait;
     }
 
     Freshness freshness() {
@@ -220,11 +217,8 @@ public final class Gateway {
             rejectAsNotReady(request, tooFewWorkersDetail());
             return;
         }
-        boolean spansPartitions = context.partitioning().isPresent()
-                && !request.isSinglePartition(context.partitioning().get());
-        if (context.level() < FeatureLevel.V0_3
-                && (spansPartitions || request.request instanceof ClientRequest.Redis)) {
-            awaitLevel(request);
+        if (!context.isRegistered() && request.request instanceof ClientRequest.Redis) {
+            awaitRegistration(request);
             return;
         }
         Optional<Member> leader = route.flatMap(PartitionRoute::leader);
@@ -237,12 +231,13 @@ public final class Gateway {
         }
     }
 
-    private void awaitLevel(GatewayRequest request) {
+    /** The first heartbeat response has the cluster's feature level and Redis settings. */
+    private void awaitRegistration(GatewayRequest request) {
         long retryAtNanos = context.nanos() + Retries.DELAY_NANOS;
-        if (levelWait.allowsRetry(retryAtNanos, request.deadlineNanos)) {
+        if (retryAtNanos < request.deadlineNanos - REJECTION_MARGIN_NANOS) {
             retries.park(request, retryAtNanos);
         } else {
-            rejectAsNotReady(request, levelWait.rejection());
+            rejectAsNotReady(request, "no controller has accepted this worker since it started; see its log");
         }
     }
 

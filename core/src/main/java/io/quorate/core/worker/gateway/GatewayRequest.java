@@ -87,10 +87,7 @@ final class GatewayRequest {
     @Nullable Consumer<ClientReply> callback;
 
     private int partition = -1;
-    private boolean isChecked;
-
-    /** The number of partitions if the request is a write to several of them; otherwise 0. */
-    private int spannedOf;
+    private boolean spansPartitions;
 
     Location location = NEW;
 
@@ -152,17 +149,9 @@ final class GatewayRequest {
     int partition(Partitioning partitioning) {
         if (partition < 0) {
             partition = request.partition(partitioning);
+            spansPartitions = !request.isSinglePartition(partitioning);
         }
         return partition;
-    }
-
-    /** Cached, because the check is expensive for many keys. */
-    boolean isSinglePartition(Partitioning partitioning) {
-        if (!isChecked) {
-            isChecked = true;
-            spannedOf = request.isSinglePartition(partitioning) ? 0 : partitioning.partitions();
-        }
-        return spannedOf == 0;
     }
 
     /** Converts the timings in a leader's reply to this worker's clock, assuming symmetric network latency. */
@@ -236,8 +225,8 @@ final class GatewayRequest {
 
     /** Returns the current attempt for a leader. Scripts are sent to another worker only once it has asked for them. */
     ClientRequest attempt(boolean isLocal) {
-        if (spannedOf > 0 && request instanceof ClientRequest.Write(WriteRequest write)) {
-            return new ClientRequest.Transact(write, spannedOf);
+        if (spansPartitions && request instanceof ClientRequest.Write(WriteRequest write)) {
+            return new ClientRequest.Transact(write);
         }
         return request instanceof ClientRequest.Redis(RedisBatch batch)
                         && (session.isPresent() || !batch.scripts().isEmpty())

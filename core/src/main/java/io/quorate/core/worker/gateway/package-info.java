@@ -4,7 +4,7 @@
  *
  * <ul>
  * <li>A request in flight: {@code GatewayRequest}, {@code InFlightRequests}, {@code InFlightLimiter}, {@code Deadlines},
- *     {@code LevelWait}, {@code BlockedClients} and {@code Withdrawals}.
+ *      {@code BlockedClients} and {@code Withdrawals}.
  * <li>Sending it again: {@code ReplyHandler}, {@code Retries}, {@code RetrySessions} and {@code DeposedWrites}.
  * <li>Its arrival from another worker: {@code RequestRouter}.
  * <li>Stale reads: {@code LocalReads}, {@code Freshness} and {@code RegionalReads}.

@@ -10,11 +10,11 @@ import io.quorate.core.backup.CatalogPage;
 import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Configuration;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.PartitionRoute;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.message.BackupMessage.CommitPositions;
@@ -60,12 +60,12 @@ class BackupProblemsTest {
             }
             Map<Integer, LogPosition> positions = Stream.of(answering)
                     .collect(Collectors.toMap(partition -> partition, _ -> new LogPosition(1, index)));
-            rounds.received(new CommitPositions(TOKEN, now().monotonicNanos(), positions), Optional.empty(), now());
+            rounds.received(new CommitPositions(TOKEN, now().monotonicNanos(), positions), RedisConfig.NONE, now());
         }
     }
 
     private List<String> problems() {
-        return rounds.problems(map(), FeatureLevel.CURRENT);
+        return rounds.problems(map());
     }
 
     /** Catalogues the new restore points, and full backups of all partitions at an index. */
@@ -99,7 +99,6 @@ class BackupProblemsTest {
     void aPartitionWithALeaderIsNotSaidToLackOne() {
         run(6, 0, 1);
         assertThat(problems()).singleElement().asString().contains("partition 2", "does not reach a quorum");
-        assertThat(rounds.problems(map(), FeatureLevel.V0_5).getFirst()).contains("large writes");
 
         workerResponds = false;
         run(7, 0, 1);

@@ -34,6 +34,7 @@ import io.quorate.core.controller.state.MetadataRecord.WorkersForgotten;
 import io.quorate.core.wire.BackupSamples;
 import io.quorate.core.wire.Codec;
 import io.quorate.core.wire.MalformedException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -46,6 +47,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -93,7 +95,7 @@ class MetadataCodecTest {
 
     @Test
     void theBytesOfACommandNeverChange() {
-        assertThat(hex(MetadataCodec.encode(COMMAND))).isEqualTo(GOLDEN_COMMAND);
+        assertThat(hex(MetadataCodec.encode(COMMAND))).isEqualTo(inCurrentVersion(GOLDEN_COMMAND));
         assertThat(MetadataCodec.decodeCommand(bytes(GOLDEN_COMMAND))).isEqualTo(COMMAND);
     }
 
@@ -111,7 +113,7 @@ class MetadataCodecTest {
     void theBytesOfVersionTwoNeverChange() {
         MetadataCommand upgrade =
                 new MetadataCommand(8, List.of(new LevelRaised(1), new WorkersForgotten(List.of("w1"))));
-        assertThat(hex(MetadataCodec.encode(upgrade))).isEqualTo(GOLDEN_UPGRADE);
+        assertThat(hex(MetadataCodec.encode(upgrade))).isEqualTo(inCurrentVersion(GOLDEN_UPGRADE));
         assertThat(MetadataCodec.decodeCommand(bytes(GOLDEN_UPGRADE))).isEqualTo(upgrade);
 
         ClusterState state = new ClusterState();
@@ -135,7 +137,7 @@ class MetadataCodecTest {
                         new LevelRaised(2),
                         new AccessChanged(rules.succeeding(AccessRules.NONE)),
                         new WorkersDrained(List.of("w1"), true)));
-        assertThat(hex(MetadataCodec.encode(command))).isEqualTo(GOLDEN_ACCESS);
+        assertThat(hex(MetadataCodec.encode(command))).isEqualTo(inCurrentVersion(GOLDEN_ACCESS));
         assertThat(MetadataCodec.decodeCommand(bytes(GOLDEN_ACCESS))).isEqualTo(command);
 
         ClusterState state = new ClusterState();
@@ -192,7 +194,7 @@ class MetadataCodecTest {
         ClusterState state = new ClusterState();
         state.apply(command, 8);
         assertThat(List.of(hex(MetadataCodec.encode(command)), hex(MetadataCodec.encode(state))))
-                .containsExactly(GOLDEN_BACKUP, GOLDEN_STATE_WITH_BACKUP);
+                .containsExactly(inCurrentVersion(GOLDEN_BACKUP), GOLDEN_STATE_WITH_BACKUP);
         assertThat(MetadataCodec.decodeCommand(bytes(GOLDEN_BACKUP))).isEqualTo(command);
         assertThat(MetadataCodec.decodeState(bytes(GOLDEN_STATE_WITH_BACKUP)).backup())
                 .isEqualTo(BackupSamples.STATE);
@@ -214,7 +216,8 @@ class MetadataCodecTest {
                 8, List.of(new LevelRaised(3), new Salvaged(0, salvage, List.of(A, C), List.of(restarted), 20, 30)));
         String golden =
                 "0401030277310000000000000001000000000000000202773300000000000000050000000000000006012d00000000000000000000000000000000080208030c000163010277320105020001010509020001010001010101010102000000141efd0b4612";
-        assertThat(hex(MetadataCodec.encode(command))).isEqualTo(golden);
+
+        assertThat(hex(MetadataCodec.encode(command))).isEqualTo(inCurrentVersion(golden));
         assertThat(MetadataCodec.decodeCommand(bytes(golden))).isEqualTo(command);
 
         ClusterState state = new ClusterState();
@@ -245,7 +248,7 @@ class MetadataCodecTest {
                 "05020202773200000000000000030000000000000004027731000000000000000100000000000000020100000102773200000000000000030000000000000004090a687474703a2f2f683a3103683a320001000900040000010561646d696e030677726974653a076d6f6e69746f720561646d696e0000000000000000010109ac027ed31ba6";
 
         assertThat(List.of(hex(MetadataCodec.encode(command)), hex(MetadataCodec.encode(state))))
-                .containsExactly(goldenCommand, goldenState);
+                .containsExactly(inCurrentVersion(goldenCommand), goldenState);
         assertThat(MetadataCodec.decodeCommand(bytes(goldenCommand))).isEqualTo(command);
         ClusterState read = MetadataCodec.decodeState(bytes(goldenState));
         assertThat(List.of(read.watermarkOf(A), read.watermarkOf(B)))
@@ -278,14 +281,19 @@ class MetadataCodecTest {
                                 "w1",
                                 new RedisEndpoints(Optional.of("h:3"), Optional.empty(), Optional.of("h:4"), 16))));
         ClusterState state = new ClusterState();
-        state.apply(command, 8);
+        state.apply(
+                new MetadataCommand(
+                        8,
+                        Stream.concat(command.records().stream(), Stream.of(new LevelRaised(5)))
+                                .toList()),
+                8);
         String goldenCommand =
                 "060100080317000000000000000a000000000000000b400300010302773100000000000000010000000000000002090a687474703a2f2f683a3103683a32017a180277310103683a33000103683a3410b810fffc";
         String goldenState =
                 "060201027731000000000000000100000000000000020101000000000000000a000000000000000b014003000102773100000000000000010000000000000002090a687474703a2f2f683a3103683a32017a0100090005010000010561646d696e030677726974653a076d6f6e69746f720561646d696e000000000000000000010277310103683a33000103683a3410417c6635";
 
         assertThat(List.of(hex(MetadataCodec.encode(command)), hex(MetadataCodec.encode(state))))
-                .containsExactly(goldenCommand, goldenState);
+                .containsExactly(inCurrentVersion(goldenCommand), goldenState);
         assertThat(MetadataCodec.decodeCommand(bytes(goldenCommand))).isEqualTo(command);
         assertThat(MetadataCodec.decodeState(bytes(goldenState)))
                 .usingRecursiveComparison()
@@ -347,7 +355,7 @@ class MetadataCodecTest {
                 true,
                 false,
                 Stream.of(SizeLimit.Policy.values())
-                        .filter(policy -> policy.level() == 6)
+                        .filter(policy -> policy.level() == 7)
                         .sorted(Comparator.comparing(SizeLimit.Policy::label))
                         .map(policy -> new SizeLimit(1, 200, policy))
                         .toList());
@@ -358,7 +366,8 @@ class MetadataCodecTest {
         assertThat(Stream.of(MetadataCodec.encode(command), MetadataCodec.encode(state))
                         .map(bytes -> HexFormat.of().formatHex(bytes.toArray())))
                 .containsExactly(
-                        "0701000802080619011001000801c8010201c8010101c8010301c8010001c8010501c8010401c8010601c80107fd907514",
+                        inCurrentVersion(
+                                "0701000802080619011001000801c8010201c8010101c8010301c8010001c8010501c8010401c8010601c80107fd907514"),
                         "070200010000000000060000010561646d696e030677726974653a076d6f6e69746f720561646d696e00000000000000000000011001000801c8010201c8010101c8010301c8010001c8010501c8010401c8010601c80107791a3f5b");
         assertThat(MetadataCodec.decodeCommand(MetadataCodec.encode(command))).isEqualTo(command);
         assertThat(MetadataCodec.decodeState(MetadataCodec.encode(state)).redisConfig())
@@ -402,7 +411,7 @@ class MetadataCodecTest {
                 "080200010000000000070000010561646d696e030677726974653a076d6f6e69746f720561646d696e0000000000000000000000000000000101000301026e31046e312e6201046e312e6101026e32cf93fb72";
 
         assertThat(List.of(hex(MetadataCodec.encode(command)), hex(MetadataCodec.encode(state))))
-                .containsExactly(goldenCommand, goldenState);
+                .containsExactly(inCurrentVersion(goldenCommand), goldenState);
         assertThat(MetadataCodec.decodeCommand(bytes(goldenCommand))).isEqualTo(command);
         assertThat(MetadataCodec.decodeState(bytes(goldenState)).growth()).contains(growth);
     }
@@ -413,6 +422,18 @@ class MetadataCodecTest {
         assertThat(variants.stream().<Class<?>>map(Codec.Variant::type).distinct())
                 .containsExactlyInAnyOrder(MetadataRecord.class.getPermittedSubclasses());
         assertThat(variants.stream().map(Codec.Variant::tag)).doesNotHaveDuplicates();
+    }
+
+    /** Reads a command of an earlier version, and returns its bytes with the version that this release writes. */
+    private static String inCurrentVersion(String golden) {
+        MetadataCodec.decodeCommand(bytes(golden));
+        ByteBuffer command =
+                ByteBuffer.wrap(HexFormat.of().parseHex(golden)).put(0, (byte) (1 + FeatureLevel.OLDEST_PEER));
+        int covered = command.limit() - Integer.BYTES;
+        CRC32C crc = new CRC32C();
+        crc.update(command.array(), 0, covered);
+        return HexFormat.of()
+                .formatHex(command.putInt(covered, (int) crc.getValue()).array());
     }
 
     private static String hex(Bytes bytes) {

@@ -58,10 +58,7 @@ final class GroupConnector {
         Optional<SSLEngine> engine = tls.clientEngine(id);
         if (engine.isPresent()) {
             SslHandler handler = new SslHandler(engine.get());
-            handler.setHandshakeTimeoutMillis(
-                    tls.allowsPlaintext()
-                            ? MetadataLogLimits.PLAINTEXT_FALLBACK_MILLIS
-                            : MetadataLogLimits.HANDSHAKE_MILLIS);
+            handler.setHandshakeTimeoutMillis(MetadataLogLimits.HANDSHAKE_MILLIS);
             NettyRpcProxy secure = connect(peer, handler);
             // The handler's own timeout does not start if a shutdown has closed the channel.
             Future<Channel> handshake = handler.handshakeFuture();

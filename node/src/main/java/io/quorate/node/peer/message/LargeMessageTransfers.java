@@ -2,7 +2,6 @@ package io.quorate.node.peer.message;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.FeedOutcome;
@@ -37,7 +36,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries large Redis requests, replies and pub/sub messages between a gateway and a leader, from feature level 5.
+ * Carries large Redis requests, replies and pub/sub messages between a gateway and a leader.
  *
  * <p>The sender offers a message. The receiver reserves memory for it, and then grants credit for a few fragments at a
  * time, so that other messages on the link wait for those at most. On each side a virtual thread encodes or decodes
@@ -71,7 +70,6 @@ public final class LargeMessageTransfers {
 
     /** The worker. */
     public interface Host {
-        int level();
 
         void deliver(PeerIdentity from, Message message);
 
@@ -115,7 +113,7 @@ public final class LargeMessageTransfers {
     /** Sends the message with this request if it is large; returns false if the caller must send it. */
     public boolean forward(String leader, ForwardedRequest request, Message message) {
         long bytes = memoryBytes(request.request());
-        if (bytes < MIN_BYTES || host.level() < FeatureLevel.V0_4) {
+        if (bytes < MIN_BYTES) {
             return false;
         }
         long id = request.requestId();
@@ -142,7 +140,7 @@ public final class LargeMessageTransfers {
             return false;
         }
         long bytes = memoryBytes(content);
-        if (bytes < MIN_BYTES || host.level() < FeatureLevel.V0_4) {
+        if (bytes < MIN_BYTES) {
             return false;
         }
         // A read is dropped as on a congested link, and runs again. That leaves room for the replies to writes.

@@ -4,7 +4,6 @@ import io.quorate.core.backup.BackupPlan;
 import io.quorate.core.backup.BackupState;
 import io.quorate.core.backup.Restore;
 import io.quorate.core.backup.RestorePoint;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.controller.ControllerCore;
@@ -117,10 +116,7 @@ final class BackupCoordinator implements BackupService {
     void received(String worker, BackupMessage message) {
         switch (message) {
             case BackupMessage.CommitPositions positions ->
-                backup.ifPresent(running -> running.scheduler.received(
-                        positions,
-                        Optional.of(state.redisConfig()).filter(_ -> state.level() >= FeatureLevel.V0_6),
-                        loop.now()));
+                backup.ifPresent(running -> running.scheduler.received(positions, state.redisConfig(), loop.now()));
             case BackupMessage.Stored stored ->
                 backup.ifPresent(running -> running.scheduler.received(worker, stored, loop.now()));
             case BackupMessage.Stopped _ -> stopped.add(worker);
@@ -181,13 +177,11 @@ final class BackupCoordinator implements BackupService {
         });
     }
 
-    /** Runs blocking work on a target, provided that the cluster has partitions and the required feature level. */
+    /** Runs blocking work on a target, provided that the cluster has partitions . */
     private <T> void runOnTarget(
             String target, Function<Archive, T> work, Consumer<T> then, Consumer<Optional<String>> onRejected) {
         if (state.partitions().isEmpty()) {
             onRejected.accept(Optional.of("The cluster has no partitions yet. Start its workers."));
-        } else if (state.level() < FeatureLevel.V0_2) {
-            onRejected.accept(loop.core().levelProblem(FeatureLevel.V0_2));
         } else {
             RunningBackup.runOnTarget(loop, () -> work.apply(Archive.at(target, secrets)), then, onRejected);
         }

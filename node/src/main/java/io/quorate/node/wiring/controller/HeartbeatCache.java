@@ -26,9 +26,9 @@ public final class HeartbeatCache {
     /** A full heartbeat and what its response said about the cluster and the worker. */
     private record LastHeartbeat(Heartbeat heartbeat, Status status) {}
 
-    private record Status(int level, Optional<String> levelProblem, boolean degraded, RedisConfig redis) {
+    private record Status(int level, boolean degraded, RedisConfig redis) {
         static Status of(HeartbeatResponse.Accepted response) {
-            return new Status(response.level(), response.levelProblem(), response.degraded(), response.redis());
+            return new Status(response.level(), response.degraded(), response.redis());
         }
     }
 

@@ -149,7 +149,6 @@ final class RunningBackup {
     /** If the controller cannot write, the workers' problems are a consequence and are omitted. */
     List<String> problems() {
         return problem.map(line -> List.of("the controller: " + line))
-                .orElseGet(() -> scheduler.problems(
-                        loop.core().map(), loop.core().state().level()));
+                .orElseGet(() -> scheduler.problems(loop.core().map()));
     }
 }

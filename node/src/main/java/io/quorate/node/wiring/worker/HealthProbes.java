@@ -15,7 +15,7 @@ import java.util.List;
 
 /** Drives a worker's {@link HealthMonitor}, and sends and answers its probes. Confined to the worker's event loop. */
 public final class HealthProbes {
-    /** A query without an effect, so that release 0.4.0 answers it too. No other has this ID. */
+    /** A query without an effect. No other has this ID. */
     private static final Message.Query PROBE =
             new Message.Query(0, new PeerQuery(PeerQuery.Kind.HAS_SCRIPTS, List.of()));
 
@@ -77,8 +77,6 @@ public final class HealthProbes {
                     && items.get(0) instanceof Reply.Int(long version)
                     && items.get(1) instanceof Reply.Bool(boolean isFit)) {
                 monitor.probeAnswered(from, version, isFit);
-            } else {
-                monitor.probeAnswered(from, 0, true);
             }
             return true;
         }

@@ -2,7 +2,6 @@ package io.quorate.node.wiring.worker;
 
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.cluster.ClusterMap;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.NodeController;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.Watermark;
@@ -78,7 +77,6 @@ final class HeartbeatSender {
     private boolean wasMemberAtStart;
     private boolean writeQuorumChecked;
     private String loggedReason = "";
-    private String levelProblem = "";
 
     HeartbeatSender(
             Vertx vertx,
@@ -356,9 +354,6 @@ final class HeartbeatSender {
             // The controller resends its directives when it receives the confirmation.
             resend = true;
         }
-        if (ack.level() < FeatureLevel.V0_3) {
-            ack.levelProblem().ifPresent(problem -> reportLevelProblem(ack.level(), problem));
-        }
         ack.map().ifPresent(this::checkWriteQuorum);
         if (ownController().isPresent()) {
             ClusterMap map = ack.map().orElse(loop.core().map());
@@ -384,14 +379,6 @@ final class HeartbeatSender {
                     given);
         }
         writeQuorumChecked = true;
-    }
-
-    private void reportLevelProblem(int level, String problem) {
-        if (!problem.equals(levelProblem)) {
-            levelProblem = problem;
-            LOG.info("The cluster is at feature level {}, too low for Redis commands. {}", level, problem);
-            loop.input(core -> core.levelProblem(problem, loop.now()));
-        }
     }
 
     /** Logs only the first of consecutive heartbeat failures. Reads and writes are unaffected by them. */

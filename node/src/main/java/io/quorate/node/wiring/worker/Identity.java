@@ -1,6 +1,5 @@
 package io.quorate.node.wiring.worker;
 
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Incarnation;
 import io.quorate.node.config.StorageKind;
 import java.util.Optional;
@@ -27,6 +26,9 @@ public record Identity(
         long stopped,
         long confirmed,
         int format) {
+    /** The levels up to 3 share format 1. */
+    private static final int LEVELS_WITHOUT_FORMAT = 2;
+
     /** An identity without a graceful shutdown or a confirmed registration. */
     public Identity(String worker, UUID disk, long incarnation, Optional<UUID> cluster, StorageKind storage) {
         this(worker, disk, incarnation, cluster, storage, 0, 0, 1);
@@ -51,9 +53,9 @@ public record Identity(
                 Math.max(format, formatAt(level)));
     }
 
-    /** Format 1 lasts up to release 0.2.0, and each later feature level has its own. */
+    /** Each feature level has its own format. */
     static int formatAt(int level) {
-        return 1 + Math.max(0, level - FeatureLevel.V0_2);
+        return level - LEVELS_WITHOUT_FORMAT;
     }
 
     Identity stoppedCleanly() {

@@ -85,11 +85,6 @@ final class LinkEvents implements PeerEvents, LargeMessageTransfers.Host {
     }
 
     @Override
-    public int level() {
-        return loop.core().level();
-    }
-
-    @Override
     public void report(String leader, ForwardedReply reply) {
         toCore(leader, new Message.ForwardReply(reply));
     }

@@ -12,7 +12,6 @@ import io.quorate.core.access.Caller;
 import io.quorate.core.access.Denial;
 import io.quorate.core.activity.WorkerSample;
 import io.quorate.core.cluster.ClusterMap;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.ProcessId;
@@ -268,7 +267,7 @@ final class LocalWorkerService implements WorkerService {
 
     @Override
     public void countDatabases(Consumer<Optional<List<KeyCounts>>> callback) {
-        if (level() < FeatureLevel.V0_5 || map().partitions() == 0) {
+        if (map().partitions() == 0) {
             callback.accept(Optional.empty());
             return;
         }

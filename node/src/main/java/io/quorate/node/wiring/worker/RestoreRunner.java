@@ -4,16 +4,14 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
 import io.quorate.core.backup.Restore;
 import io.quorate.core.backup.RestorePoint;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LogPosition;
-import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Space;
 import io.quorate.core.message.BackupMessage.RestoreProgress;
 import io.quorate.core.message.BackupMessage.RestoreRequest;
 import io.quorate.core.message.Message;
 import io.quorate.core.message.Replication;
-import io.quorate.core.redis.ReservedKeys;
+import io.quorate.core.redis.Keyspace;
 import io.quorate.core.wire.KeyRecordsV1;
 import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
 import io.quorate.core.worker.ReplicaBackupService;
@@ -25,7 +23,6 @@ import io.quorate.storage.backup.BackupSecrets;
 import io.quorate.storage.backup.Catalog;
 import io.quorate.storage.backup.Replay;
 import io.quorate.storage.store.ChunkedSnapshotSource;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,7 +32,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +58,6 @@ final class RestoreRunner {
         final Set<Integer> done = ConcurrentHashMap.newKeySet();
         volatile List<Integer> ready = List.of();
         final AtomicBoolean logNotEmpty = new AtomicBoolean();
-        volatile int level;
         volatile String problem = "";
         long failedNanos;
 
@@ -105,7 +100,6 @@ final class RestoreRunner {
         if (request.partitions().stream().anyMatch(partition -> replicas.logConflictsWith(restore, partition))) {
             present.logNotEmpty.set(true);
         }
-        present.level = loop.core().level();
         present.ready = request.partitions().stream()
                 .filter(partition -> replicas.isReadyFor(restore, partition))
                 .toList();
@@ -133,8 +127,7 @@ final class RestoreRunner {
                 Catalog catalog = new Catalog(archive, Catalog.Check.NONE);
                 catalog.retryingWithoutLostFiles(() -> install(current, catalog, restorePoint, remaining));
             } else {
-                if (current.restore.stage() == Restore.Stage.CHECKING
-                        && unsupportedReason(current, FeatureLevel.CURRENT).isPresent()) {
+                if (current.restore.stage() == Restore.Stage.CHECKING && storage == StorageKind.JSON) {
                     Catalog catalog = new Catalog(archive, Catalog.Check.NONE);
                     catalog.retryingWithoutLostFiles(() -> checkRecords(current, catalog, restorePoint, remaining));
                 }
@@ -147,48 +140,20 @@ final class RestoreRunner {
         loop.post(_ -> report(current));
     }
 
-    private Optional<String> unsupportedReason(Stage current, int level) {
-        if (storage == StorageKind.JSON && level > FeatureLevel.FIRST) {
-            return Optional.of("the JSON store cannot hold: restore into a cluster with STORAGE=rocksdb");
-        }
-        return current.level < level
-                ? Optional.of("need feature level " + level + ": upgrade every node first")
-                : Optional.empty();
-    }
-
     /** Validates all records in a dry run, while the restore can still be rejected. */
     private Stage checkRecords(Stage current, Catalog catalog, RestorePoint restorePoint, List<Integer> partitions) {
         try (Replay replay = new Replay(catalog, restorePoint, partitions, Bytes.EMPTY, disk.internal("."))) {
             partitions.forEach(
-                    partition -> storable(current, replay.snapshot(partition)).forEach(_ -> {}));
+                    partition -> replay.snapshot(partition).forEachRemaining(RestoreRunner::checkFitsJsonStore));
         }
         return current;
     }
 
-    /** Returns the same records, but throws at a collection that this worker must not store. */
-    private Stream<KeyRecord> storable(Stage current, Iterator<KeyRecord> records) {
-        return Stream.generate(() -> records).takeWhile(Iterator::hasNext).map(rest -> {
-            KeyRecord next = rest.next();
-            boolean isIndexes = next.space() == Space.KEYS && ReservedKeys.holdsIndexes(0, next.key());
-            int level = isIndexes
-                    ? FeatureLevel.V0_6
-                    : StoredCollection.levelOf(next.record().value());
-            if ((isIndexes || next.record().value().isDocument()) && current.level >= level) {
-                // Any store holds a value that is one record.
-                return next;
-            }
-            Optional<String> unsupported = unsupportedReason(current, level);
-            if (unsupported.isPresent()) {
-                throw new BackupException("the backup has "
-                        + switch (level) {
-                            case FeatureLevel.V0_3 -> "Redis collections";
-                            case FeatureLevel.V0_6 -> isIndexes ? "search indexes" : "JSON documents";
-                            default -> "values in chunks or fields with TTLs";
-                        }
-                        + ", which " + unsupported.get());
-            }
-            return next;
-        });
+    private static void checkFitsJsonStore(KeyRecord each) {
+        if (Keyspace.isCollection(each.record().value())) {
+            throw new BackupException("the backup has Redis collections or values in chunks, which the JSON store"
+                    + " cannot hold: restore into a cluster with STORAGE=rocksdb");
+        }
     }
 
     /** Reads only the first record: client keys come first in a snapshot. */
@@ -218,12 +183,7 @@ final class RestoreRunner {
     }
 
     private void install(Stage current, int partition, Replay replay) {
-        // All replicas must install the same records, and those of release 0.5.0 omit the settings.
-        boolean hasSettings = current.level >= FeatureLevel.V0_6;
-        Iterator<KeyRecord> records = storable(current, replay.snapshot(partition))
-                .filter(each -> hasSettings || each.space().isClientData())
-                .iterator();
-        ChunkedSnapshotSource chunks = new ChunkedSnapshotSource(records, 0, () -> {});
+        ChunkedSnapshotSource chunks = new ChunkedSnapshotSource(replay.snapshot(partition), 0, () -> {});
         LogPosition position = current.restore.position();
         transfer++;
         for (int sequence = 0; stage.equals(Optional.of(current)); sequence++) {

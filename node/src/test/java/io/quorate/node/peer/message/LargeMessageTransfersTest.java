@@ -3,7 +3,6 @@ package io.quorate.node.peer.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.ForwardedReply;
@@ -42,7 +41,6 @@ class LargeMessageTransfersTest {
     private final BlockingQueue<Runnable> steps = new LinkedBlockingQueue<>();
     private final Worker gateway = new Worker("w1");
     private final Worker leader = new Worker("w2");
-    private int level = FeatureLevel.V0_4;
     private long lostFragment = -1;
 
     @Test
@@ -107,16 +105,6 @@ class LargeMessageTransfersTest {
         runUntil(() -> gateway.credit > 0 && leader.isIdle());
 
         assertThat(leader.delivered).isEmpty();
-    }
-
-    @Test
-    void belowLevelFiveMessagesAreSentWhole() {
-        level = FeatureLevel.V0_3;
-        Message.Forward message = request(1, FITS);
-
-        assertThat(gateway.large.forward("w2", message.request(), message)).isFalse();
-        assertThat(leader.large.reply("w1", reply(1, 0, new Reply.Bulk(value(FITS)))))
-                .isFalse();
     }
 
     private Message forward(long id, int bytes) {
@@ -186,11 +174,6 @@ class LargeMessageTransfersTest {
             }
             to.large.received(identity, isReply, packet);
             return true;
-        }
-
-        @Override
-        public int level() {
-            return level;
         }
 
         @Override

@@ -60,17 +60,13 @@ class IdentityFileTest {
         IdentityFile file = new IdentityFile(path);
         UUID cluster = new UUID(1, 1);
         Identity identity = new Identity("w1", new UUID(7, 1), 5, Optional.empty(), StorageKind.ROCKSDB);
-        file.write(identity.registered(cluster, 3));
-        assertThat(path).content().startsWith("format=1\n");
+        file.write(identity.registered(cluster, FeatureLevel.V0_6));
+        assertThat(path).content().startsWith("format=5\n");
 
-        file.write(identity.registered(cluster, FeatureLevel.V0_3));
-        file.write(file.read().orElseThrow().registered(cluster, 3).stoppedCleanly());
-        assertThat(path).content().startsWith("format=2\n");
-        file.write(identity.registered(cluster, FeatureLevel.V0_4));
-        file.write(file.read().orElseThrow().registered(cluster, FeatureLevel.V0_3));
-        assertThat(path).content().startsWith("format=3\n");
-        file.write(file.read().orElseThrow().registered(cluster, FeatureLevel.V0_5));
-        assertThat(file.read().orElseThrow().format()).isEqualTo(4);
+        file.write(file.read().orElseThrow().registered(cluster, FeatureLevel.V0_7));
+        file.write(
+                file.read().orElseThrow().registered(cluster, FeatureLevel.V0_6).stoppedCleanly());
+        assertThat(path).content().startsWith("format=6\n");
     }
 
     @Test

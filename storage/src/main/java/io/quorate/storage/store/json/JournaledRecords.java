@@ -28,7 +28,7 @@ import java.util.TreeMap;
  */
 final class JournaledRecords {
 
-    /** Precedes the key of a page in the journal, from feature level 4. No idempotency ID is this long. */
+    /** Precedes the key of a page in the journal. No idempotency ID is this long. */
     private static final Bytes PAGE = Bytes.utf8("page-of-collection-");
 
     private final IdempotencyJournal journal;

@@ -97,7 +97,7 @@ final class DatabaseStore implements KeyValueStore {
         try (var _ = database.enter()) {
             RocksReplicas replicas = RocksReplicas.load(database);
             if (database.aggregatedProperty("rocksdb.num-blob-files") > 0) {
-                database.blobs().enable();
+                database.maintenance().submit(database.blobs()::adjust);
             }
             return new DatabaseStore(database, replicas);
         } catch (StoreOpenException | RuntimeException e) {
@@ -412,15 +412,8 @@ final class DatabaseStore implements KeyValueStore {
         return state == null ? -1 : state.meta().generation();
     }
 
-    /** Release 0.3.0 would read blob files, but would not collect their garbage. */
     @Override
     public void featureLevel(int level) {
-        if (level >= FeatureLevel.V0_4) {
-            database.blobs().enable();
-        }
-        if (level >= FeatureLevel.V0_5) {
-            counts.enableStoring();
-        }
         if (level >= FeatureLevel.V0_7) {
             counts.enableCompactSizes();
         }
@@ -454,10 +447,6 @@ final class DatabaseStore implements KeyValueStore {
 
     MaintenanceThread maintenance() {
         return database.maintenance();
-    }
-
-    boolean writesBlobs() {
-        return database.blobs().areWritten();
     }
 
     boolean isCorrupted() {

@@ -32,30 +32,17 @@ final class RocksBlobs {
     private final RocksDB db;
     private final ColumnFamilyHandle family;
     private final MaintenanceThread maintenance;
-    private volatile boolean enabled;
     private volatile long freeBytes = Long.MAX_VALUE;
     private volatile boolean reclaims;
     private long nextSearchNanos = System.nanoTime();
 
-    /** The share of the files that RocksDB was last told to collect; negative while it writes none. */
-    private volatile double collectedShare = -1;
+    /** The share of the files that RocksDB was last told to collect. */
+    private volatile double collectedShare;
 
     RocksBlobs(RocksDB db, ColumnFamilyHandle family, MaintenanceThread maintenance) {
         this.db = db;
         this.family = family;
         this.maintenance = maintenance;
-    }
-
-    /** Makes flushes and compactions write blob files, after a short delay. Does not block. */
-    void enable() {
-        if (!enabled) {
-            enabled = true;
-            maintenance.submit(this::adjust);
-        }
-    }
-
-    boolean areWritten() {
-        return collectedShare >= 0;
     }
 
     /** Takes effect at the next {@link #adjust}. */
@@ -66,12 +53,10 @@ final class RocksBlobs {
 
     /** Called after each compaction, because only compactions find and remove garbage. */
     void compacted() {
-        if (enabled) {
-            maintenance.submit(() -> {
-                adjust();
-                findGarbage();
-            });
-        }
+        maintenance.submit(() -> {
+            adjust();
+            findGarbage();
+        });
     }
 
     /**
@@ -144,11 +129,10 @@ final class RocksBlobs {
 
     /** @param startsCompactions even without new writes, and if all the garbage is in newer files */
     private void collect(double share, boolean startsCompactions) throws RocksDBException {
-        if (enabled && share != collectedShare) {
+        if (share != collectedShare) {
             db.setOptions(
                     family,
                     MutableColumnFamilyOptions.builder()
-                            .setEnableBlobFiles(true)
                             .setEnableBlobGarbageCollection(share > 0)
                             .setBlobGarbageCollectionAgeCutoff(share)
                             .setBlobGarbageCollectionForceThreshold(startsCompactions ? 0 : 1)

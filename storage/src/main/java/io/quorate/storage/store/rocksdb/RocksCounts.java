@@ -82,18 +82,12 @@ final class RocksCounts implements AutoCloseable {
     private final ExecutorService background =
             Executors.newSingleThreadExecutor(BackgroundThreads.named("store-count"));
 
-    private volatile boolean storesCounts;
     private volatile boolean isCompact;
 
     RocksCounts(RocksDatabase database, RocksReplicas replicas, Shrinkage shrinkage) {
         this.shrinkage = shrinkage;
         this.database = database;
         this.replicas = replicas;
-    }
-
-    /** Permits the stored format. Until then, the counts are only in memory. */
-    void enableStoring() {
-        storesCounts = true;
     }
 
     /** Changes to compact sizes, for which each replica is counted again. Earlier releases enforce limits by the stored ones. */
@@ -121,9 +115,9 @@ final class RocksCounts implements AutoCloseable {
             counted.isStored = false;
             reading(counted, () -> apply(counted, change(counted, cleared, changes.stream())));
         }
-        if (storesCounts && counted != null && counted.isComplete()) {
+        if (counted != null && counted.isComplete()) {
             store(batch, counted);
-        } else if (storesCounts) {
+        } else {
             batch.delete(RocksFamily.META, MetaKeys.counts(partition));
         }
     }
@@ -170,7 +164,7 @@ final class RocksCounts implements AutoCloseable {
             synchronized (replicas.lock(partition)) {
                 ReplicaState state = replicas.state(partition);
                 Counted counted = state == null || !state.meta().present() || database.isCorrupted() ? null : of(state);
-                if (storesCounts && counted != null && counted.isComplete() && !counted.isStored) {
+                if (counted != null && counted.isComplete() && !counted.isStored) {
                     try (RocksBatch batch = database.batch(0)) {
                         store(batch, counted);
                         batch.write();
@@ -228,7 +222,6 @@ final class RocksCounts implements AutoCloseable {
             if (encoded == null) {
                 return Optional.empty();
             }
-            enableStoring();
             Optional<List<KeyCounts>> counts = KeyCountsV1.decode(state, Bytes.wrap(encoded));
             if (KeyCountsV1.isCompact(Bytes.wrap(encoded))) {
                 enableCompactSizes();

@@ -37,7 +37,7 @@ final class RocksOptions implements AutoCloseable {
     /** Not left to RocksDB's default, because the previous release must be able to read the tables after a rollback. */
     private static final int TABLE_FORMAT = 7;
 
-    /** Applies once {@link RocksBlobs} is enabled. Smaller values stay in the tables, where the block cache serves them. */
+    /**  Smaller values stay in the tables, where the block cache serves them. */
     private static final long MIN_BLOB_BYTES = 16L << 10;
 
     /** Faster than the default level of 3, because compaction limits the sustained write rate. */
@@ -144,6 +144,7 @@ final class RocksOptions implements AutoCloseable {
                         .setLevel0FileNumCompactionTrigger(COMPACTION_FILES + extraFiles)
                         .setLevel0SlowdownWritesTrigger(SLOWDOWN_FILES + extraFiles)
                         .setLevel0StopWritesTrigger(STOP_FILES + extraFiles)
+                        .setEnableBlobFiles(family == RocksFamily.DATA)
                         .setMinBlobSize(MIN_BLOB_BYTES)
                         .setBlobFileSize(FILE_BYTES)
                         .setBlobCompressionType(CompressionType.LZ4_COMPRESSION)

@@ -14,7 +14,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
@@ -106,8 +105,6 @@ class DatabaseStoreTest {
         close();
         open(RocksSettings.within(32 << 20));
         Record blob = record(1, "x".repeat(100_000));
-        store.featureLevel(FeatureLevel.V0_4);
-        Rocks.await(store::writesBlobs);
         store.write(meta(5, 0, 1), List.of(put("a", record(1, "old")), put("b", record(1, "old")), put("c", blob)));
         store.sync();
         store.read(5, Space.KEYS, key("a"));

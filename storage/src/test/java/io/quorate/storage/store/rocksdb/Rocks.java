@@ -2,7 +2,6 @@ package io.quorate.storage.store.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.storage.store.StoreSamples;
 import java.io.File;
 import java.io.IOException;
@@ -67,12 +66,6 @@ public final class Rocks {
             return files.collect(
                     Collectors.toMap(file -> file, file -> file.toFile().length()));
         }
-    }
-
-    /** Raises the feature level, and waits until large values go to blob files. */
-    public static void enableBlobs(RocksStore store) {
-        store.featureLevel(FeatureLevel.V0_4);
-        await(() -> store.stores().allMatch(DatabaseStore::writesBlobs));
     }
 
     /** Returns the blob files, oldest first. */

@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.CorruptionException;
@@ -104,22 +103,7 @@ class RocksBlobsTest {
     }
 
     @Test
-    void noBlobFileIsWrittenWhileARollbackIsPossible() {
-        store.featureLevel(FeatureLevel.V0_3);
-        fill(0, 16);
-
-        assertThat(Rocks.blobFiles(directory)).isEmpty();
-
-        Rocks.enableBlobs(store);
-        fill(0, 8);
-
-        assertThat(storedValues()).isGreaterThanOrEqualTo(8);
-        assertIntact(0);
-    }
-
-    @Test
     void compactionsDoNotRewriteLargeValues() {
-        Rocks.enableBlobs(store);
         fill(0, 16);
         List<File> files = Rocks.blobFiles(directory);
 
@@ -134,7 +118,6 @@ class RocksBlobsTest {
 
     @Test
     void garbageBehindLiveFilesIsCollectedAfterARestartWithoutFurtherWrites() throws Exception {
-        Rocks.enableBlobs(store);
         fill(0, 16);
         fill(1, 300);
         store.close();
@@ -153,7 +136,6 @@ class RocksBlobsTest {
 
     @Test
     void theSpaceOfDroppedAndClearedReplicasIsReclaimed() {
-        Rocks.enableBlobs(store);
         for (int partition = 0; partition < 3; partition++) {
             fill(partition, 16);
         }
@@ -172,7 +154,6 @@ class RocksBlobsTest {
     void theSpaceOfDeletedValuesIsReclaimedAmongManySmallOnes() throws Exception {
         write(0, IntStream.range(0, 9_000), 100);
         fill(0, 8);
-        Rocks.enableBlobs(store);
         fill(0, 40);
         Rocks.await(() -> store.stores().allMatch(each -> each.property("rocksdb.live-sst-files-size") < 1_000_000));
         store.close();
@@ -192,7 +173,6 @@ class RocksBlobsTest {
 
     @Test
     void sizeEstimatesIncludeBlobs() {
-        Rocks.enableBlobs(store);
         fill(0, 200);
 
         assertThat(store.sizeBytes(0) / VALUE_BYTES).isBetween(100L, 210L);
@@ -200,7 +180,6 @@ class RocksBlobsTest {
 
     @Test
     void aFlippedBitFailsTheReadsOfOneReplicaUntilItIsRepaired() throws Exception {
-        Rocks.enableBlobs(store);
         write(0, IntStream.of(0), VALUE_BYTES);
         write(1, IntStream.of(0), VALUE_BYTES);
 
@@ -211,7 +190,6 @@ class RocksBlobsTest {
 
     @Test
     void aMissingBlobFileIsCorruption() throws Exception {
-        Rocks.enableBlobs(store);
         write(0, IntStream.of(0), VALUE_BYTES);
         write(1, IntStream.of(0), VALUE_BYTES);
         store.close();

@@ -30,6 +30,8 @@ import io.quorate.storage.store.KeyCountsV1;
 import io.quorate.storage.store.ReplicaState;
 import io.quorate.storage.store.SpaceKey;
 import io.quorate.storage.store.StoreSamples;
+import io.quorate.storage.store.rocksdb.layout.MetaKeys;
+import io.quorate.storage.store.rocksdb.layout.RocksFamily;
 import io.quorate.storage.store.rocksdb.shared.RocksMemory;
 import io.quorate.storage.store.rocksdb.shared.RocksSettings;
 import java.nio.file.Path;
@@ -249,18 +251,24 @@ class RocksCountsTest {
     }
 
     @Test
-    void countsAreStoredOnlyFromFeatureLevel6() throws Exception {
-        store.featureLevel(FeatureLevel.V0_4);
+    void aStoreOfAReleaseWithoutCountsIsCounted() throws Exception {
         writeMany();
         assertThat(counts()).contains(scanned());
         store.sync();
-        reopen();
+        store.close();
+        RocksDatabase database = RocksDatabase.open(current, memory, false);
+        try (var _ = database.enter();
+                RocksBatch batch = database.batch(0)) {
+            batch.delete(RocksFamily.META, MetaKeys.counts(0));
+            batch.write();
+        }
+        database.close();
+        store = DatabaseStore.open(current, memory);
 
         assertThat(counts()).isEmpty();
         write(KeyRanges.NONE, List.of(delete("k0000"), delete("k2999"), put("l", record(1, "v"))));
         awaitCountsOfAScan();
 
-        store.featureLevel(FeatureLevel.V0_5);
         store.sync();
         crash();
         assertThat(counts()).contains(scanned());

@@ -52,7 +52,6 @@ class RocksReclaimerTest {
     RocksReclaimerTest(@TempDir Path parent) throws StoreOpenException {
         directory = parent.resolve("store");
         store = RocksStore.open(directory, memory);
-        Rocks.enableBlobs(store);
     }
 
     @AfterEach

@@ -3,7 +3,6 @@ package io.quorate.core.replica.lead.redis;
 import io.quorate.api.Bytes;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.BlockingCommand;
@@ -377,7 +376,7 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
 
     @Override
     public boolean mayBecomeLong() {
-        return transaction == null && context.level() >= FeatureLevel.V0_4;
+        return transaction == null;
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.quorate.core.replica.lead.redis;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Space;
@@ -77,9 +76,6 @@ public final class StagedWrites implements LeaderComponent {
     /** As of the end of the log. */
     private StagedParts staged = StagedParts.NONE;
 
-    /** The first entry after which the current write is partly applied. */
-    private long partlyAppliedIndex = Long.MAX_VALUE;
-
     private boolean isLoaded;
 
     /** Whether the current write waits for the barrier, for a load, or for the commit of its last entry. */
@@ -101,9 +97,8 @@ public final class StagedWrites implements LeaderComponent {
         this.watches = watches;
     }
 
-    /** Whether the applied state is known to have all or nothing of every write. */
-    public boolean isWhole() {
-        return isLoaded && replica.table().applied().index() < partlyAppliedIndex;
+    public boolean isIdle() {
+        return writes.isEmpty();
     }
 
     public boolean isLoaded() {
@@ -128,7 +123,6 @@ public final class StagedWrites implements LeaderComponent {
             }
             writes.add(new Write(Parts.none(), SpaceUse.NONE, ended));
             phase = staged.isDecided() ? Phase.APPLY : Phase.DISCARD;
-            partlyAppliedIndex = staged.isPartlyApplied() ? 0 : Long.MAX_VALUE;
             isSuspended = true;
             leader.commits().await(openEntry.lastAssignedIndex(), this::resume);
         });
@@ -150,9 +144,6 @@ public final class StagedWrites implements LeaderComponent {
             long index = openEntry.lastAssignedIndex();
             leader.commits().await(index, () -> ended.accept(index));
         } else {
-            if (context.level() < FeatureLevel.V0_5) {
-                parts.stageFreshPages();
-            }
             progressNanos = writes.isEmpty() ? context.nanos() : progressNanos;
             writes.add(new Write(parts, use, ended));
             context.wakeBy(context.nanos());
@@ -297,7 +288,6 @@ public final class StagedWrites implements LeaderComponent {
         long index = openEntry.lastAssignedIndex();
         long bytes = replica.log().bytesAfter(before);
         staged = progress;
-        partlyAppliedIndex = Math.min(partlyAppliedIndex, progress.isPartlyApplied() ? index : Long.MAX_VALUE);
         isSuspended = progress.isEmpty();
         inFlightBytes += bytes;
         lastEntryBytes = bytes;
@@ -324,7 +314,6 @@ public final class StagedWrites implements LeaderComponent {
     private void end(long index) {
         phase = Phase.STAGE;
         staged = StagedParts.NONE;
-        partlyAppliedIndex = Long.MAX_VALUE;
         unapplied.clear();
         resume();
         writes.remove().ended().accept(index);
