@@ -1,6 +1,7 @@
 package io.quorate.acceptance.fuzz;
 
 import io.quorate.acceptance.fuzz.Burst.Ending;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -46,7 +47,7 @@ record BurstGenerator(long seed, RequestDictionary dictionary, int targets) {
             case CUT -> text.setLength(1 + random.below(text.length()));
             default -> text.append(CLOSING_REQUEST);
         }
-        return new Burst(number, kind, target, requests, RequestText.bytes(text), ending);
+        return new Burst(number, kind, target, requests, text.toString().getBytes(StandardCharsets.ISO_8859_1), ending);
     }
 
     /** Decorrelates consecutive burst numbers with the MurmurHash3 finalizer. */

@@ -3,6 +3,7 @@ package io.quorate.acceptance.fuzz;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -22,7 +23,7 @@ final class FuzzStatistics {
     synchronized void add(Burst burst, Received received, List<String> problems) {
         connections++;
         sent += burst.requests();
-        requests.merge(burst.kind().cliName(), (long) burst.requests(), Long::sum);
+        requests.merge(burst.kind().name().toLowerCase(Locale.ROOT), (long) burst.requests(), Long::sum);
         RawResponse.parse(received.bytes())
                 .responses()
                 .forEach(response -> answers.merge(response.status(), 1L, Long::sum));

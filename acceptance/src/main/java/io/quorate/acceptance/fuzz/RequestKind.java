@@ -1,7 +1,5 @@
 package io.quorate.acceptance.fuzz;
 
-import java.util.Locale;
-
 /** The fuzzing strategies. */
 enum RequestKind {
     /** Random combinations of the API's methods, paths, parameters, headers and bodies. */
@@ -19,9 +17,5 @@ enum RequestKind {
     /** A Content-Length that is huge, negative, duplicated or wrong. */
     LENGTHS,
     /** Request lines, headers and bodies that exceed the limits. */
-    OVERSIZE;
-
-    String cliName() {
-        return name().toLowerCase(Locale.ROOT);
-    }
+    OVERSIZE
 }

@@ -1,7 +1,5 @@
 package io.quorate.acceptance.fuzz;
 
-import java.nio.charset.StandardCharsets;
-
 /** Builds the text of one request, with one character per byte (Latin-1). */
 final class RequestText {
     private final StringBuilder head = new StringBuilder();
@@ -40,9 +38,5 @@ final class RequestText {
     @Override
     public String toString() {
         return head + "\r\n" + body;
-    }
-
-    static byte[] bytes(CharSequence latin1) {
-        return latin1.toString().getBytes(StandardCharsets.ISO_8859_1);
     }
 }

@@ -1,9 +1,11 @@
 package io.quorate.acceptance.harness;
 
 import io.quorate.node.cluster.NodeProcess;
+import io.quorate.node.cluster.Signals;
+import io.quorate.node.cluster.Signals.Signal;
+import io.quorate.platform.failure.CommandFailedException;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,11 +33,7 @@ public final class ChildProcess implements AutoCloseable {
                 .redirectInput(new File("/dev/null"))
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        try {
-            this.process = builder.start();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        this.process = Unchecked.io(builder::start);
         long startMillis =
                 process.info().startInstant().map(Instant::toEpochMilli).orElse(0L);
         this.identity = new NodeProcess(process.pid(), startMillis, builder.command());
@@ -48,6 +46,17 @@ public final class ChildProcess implements AutoCloseable {
     /** Returns what identifies the process even after its PID has been reused. */
     public NodeProcess identity() {
         return identity;
+    }
+
+    /** Sends a signal, unless the process has exited. */
+    public void signal(Signal signal) {
+        try {
+            Signals.send(identity, signal);
+        } catch (CommandFailedException notSent) {
+            if (!awaitExit(STOP_TIMEOUT)) {
+                throw new IllegalStateException(name + " did not get SIG" + signal, notSent);
+            }
+        }
     }
 
     /** Returns whether the process exited within the timeout. */

@@ -1,9 +1,10 @@
 package io.quorate.acceptance.torture;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.quorate.acceptance.torture.client.HistoryVerdict;
 import io.quorate.acceptance.torture.fault.FaultReport;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,7 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The result of a torture run.
+ * The result of a torture run, and the content of {@code report.json}.
  *
  * @param command the command that repeats the run
  * @param network how the nodes were connected
@@ -24,6 +25,7 @@ import java.util.stream.Collectors;
  * @param data the cluster directory, which contains the logs
  * @param history the history file
  */
+@JsonInclude(JsonInclude.Include.NON_ABSENT)
 record Report(
         long seed,
         String command,
@@ -33,17 +35,19 @@ record Report(
         List<FaultReport> strikes,
         Map<String, String> notMade,
         Optional<BackupReport> backup,
-        HistoryVerdict verdict,
+        @JsonProperty("linearizability") HistoryVerdict verdict,
         List<String> violations,
         String data,
         String history) {
     private static final long NOTABLE_PAUSE_MILLIS = 500;
 
+    @JsonProperty("clean")
     boolean isClean() {
         return violations.isEmpty();
     }
 
     /** Returns the unavailability of partitions by fault type. */
+    @JsonProperty
     Map<String, Percentiles> unavailability() {
         Map<String, List<Long>> samples = strikes.stream()
                 .collect(Collectors.groupingBy(
@@ -56,29 +60,9 @@ record Report(
         return percentiles;
     }
 
-    private Map<String, Long> countsByType() {
+    @JsonProperty("faults")
+    Map<String, Long> countsByType() {
         return strikes.stream().collect(Collectors.groupingBy(FaultReport::kind, TreeMap::new, Collectors.counting()));
-    }
-
-    /** Returns the members of {@code report.json}. */
-    Map<String, Object> json() {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("seed", seed);
-        json.put("clean", isClean());
-        json.put("command", command);
-        json.put("network", network);
-        json.put("longestPauseMillis", longestPauseMillis);
-        json.put("operations", operations);
-        json.put("faults", countsByType());
-        json.put("unavailability", unavailability());
-        json.put("strikes", strikes);
-        json.put("notMade", notMade);
-        backup.ifPresent(each -> json.put("backup", each));
-        json.put("linearizability", verdict);
-        json.put("violations", violations);
-        json.put("data", data);
-        json.put("history", history);
-        return json;
     }
 
     String text() {

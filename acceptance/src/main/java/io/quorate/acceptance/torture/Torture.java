@@ -2,6 +2,7 @@ package io.quorate.acceptance.torture;
 
 import io.quorate.acceptance.harness.ControllerView;
 import io.quorate.acceptance.harness.Tasks;
+import io.quorate.acceptance.harness.Unchecked;
 import io.quorate.acceptance.torture.client.Availability;
 import io.quorate.acceptance.torture.client.CheckedWorkloads;
 import io.quorate.acceptance.torture.client.ClientWorkload;
@@ -21,8 +22,6 @@ import io.quorate.acceptance.torture.fault.FaultScheduler;
 import io.quorate.acceptance.torture.machine.Namespaces;
 import io.quorate.acceptance.torture.machine.RunCleanup;
 import io.quorate.acceptance.torture.machine.StallDetector;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -193,12 +192,8 @@ final class Torture {
     }
 
     private void write(Report report) {
-        try {
-            Files.writeString(
-                    plan.directory().resolve("report.json"),
-                    JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(report.json()) + "\n");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Unchecked.io(() -> Files.writeString(
+                plan.directory().resolve("report.json"),
+                JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(report) + "\n"));
     }
 }

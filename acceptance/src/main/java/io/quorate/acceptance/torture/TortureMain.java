@@ -117,7 +117,7 @@ public final class TortureMain extends ToolCommand {
             return verdict.violations().isEmpty() ? ExitCode.OK : ExitCode.VIOLATION;
         }
         Report report = new Torture(plan(), this::event).run();
-        output.print(report.text(), report.json());
+        output.print(report.text(), report);
         return report.isClean() ? ExitCode.OK : ExitCode.VIOLATION;
     }
 

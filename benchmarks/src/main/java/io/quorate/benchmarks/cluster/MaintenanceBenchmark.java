@@ -107,15 +107,7 @@ public final class MaintenanceBenchmark {
     private List<SummaryRow> measure(String task, double size, Runnable work) {
         TransferResult transfer = measure(size, baseline(task, TASK_BASELINE), work);
         events.accept(transfer.during().text());
-        return List.of(
-                new SummaryRow(
-                        "Speed of the %s of %.0f MiB".formatted(task, size),
-                        transfer.megabytesPerSecond(),
-                        "%.0f MB/s"),
-                new SummaryRow(
-                        "p99 write latency during the " + task + ", relative to the baseline",
-                        transfer.slowdown(),
-                        "%.2f times"));
+        return transfer.summary(task);
     }
 
     private LoadResult baseline(String task, Duration duration) {

@@ -1,6 +1,8 @@
 package io.quorate.benchmarks.cluster;
 
 import io.quorate.benchmarks.load.LoadResult;
+import io.quorate.benchmarks.report.SummaryRow;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -21,6 +23,16 @@ public record TransferResult(double mebibytes, double seconds, LoadResult baseli
     /** Returns the p99 write latency during the transfer, relative to the baseline. */
     public double slowdown() {
         return during.latency().p99() / baseline.latency().p99();
+    }
+
+    public List<SummaryRow> summary(String task) {
+        return List.of(
+                new SummaryRow(
+                        "Speed of the %s of %.0f MiB".formatted(task, mebibytes), megabytesPerSecond(), "%.0f MB/s"),
+                new SummaryRow(
+                        "p99 write latency during the " + task + ", relative to the baseline",
+                        slowdown(),
+                        "%.2f times"));
     }
 
     public String text() {

@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.cluster;
 
+import io.quorate.acceptance.harness.ClientThreads;
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
-import io.quorate.platform.threads.Pause;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -26,15 +26,14 @@ import org.jspecify.annotations.Nullable;
 final class WriteProbe implements AutoCloseable {
     private static final long STEP_MILLIS = 10;
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(1);
-    private static final int MAX_WRITES = 100_000;
     private static final int SUCCESS = 2;
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final List<URI> targets;
-    private final Thread thread;
+    private final ClientThreads writer = new ClientThreads(Thread.ofPlatform().daemon());
+    private int writes;
     private volatile @Nullable Waiter waiter;
-    private volatile boolean closed;
 
     /** A pending wait for the acknowledgement of a write sent at or after {@code sinceNanos}. */
     private record Waiter(long sinceNanos, CompletableFuture<Long> acknowledgedNanos) {}
@@ -48,7 +47,7 @@ final class WriteProbe implements AutoCloseable {
         targets = workers.stream()
                 .map(worker -> URI.create(worker + "/kv/" + key))
                 .toList();
-        thread = Thread.ofPlatform().daemon().name("bench-probe").start(this::write);
+        writer.repeat(STEP_MILLIS, this::write);
     }
 
     /** A key of that partition. */
@@ -62,15 +61,14 @@ final class WriteProbe implements AutoCloseable {
     }
 
     private void write() {
-        for (int i = 0; i < MAX_WRITES && !closed && Pause.millis(STEP_MILLIS); i++) {
-            HttpRequest request = HttpRequest.newBuilder(targets.get(i % targets.size()))
-                    .timeout(RESPONSE_TIMEOUT)
-                    .PUT(BodyPublishers.ofString(Integer.toString(i)))
-                    .build();
-            long sentNanos = System.nanoTime();
-            var _ = http.sendAsync(request, BodyHandlers.discarding())
-                    .thenAccept(response -> onResponse(sentNanos, response));
-        }
+
+        HttpRequest request = HttpRequest.newBuilder(targets.get(writes % targets.size()))
+                .timeout(RESPONSE_TIMEOUT)
+                .PUT(BodyPublishers.ofString(Integer.toString(writes++)))
+                .build();
+        long sentNanos = System.nanoTime();
+        var _ = http.sendAsync(request, BodyHandlers.discarding())
+                .thenAccept(response -> onResponse(sentNanos, response));
     }
 
     private void onResponse(long sentNanos, HttpResponse<?> response) {
@@ -104,8 +102,7 @@ final class WriteProbe implements AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
-        thread.interrupt();
+        writer.close();
         http.shutdownNow();
     }
 }

@@ -1,12 +1,12 @@
 package io.quorate.benchmarks.command;
 
 import io.quorate.acceptance.harness.ToolCommand;
+import io.quorate.acceptance.harness.Unchecked;
 import io.quorate.benchmarks.stores.Machine;
 import io.quorate.benchmarks.stores.PeersWorkload;
 import io.quorate.benchmarks.stores.Workspace;
 import io.quorate.benchmarks.wire.Content;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -17,6 +17,9 @@ import picocli.CommandLine.Option;
 
 /** A subcommand that starts its own clusters in a temporary directory. */
 abstract class ClusterCommand extends ToolCommand {
+    static final int VALUE_BYTES = 100;
+    private static final int LARGE_VALUE_BYTES = 4 << 10;
+    static final int MAX_FILL_MEBI = 100 << 10;
 
     @Option(
             names = "--data",
@@ -26,7 +29,12 @@ abstract class ClusterCommand extends ToolCommand {
     private @Nullable Path parent;
 
     Workspace workspace(int keys, int valueBytes) {
-        return new Workspace(createDirectory(), new Content(valueBytes), keys);
+        return new Workspace(Unchecked.io(this::createDirectory), new Content(valueBytes), keys);
+    }
+
+    /** Returns a workspace with this many MiB of large values. */
+    Workspace largeWorkspace(int mebibytes) {
+        return workspace(mebibytes * ((1 << 20) / LARGE_VALUE_BYTES), LARGE_VALUE_BYTES);
     }
 
     void progress(String line) {
@@ -49,20 +57,16 @@ abstract class ClusterCommand extends ToolCommand {
     }
 
     /** Creates a temporary directory, and rejects tmpfs. */
-    private Path createDirectory() {
+    private Path createDirectory() throws IOException {
         Path within = parent;
-        try {
-            Path directory = within == null
-                    ? Files.createTempDirectory("quorate-bench-")
-                    : Files.createTempDirectory(Files.createDirectories(within.toAbsolutePath()), "quorate-bench-");
-            if (Machine.fileSystem(directory).equals("tmpfs")) {
-                Files.delete(directory);
-                throw new IllegalStateException(directory.getParent()
-                        + " is on tmpfs, where fsync costs nothing. Choose a directory on a disk with --data.");
-            }
-            return directory;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        Path directory = within == null
+                ? Files.createTempDirectory("quorate-bench-")
+                : Files.createTempDirectory(Files.createDirectories(within.toAbsolutePath()), "quorate-bench-");
+        if (Machine.fileSystem(directory).equals("tmpfs")) {
+            Files.delete(directory);
+            throw new IllegalStateException(directory.getParent()
+                    + " is on tmpfs, where fsync costs nothing. Choose a directory on a disk with --data.");
         }
+        return directory;
     }
 }

@@ -10,6 +10,7 @@ import io.quorate.benchmarks.sweep.Row;
 import io.quorate.benchmarks.sweep.Sample;
 import io.quorate.benchmarks.sweep.Shape;
 import io.quorate.benchmarks.sweep.Sweep;
+import io.quorate.benchmarks.wire.Wait;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.platform.tls.InvalidCertificateException;
 import java.io.IOException;
@@ -32,7 +33,6 @@ public final class CommandsCommand extends ClusterCommand {
     private static final String CONNECT = "CONNECT";
     private static final int MIN_SIZE = 100;
     private static final int MAX_SIZE = 1_000_000;
-    private static final int VALUE_BYTES = 100;
 
     @Option(names = "--nodes", paramLabel = "1|3", description = "With 3, Valkey has two replicas.")
     private int nodes = 1;
@@ -93,7 +93,7 @@ public final class CommandsCommand extends ClusterCommand {
     private List<String> sweep(List<Sample> samples, List<Row> rows) throws IOException {
         try (Workspace workspace = workspace(1, VALUE_BYTES);
                 Store quorate = ServeStore.start(workspace, nodes);
-                Store valkey = RedisStore.asynchronous(workspace, nodes - 1);
+                Store valkey = RedisStore.start(workspace, nodes - 1, Wait.NOTHING);
                 Sweep sweep = new Sweep(quorate.address(1), valkey.address(1), size, calls)) {
             progress(quorate.version() + "; " + valkey.version() + "; " + Machine.text(workspace.directory()));
             for (int pass = 0; pass < warmUps; pass++) {

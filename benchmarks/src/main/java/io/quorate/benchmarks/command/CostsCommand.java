@@ -24,7 +24,6 @@ import picocli.CommandLine.Option;
         })
 public final class CostsCommand extends ClusterCommand {
     private static final int KEYS = 100_000;
-    private static final int VALUE_BYTES = 100;
 
     @Option(names = "--seconds", paramLabel = "S", description = "Seconds to measure each workload.")
     private int seconds = 20;
@@ -52,7 +51,7 @@ public final class CostsCommand extends ClusterCommand {
     public Integer call() throws IOException {
         requireAtLeast("--seconds", seconds, 1);
         requireAtLeast("--warm-up", warmUp, 0);
-        requireAmong(CostsBenchmark.WORKLOADS, only);
+        requireAmong(PeersWorkload.MAIN, only);
         Optional<Path> launcher = Optional.ofNullable(build).map(directory -> launcher("--build", directory));
         Timing timing = new Timing(Duration.ofSeconds(warmUp), Duration.ofSeconds(seconds), 0);
         try (Workspace workspace = workspace(KEYS, VALUE_BYTES);

@@ -21,7 +21,6 @@ import picocli.CommandLine.Option;
             "It needs Valkey or Redis."
         })
 public final class LargeCommand extends ClusterCommand {
-    private static final int VALUE_BYTES = 100;
 
     /** Every trim must have something to remove. */
     private static final int MIN_SIZE = 3 * LargeOperation.KEPT;

@@ -2,6 +2,7 @@ package io.quorate.benchmarks.command;
 
 import io.quorate.acceptance.harness.ToolCommand;
 import io.quorate.benchmarks.load.Action;
+import io.quorate.benchmarks.load.CodecFactory;
 import io.quorate.benchmarks.load.LeaderMap;
 import io.quorate.benchmarks.load.Load;
 import io.quorate.benchmarks.load.LoadGenerator;
@@ -10,9 +11,14 @@ import io.quorate.benchmarks.load.MeasurementListener;
 import io.quorate.benchmarks.load.ReadBackResult;
 import io.quorate.benchmarks.load.Routing;
 import io.quorate.benchmarks.load.Timing;
+import io.quorate.benchmarks.stores.QuorateStore;
 import io.quorate.benchmarks.wire.Content;
+import io.quorate.benchmarks.wire.EtcdCodec;
+import io.quorate.benchmarks.wire.HttpCodec;
+import io.quorate.benchmarks.wire.RedisCodec;
 import io.quorate.benchmarks.wire.Wait;
 import io.quorate.platform.failure.ExitCode;
+import io.quorate.platform.net.HostPort;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +38,17 @@ import picocli.CommandLine.Option;
 public final class LoadCommand extends ToolCommand {
     private static final int MAX_KEYS = 50_000_000;
     private static final int MAX_VALUE_BYTES = 1 << 20;
+
+    enum Target {
+        quorate,
+        redis,
+        etcd
+    }
+
+    enum Protocol {
+        redis,
+        http
+    }
 
     @Option(
             names = "--target",
@@ -139,8 +156,12 @@ public final class LoadCommand extends ToolCommand {
 
     private LoadGenerator generator() {
         Content content = new Content(valueBytes);
-        return LoadGenerator.over(
-                routing(), target.codecFactory(protocol, content, noWait ? Wait.NOTHING : Wait.REPLICA), keys);
+        CodecFactory codec = slots -> switch (target) {
+            case quorate -> protocol == Protocol.http ? new HttpCodec(content) : new RedisCodec(content, Wait.NOTHING);
+            case redis -> new RedisCodec(content, noWait ? Wait.NOTHING : Wait.REPLICA);
+            case etcd -> new EtcdCodec(content, slots);
+        };
+        return LoadGenerator.over(routing(), codec, keys);
     }
 
     private Routing routing() {
@@ -151,7 +172,7 @@ public final class LoadCommand extends ToolCommand {
         if (target != Target.quorate) {
             throw usageError("--leaders-of requires --target quorate.");
         }
-        return LeaderMap.routing(controller, protocol.portOffset(), keys);
+        return LeaderMap.routing(controller, protocol == Protocol.redis ? QuorateStore.REDIS_OFFSET : 0, keys);
     }
 
     private List<InetSocketAddress> addresses() {
@@ -162,11 +183,9 @@ public final class LoadCommand extends ToolCommand {
     }
 
     private InetSocketAddress address(String text) {
-        int colon = text.lastIndexOf(':');
-        if (colon < 1 || !text.substring(colon + 1).matches("\\d{1,5}")) {
-            throw usageError("Invalid address '" + text + "': expected HOST:PORT.");
-        }
-        return new InetSocketAddress(text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)) & 0xFFFF);
+        return HostPort.parse(text)
+                .map(each -> new InetSocketAddress(each.host(), each.port()))
+                .orElseThrow(() -> usageError("Invalid address '" + text + "': expected HOST:PORT."));
     }
 
     private static Duration duration(double inSeconds) {

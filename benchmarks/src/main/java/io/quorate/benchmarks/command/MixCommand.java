@@ -33,7 +33,6 @@ public final class MixCommand extends ClusterCommand {
     private static final int WORKERS = 4;
     private static final int MAX_NODES = 9;
     private static final int MAX_SCALE = 100;
-    private static final int VALUE_BYTES = 100;
 
     enum Subject {
         valkey,

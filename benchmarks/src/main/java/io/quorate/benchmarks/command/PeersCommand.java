@@ -25,7 +25,6 @@ import picocli.CommandLine.Option;
             "This needs an otherwise idle machine. BullMQ needs Node.js and npm."
         })
 public final class PeersCommand extends ClusterCommand {
-    private static final int VALUE_BYTES = 100;
     private static final int SHORT_COUNT = 5_000;
 
     @Option(names = "--rounds", paramLabel = "N", description = "The number of rounds.")
@@ -88,7 +87,7 @@ public final class PeersCommand extends ClusterCommand {
         requireAtLeast("--seconds", seconds, 1);
         requireAtLeast("--warm-up", warmUp, 1);
         requireAtLeast("--keys", keys, 1);
-        Set<PeersWorkload> available = nativeClient ? PeersWorkload.NATIVE : EnumSet.allOf(PeersWorkload.class);
+        Set<PeersWorkload> available = nativeClient ? PeersWorkload.MAIN : EnumSet.allOf(PeersWorkload.class);
         requireAmong(available, only);
         PeersBenchmark.Plan plan = new PeersBenchmark.Plan(
                 baselines.stream()

@@ -2,7 +2,7 @@ package io.quorate.benchmarks.command;
 
 import io.quorate.benchmarks.cluster.FailoverBenchmark;
 import io.quorate.benchmarks.cluster.MaintenanceBenchmark;
-import io.quorate.benchmarks.cluster.RecoverySummary;
+import io.quorate.benchmarks.cluster.Outage;
 import io.quorate.benchmarks.cluster.TransferResult;
 import io.quorate.benchmarks.report.SummaryRow;
 import io.quorate.benchmarks.stores.Workspace;
@@ -21,10 +21,6 @@ import picocli.CommandLine.Option;
         })
 public final class RecoveryCommand extends ClusterCommand {
     private static final int KEYS = 100_000;
-    private static final int VALUE_BYTES = 100;
-    private static final int LARGE_VALUE_BYTES = 4 << 10;
-    private static final int LARGE_VALUES_PER_MEBI = (1 << 20) / LARGE_VALUE_BYTES;
-    private static final int MAX_FILL_MEBI = 100 << 10;
 
     @Option(
             names = "--kills",
@@ -47,16 +43,16 @@ public final class RecoveryCommand extends ClusterCommand {
         if (kills > 0) {
             progress("Starting and filling three workers…");
             try (Workspace workspace = workspace(KEYS, VALUE_BYTES)) {
-                summaryRows.addAll(RecoverySummary.of(
+                summaryRows.addAll(Outage.summary(
                         FailoverBenchmark.kill(workspace, kills, outage -> output.print(outage.text(), outage))));
             }
         }
         if (fillMebi > 0) {
-            int keys = fillMebi * LARGE_VALUES_PER_MEBI;
-            try (Workspace workspace = workspace(keys, LARGE_VALUE_BYTES)) {
+
+            try (Workspace workspace = largeWorkspace(fillMebi)) {
                 TransferResult transfer = new MaintenanceBenchmark(workspace, 0, this::progress).rereplicate();
                 output.print(transfer.text(), transfer);
-                summaryRows.addAll(RecoverySummary.of(transfer));
+                summaryRows.addAll(transfer.summary("re-replication"));
             }
         }
         output.print(SummaryRow.table(summaryRows), summaryRows);

@@ -28,8 +28,6 @@ public final class SearchCommand extends ClusterCommand {
     /** The most that pgvector can index. */
     private static final int MAX_DIMENSIONS = 2_000;
 
-    private static final int VALUE_BYTES = 100;
-
     enum Part {
         filters,
         vectors,

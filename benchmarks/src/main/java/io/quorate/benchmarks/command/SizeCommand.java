@@ -26,7 +26,6 @@ import picocli.CommandLine.Option;
 public final class SizeCommand extends ClusterCommand {
     private static final int WORKERS = 3;
     private static final long IDLE_MILLIS = 30_000;
-    private static final int VALUE_BYTES = 100;
     private static final int MAX_KEYS = 50_000_000;
 
     @Option(

@@ -29,7 +29,6 @@ import picocli.CommandLine.Option;
         })
 public final class StartupCommand extends ClusterCommand {
     private static final int MAX_ROUNDS = 100;
-    private static final int VALUE_BYTES = 100;
 
     @Option(names = "--rounds", paramLabel = "N")
     private int rounds = 5;
@@ -77,9 +76,8 @@ public final class StartupCommand extends ClusterCommand {
         rows.forEach((title, runs) -> {
             table.append("\n| ").append(title).append(" |");
             for (ToDoubleFunction<Run> column : columns) {
-                Summary summary =
-                        Summary.of(runs.stream().map(column::applyAsDouble).toList());
-                table.append(String.format(Locale.ROOT, " %,.0f |", summary.median()));
+                table.append(String.format(
+                        Locale.ROOT, " %,.0f |", Summary.of(runs, column).median()));
             }
         });
         return table.toString();

@@ -23,8 +23,6 @@ import picocli.CommandLine.Option;
         })
 public final class SteadyCommand extends ClusterCommand {
     private static final int WORKERS = 4;
-    private static final int VALUE_BYTES = 4 << 10;
-    private static final int MAX_FILL_MEBI = 100 << 10;
     private static final Duration MAX_COMPACTION_WAIT = Duration.ofMinutes(3);
     private static final List<Load> LOADS = List.of(Load.parse("put:64"), Load.parse("get:64"));
     private static final Timing HALF_MINUTE = new Timing(Duration.ZERO, Duration.ofSeconds(30), 0);
@@ -39,7 +37,7 @@ public final class SteadyCommand extends ClusterCommand {
     public Integer call() {
         requireAtLeast("--minutes", minutes, 1);
         requireBetween("--fill-mib", fillMebi, 1, MAX_FILL_MEBI);
-        try (Workspace workspace = workspace(fillMebi * ((1 << 20) / VALUE_BYTES), VALUE_BYTES);
+        try (Workspace workspace = largeWorkspace(fillMebi);
                 QuorateStore cluster = new QuorateStore(workspace, WORKERS)) {
             progress("Writing %,d keys…".formatted(workspace.keys()));
             LoadGenerator clients = cluster.generator();

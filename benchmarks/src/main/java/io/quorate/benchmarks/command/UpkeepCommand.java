@@ -18,10 +18,6 @@ import picocli.CommandLine.Option;
             "Then restores many small keys into a new cluster."
         })
 public final class UpkeepCommand extends ClusterCommand {
-    private static final int VALUE_BYTES = 4 << 10;
-    private static final int VALUES_PER_MEBI = (1 << 20) / VALUE_BYTES;
-    private static final int SMALL_VALUE_BYTES = 100;
-    private static final int MAX_FILL_MEBI = 100 << 10;
 
     @Option(
             names = "--fill-mib",
@@ -48,12 +44,12 @@ public final class UpkeepCommand extends ClusterCommand {
         requireBetween("--fill-mib", fillMebi, 0, MAX_FILL_MEBI);
         List<SummaryRow> summaryRows = new ArrayList<>();
         if (fillMebi > 0) {
-            try (Workspace workspace = workspace(fillMebi * VALUES_PER_MEBI, VALUE_BYTES)) {
+            try (Workspace workspace = largeWorkspace(fillMebi)) {
                 summaryRows.addAll(new MaintenanceBenchmark(workspace, rate, this::progress).backUpAndDrain());
             }
         }
         if (restoreKeys > 0) {
-            try (Workspace workspace = workspace(restoreKeys, SMALL_VALUE_BYTES)) {
+            try (Workspace workspace = workspace(restoreKeys, VALUE_BYTES)) {
                 summaryRows.add(MaintenanceBenchmark.restore(workspace, this::progress));
             }
         }

@@ -3,6 +3,7 @@ package io.quorate.benchmarks.load;
 import io.quorate.benchmarks.wire.Codec;
 import io.quorate.benchmarks.wire.Content;
 import io.quorate.benchmarks.wire.ResponseListener;
+import io.quorate.platform.files.Closing;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -155,11 +156,6 @@ final class LoadConnection implements ResponseListener {
     }
 
     @Override
-    public void missing(long request) {
-        done(request, Content.NO_STAMP);
-    }
-
-    @Override
     public void failed(long request, String error) {
         Request completed = take(request);
         workload.failed(completed, error);
@@ -181,10 +177,6 @@ final class LoadConnection implements ResponseListener {
     }
 
     void close() {
-        try {
-            channel.close();
-        } catch (IOException alreadyGone) {
-            // The channel is unusable either way.
-        }
+        Closing.quietly(channel);
     }
 }

@@ -6,6 +6,7 @@ import io.quorate.benchmarks.load.LargeOperation;
 import io.quorate.benchmarks.load.LeaderMap;
 import io.quorate.benchmarks.stores.QuorateStore;
 import io.quorate.benchmarks.stores.Store;
+import io.quorate.benchmarks.wire.Content;
 import io.quorate.core.redis.Databases;
 import java.time.Duration;
 import java.util.Locale;
@@ -73,8 +74,8 @@ public enum Event {
             LargeData.pipelined(
                     redis,
                     LOADED_KEYS,
-                    (pipeline, _) ->
-                            pipeline.set(Mix.hex(random, LOADED_KEY_BYTES), Mix.hex(random, LOADED_VALUE_BYTES)));
+                    (pipeline, _) -> pipeline.set(
+                            Content.hex(random, LOADED_KEY_BYTES), Content.hex(random, LOADED_VALUE_BYTES)));
         }
     }
 

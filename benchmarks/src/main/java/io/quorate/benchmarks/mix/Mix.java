@@ -2,7 +2,6 @@ package io.quorate.benchmarks.mix;
 
 import io.quorate.benchmarks.load.LargeData;
 import io.quorate.benchmarks.wire.Content;
-import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -23,7 +22,7 @@ public enum Mix {
             LargeData.pipelined(
                     redis,
                     SESSION_KEYS * scale,
-                    (pipeline, n) -> pipeline.set("session:" + n, hex(random, SESSION_BYTES), sessionTtl()));
+                    (pipeline, n) -> pipeline.set("session:" + n, Content.hex(random, SESSION_BYTES), sessionTtl()));
             LargeData.BOARD.load(redis, BOARD, SESSION_KEYS * scale);
         }
 
@@ -35,15 +34,15 @@ public enum Mix {
             return switch (random.nextInt(20)) {
                 case 0, 1, 2, 3, 4, 5, 6, 7 -> redis -> require(redis.get(session) != null, session);
                 case 8, 9, 10 -> redis -> require(redis.expire(session, SESSION_SECONDS) == 1, session);
-                case 11 -> redis -> redis.set(session, hex(random, SESSION_BYTES), sessionTtl());
+                case 11 -> redis -> redis.set(session, Content.hex(random, SESSION_BYTES), sessionTtl());
                 case 12, 13 -> redis -> redis.eval(LIMITER, 1, limiter);
-                case 14 -> redis -> redis.lpush("queue", hex(random, ELEMENT_BYTES));
+                case 14 -> redis -> redis.lpush("queue", Content.hex(random, ELEMENT_BYTES));
                 case 15 -> redis -> redis.rpop("queue");
                 case 16, 17 ->
                     redis -> redis.xadd(
                             "events",
                             XAddParams.xAddParams().maxLen(STREAM_ENTRIES).approximateTrimming(),
-                            Map.of("event", hex(random, ELEMENT_BYTES)));
+                            Map.of("event", Content.hex(random, ELEMENT_BYTES)));
                 case 18 -> redis -> redis.zincrby(BOARD, random.nextInt(1, 100), member);
                 default -> redis -> require(redis.zrevrank(BOARD, member) != null, member);
             };
@@ -69,13 +68,15 @@ public enum Mix {
             return switch (random.nextInt(20)) {
                 case 0, 1, 2, 3, 4 -> redis -> require(redis.hgetAll(hash).size() >= FIELDS, hash);
                 case 5, 6, 7, 8 -> redis -> require(redis.hget(hash, field) != null, hash);
-                case 9, 10 -> redis -> redis.hset(hash, field, hex(random, FIELD_BYTES));
+                case 9, 10 -> redis -> redis.hset(hash, field, Content.hex(random, FIELD_BYTES));
                 case 11, 12 -> redis -> redis.hincrBy(hash, "visits", 1);
                 case 13 -> redis -> redis.sadd(followers, follower);
                 case 14, 15 -> redis -> redis.sismember(followers, follower);
                 case 16 ->
                     redis -> redis.set(
-                            page, hex(random, PAGE_BYTES), SetParams.setParams().ex(PAGE_SECONDS));
+                            page,
+                            Content.hex(random, PAGE_BYTES),
+                            SetParams.setParams().ex(PAGE_SECONDS));
                 default -> redis -> redis.get(page);
             };
         }
@@ -128,13 +129,7 @@ public enum Mix {
     private static Map<String, String> profile(SplittableRandom random) {
         return IntStream.range(0, FIELDS)
                 .boxed()
-                .collect(Collectors.toMap(n -> "field" + n, _ -> hex(random, FIELD_BYTES)));
-    }
-
-    static String hex(SplittableRandom random, int digits) {
-        byte[] bytes = new byte[digits / 2];
-        random.nextBytes(bytes);
-        return HexFormat.of().formatHex(bytes);
+                .collect(Collectors.toMap(n -> "field" + n, _ -> Content.hex(random, FIELD_BYTES)));
     }
 
     private static void require(boolean exists, String name) {

@@ -11,7 +11,6 @@ import io.quorate.benchmarks.stores.Workspace;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
@@ -92,10 +91,7 @@ public final class MixBenchmark {
                 }
                 results.accept(minute(name, minute, clients));
             }
-            events.join();
-        } catch (CompletionException failed) {
-            throw new IllegalStateException(
-                    "The %s event failed: %s".formatted(plan.event(), failed.getCause()), failed);
+            Tasks.join(events);
         }
     }
 

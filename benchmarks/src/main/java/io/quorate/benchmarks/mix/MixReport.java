@@ -3,7 +3,6 @@ package io.quorate.benchmarks.mix;
 import io.quorate.benchmarks.report.Summary;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
@@ -41,10 +40,6 @@ public record MixReport(List<Minute> minutes) {
         return of(store).stream().skip(WARM_UP_MINUTES).toList();
     }
 
-    private Summary summary(String store, Function<Minute, Double> figure) {
-        return Summary.of(warm(store).stream().map(figure).toList());
-    }
-
     private double mean(String store, ToDoubleFunction<Minute> figure) {
         return warm(store).stream().mapToDouble(figure).average().orElseThrow();
     }
@@ -57,14 +52,14 @@ public record MixReport(List<Minute> minutes) {
     }
 
     private String row(String store) {
-        Summary p99 = summary(store, Minute::p99Millis);
+        Summary p99 = Summary.of(warm(store), Minute::p99Millis);
         return String.format(
                 Locale.ROOT,
                 "| %s | %.1f | %.1f | %.0f | %.2f | %.2f | %.1f | %,d | %,d | %,d |",
                 store,
                 p99.median(),
                 p99.max(),
-                summary(store, Minute::maxMillis).max(),
+                Summary.of(warm(store), Minute::maxMillis).max(),
                 mean(store, Minute::cores),
                 mean(store, Minute::stolenCores),
                 mean(store, Minute::writtenMegabytesPerSecond),
@@ -78,8 +73,8 @@ public record MixReport(List<Minute> minutes) {
                 Locale.ROOT,
                 "\n\n%s has %.2f times %s's p99, %.2f times its CPU time, and %.2f times its bytes written.",
                 store,
-                summary(store, Minute::p99Millis).median()
-                        / summary(reference, Minute::p99Millis).median(),
+                Summary.of(warm(store), Minute::p99Millis).median()
+                        / Summary.of(warm(reference), Minute::p99Millis).median(),
                 reference,
                 mean(store, Minute::cores) / mean(reference, Minute::cores),
                 mean(store, Minute::writtenMegabytesPerSecond) / mean(reference, Minute::writtenMegabytesPerSecond));

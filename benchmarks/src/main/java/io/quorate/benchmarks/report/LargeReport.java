@@ -130,11 +130,9 @@ public final class LargeReport {
     }
 
     private Optional<Double> millis(LargeOperation operation, Subject subject) {
-        List<Double> rounds =
-                of(operation, subject).stream().map(Sample::millis).toList();
-        return rounds.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Summary.of(rounds).median());
+        return Optional.of(of(operation, subject))
+                .filter(rounds -> !rounds.isEmpty())
+                .map(rounds -> Summary.of(rounds, Sample::millis).median());
     }
 
     private Optional<Double> othersMillis(

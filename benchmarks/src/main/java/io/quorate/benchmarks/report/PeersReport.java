@@ -5,7 +5,6 @@ import io.quorate.benchmarks.stores.PeersWorkload;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /** Formats the results of {@code bench peers} as Markdown. */
@@ -58,10 +57,10 @@ public record PeersReport(String description, List<Sample> samples) {
 
     private String row(List<Sample> rounds) {
         Sample first = rounds.getFirst();
-        Summary rate = summary(rounds, one -> one.result().perSecond());
-        double ratio = summary(rounds, one -> ours(one).perSecond()).median() / rate.median();
+        Summary rate = Summary.of(rounds, one -> one.result().perSecond());
+        double ratio = Summary.of(rounds, one -> ours(one).perSecond()).median() / rate.median();
         Summary byRound =
-                summary(rounds, one -> ours(one).perSecond() / one.result().perSecond());
+                Summary.of(rounds, one -> ours(one).perSecond() / one.result().perSecond());
         // The rate of messages is set by the pause between them, so only their latency is a result.
         boolean paced = first.workload() == PeersWorkload.PUBLISH
                 || first.workload() == PeersWorkload.BLPOP
@@ -75,11 +74,12 @@ public record PeersReport(String description, List<Sample> samples) {
                 first.store().equals(THIS_BUILD)
                         ? "|"
                         : String.format(Locale.ROOT, "%.2f | %s", ratio, byRound.range("%.2f")),
-                summary(rounds, one -> one.result().latency().p50() / 1_000).text("%.2f"),
-                summary(rounds, one -> one.result().latency().p99() / 1_000).text("%.2f"),
-                paced ? "" : summary(rounds, Sample::cpuMicros).text("%.1f"),
-                summary(rounds, Sample::clientCores).text("%.2f"),
-                summary(rounds, one -> one.memoryBytes() / (double) (1 << 20)).text("%,.0f"),
+                Summary.of(rounds, one -> one.result().latency().p50() / 1_000).text("%.2f"),
+                Summary.of(rounds, one -> one.result().latency().p99() / 1_000).text("%.2f"),
+                paced ? "" : Summary.of(rounds, Sample::cpuMicros).text("%.1f"),
+                Summary.of(rounds, Sample::clientCores).text("%.2f"),
+                Summary.of(rounds, one -> one.memoryBytes() / (double) (1 << 20))
+                        .text("%,.0f"),
                 rounds.stream().mapToLong(one -> one.result().refused()).sum());
     }
 
@@ -92,9 +92,5 @@ public record PeersReport(String description, List<Sample> samples) {
                 .findFirst()
                 .orElseThrow()
                 .result();
-    }
-
-    private static Summary summary(List<Sample> rounds, ToDoubleFunction<Sample> metric) {
-        return Summary.of(rounds.stream().map(metric::applyAsDouble).toList());
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.benchmarks.report;
 
 import java.util.Collection;
 import java.util.Locale;
+import java.util.function.ToDoubleFunction;
 
 /** The median and range of a sample. */
 public record Summary(double median, double min, double max) {
@@ -14,6 +15,10 @@ public record Summary(double median, double min, double max) {
         int middle = sorted.length / 2;
         double median = sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
         return new Summary(median, sorted[0], sorted[sorted.length - 1]);
+    }
+
+    public static <T> Summary of(Collection<T> items, ToDoubleFunction<T> figure) {
+        return of(items.stream().map(figure::applyAsDouble).toList());
     }
 
     /** Formats the median. */

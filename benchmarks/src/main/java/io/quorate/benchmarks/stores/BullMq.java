@@ -1,12 +1,12 @@
 package io.quorate.benchmarks.stores;
 
 import io.quorate.acceptance.harness.ChildProcess;
+import io.quorate.acceptance.harness.Unchecked;
 import io.quorate.benchmarks.load.LoadResult;
 import io.quorate.benchmarks.load.LostWriteException;
 import io.quorate.benchmarks.load.MeasurementListener;
 import io.quorate.benchmarks.load.Timing;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -35,9 +35,9 @@ public final class BullMq implements AutoCloseable {
 
     /** @param settings see the script */
     public BullMq(Workspace workspace, Map<String, Object> settings) {
-        process = workspace.start(
-                "bullmq",
-                List.of(NODE.path().toString(), install(workspace).toString(), JSON.writeValueAsString(settings)));
+        String node = NODE.path().toString();
+        Path script = Unchecked.io(() -> install(workspace));
+        process = workspace.start("bullmq", List.of(node, script.toString(), JSON.writeValueAsString(settings)));
     }
 
     /** Starts to add jobs at a modest rate. The producer and the consumer connect to different workers. */
@@ -79,30 +79,26 @@ public final class BullMq implements AutoCloseable {
     }
 
     /** Installs the BullMQ version of the acceptance tests in the build directory, and returns the script. */
-    private static Path install(Workspace workspace) {
+    private static Path install(Workspace workspace) throws IOException {
         Path repository = QuorateStore.script().resolve("../../../../..").normalize();
         Path sources = repository.resolve("acceptance/src/test/programs");
         Path target = repository.resolve("benchmarks/target/npm");
         Path installed = target.resolve("installed.json");
-        try {
-            Path manifest = Files.createDirectories(target).resolve("package.json");
-            Files.copy(sources.resolve("package.json"), manifest, StandardCopyOption.REPLACE_EXISTING);
-            if (!Files.exists(installed) || Files.mismatch(manifest, installed) >= 0) {
-                List<String> command = List.of(
-                        NPM.path().toString(),
-                        "install",
-                        "--prefix=" + target,
-                        "--no-package-lock",
-                        "--no-audit",
-                        "--no-fund",
-                        "--ignore-scripts");
-                workspace.start("npm", command).awaitSuccess(TIMEOUT);
-                Files.copy(manifest, installed, StandardCopyOption.REPLACE_EXISTING);
-            }
-            return Files.copy(sources.resolve(SCRIPT), target.resolve(SCRIPT), StandardCopyOption.REPLACE_EXISTING);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        Path manifest = Files.createDirectories(target).resolve("package.json");
+        Files.copy(sources.resolve("package.json"), manifest, StandardCopyOption.REPLACE_EXISTING);
+        if (!Files.exists(installed) || Files.mismatch(manifest, installed) >= 0) {
+            List<String> command = List.of(
+                    NPM.path().toString(),
+                    "install",
+                    "--prefix=" + target,
+                    "--no-package-lock",
+                    "--no-audit",
+                    "--no-fund",
+                    "--ignore-scripts");
+            workspace.start("npm", command).awaitSuccess(TIMEOUT);
+            Files.copy(manifest, installed, StandardCopyOption.REPLACE_EXISTING);
         }
+        return Files.copy(sources.resolve(SCRIPT), target.resolve(SCRIPT), StandardCopyOption.REPLACE_EXISTING);
     }
 
     /**
@@ -134,11 +130,7 @@ public final class BullMq implements AutoCloseable {
 
     /** Stops adding jobs, and waits until the queue is empty. */
     public Result finish() {
-        try {
-            Files.createFile(process.directory().resolve("stop"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Unchecked.io(() -> Files.createFile(process.directory().resolve("stop")));
         process.awaitSuccess(TIMEOUT);
         return JSON.treeToValue(await("result"), Result.class);
     }

@@ -4,11 +4,11 @@ import com.sun.management.ThreadMXBean;
 import com.sun.tools.attach.AttachNotSupportedException;
 import com.sun.tools.attach.VirtualMachine;
 import io.quorate.acceptance.harness.ChildProcess;
+import io.quorate.acceptance.harness.Unchecked;
 import io.quorate.benchmarks.load.LoadResult;
 import io.quorate.benchmarks.load.MeasurementListener;
 import io.quorate.benchmarks.report.Costs;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,21 +99,17 @@ final class CostMeter implements MeasurementListener, AutoCloseable {
     }
 
     private Totals totals() {
-        try {
-            return new Totals(
-                    threads.getTotalThreadAllocatedBytes(),
-                    Files.readString(gcLog),
-                    PERF_COUNT
-                            .matcher(perf.map(ChildProcess::output).orElse(""))
-                            .results()
-                            .mapToLong(count -> Long.parseLong(count.group(1)))
-                            .sum(),
-                    ProcessStats.io(pid, "syscr") + ProcessStats.io(pid, "syscw"),
-                    ProcessStats.io(pid, "write_bytes"),
-                    ProcessStats.cpuMicros(pid));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Unchecked.io(() -> new Totals(
+                threads.getTotalThreadAllocatedBytes(),
+                Files.readString(gcLog),
+                PERF_COUNT
+                        .matcher(perf.map(ChildProcess::output).orElse(""))
+                        .results()
+                        .mapToLong(count -> Long.parseLong(count.group(1)))
+                        .sum(),
+                ProcessStats.io(pid, "syscr") + ProcessStats.io(pid, "syscw"),
+                ProcessStats.io(pid, "write_bytes"),
+                ProcessStats.cpuMicros(pid)));
     }
 
     /** Returns the costs of the load that was observed last. */

@@ -7,19 +7,9 @@ import io.quorate.benchmarks.report.Costs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.Set;
 
 /** Runs the workloads of {@code bench costs} on one {@code quorate up}, which the workspace stops. */
 public final class CostsBenchmark implements AutoCloseable {
-    /** The workloads that can be measured. */
-    public static final Set<PeersWorkload> WORKLOADS = Set.of(
-            PeersWorkload.SET,
-            PeersWorkload.GET,
-            PeersWorkload.SET_512,
-            PeersWorkload.SET_64X16,
-            PeersWorkload.GET_64X16,
-            PeersWorkload.BULLMQ,
-            PeersWorkload.SET_100KB);
 
     private static final int WORKERS = 4;
 

@@ -2,8 +2,8 @@ package io.quorate.benchmarks.stores;
 
 import io.quorate.acceptance.harness.ChildProcess;
 import io.quorate.acceptance.harness.SystemCommand;
+import io.quorate.acceptance.harness.Unchecked;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -32,7 +32,7 @@ public final class PostgresServer implements AutoCloseable {
         Path program = POSTGRES.found()
                 .orElseThrow(() -> new IllegalStateException(
                         "postgres is not on the PATH. conda-forge has it, in the packages postgresql and pgvector."));
-        String data = createDataDirectory(workspace).toString();
+        String data = Unchecked.io(() -> createDataDirectory(workspace)).toString();
         workspace
                 .start(
                         "initdb",
@@ -69,17 +69,13 @@ public final class PostgresServer implements AutoCloseable {
         process.await(READY_TIMEOUT, () -> process.output().contains("ready to accept connections"));
     }
 
-    private static Path createDataDirectory(Workspace workspace) {
-        try {
-            Path data = Files.createDirectory(workspace.directory().resolve("postgres-data"));
-            if (SystemCommand.isRoot()) {
-                Files.setAttribute(data, "unix:uid", NOBODY);
-                Files.setPosixFilePermissions(workspace.directory(), PosixFilePermissions.fromString("rwx--x--x"));
-            }
-            return data;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    private static Path createDataDirectory(Workspace workspace) throws IOException {
+        Path data = Files.createDirectory(workspace.directory().resolve("postgres-data"));
+        if (SystemCommand.isRoot()) {
+            Files.setAttribute(data, "unix:uid", NOBODY);
+            Files.setPosixFilePermissions(workspace.directory(), PosixFilePermissions.fromString("rwx--x--x"));
         }
+        return data;
     }
 
     private static List<String> command(Path program, String... arguments) {

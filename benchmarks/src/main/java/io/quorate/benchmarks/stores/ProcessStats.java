@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.stores;
 
+import io.quorate.acceptance.harness.Unchecked;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,14 +58,9 @@ public final class ProcessStats {
         return sum(rollup, "Pss") * KIBI;
     }
 
-    /** Returns the resident set size (RSS) of the process, or 0 if it has exited. */
-    static long residentBytes(long pid) {
-        return sum(text(pid, "smaps_rollup"), "Rss") * KIBI;
-    }
-
-    /** Returns the part of the resident set that the kernel cannot read again from a file, or 0 if the process has exited. */
-    static long anonymousBytes(long pid) {
-        return sum(text(pid, "smaps_rollup"), "Anonymous") * KIBI;
+    /** Returns a member of {@code /proc/PID/smaps_rollup}, or 0 if the process has exited. */
+    static long mappedBytes(long pid, String name) {
+        return sum(text(pid, "smaps_rollup"), name) * KIBI;
     }
 
     /** Returns the largest resident set size of the process since {@link #resetPeak}, or 0 if it has exited. */
@@ -75,11 +70,7 @@ public final class ProcessStats {
 
     /** Lowers the peak to the current resident set size. See proc_pid_clear_refs(5). */
     static void resetPeak(long pid) {
-        try {
-            Files.writeString(Path.of("/proc", Long.toString(pid), "clear_refs"), "5");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Unchecked.io(() -> Files.writeString(Path.of("/proc", Long.toString(pid), "clear_refs"), "5"));
     }
 
     /** Returns a counter of {@code /proc/PID/io}, or 0 if the process has exited. */

@@ -48,12 +48,8 @@ public final class RedisStore {
         return start(workspace, REPLICAS, Wait.NOTHING);
     }
 
-    public static Store asynchronous(Workspace workspace, int replicas) {
-        return start(workspace, replicas, Wait.NOTHING);
-    }
-
     /** Starts the servers and waits until they are ready. */
-    static Store start(Workspace workspace, int replicas, Wait wait) {
+    public static Store start(Workspace workspace, int replicas, Wait wait) {
         List<ChildProcess> processes = new ArrayList<>();
         Program program = program();
         int port = workspace.ports().take(1 + replicas);

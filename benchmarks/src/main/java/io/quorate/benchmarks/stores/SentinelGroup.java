@@ -1,11 +1,8 @@
 package io.quorate.benchmarks.stores;
 
 import io.quorate.acceptance.harness.ChildProcess;
-import io.quorate.node.cluster.Signals;
+import io.quorate.acceptance.harness.Unchecked;
 import io.quorate.node.cluster.Signals.Signal;
-import io.quorate.platform.failure.CommandFailedException;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,15 +48,12 @@ public final class SentinelGroup implements FaultTarget {
 
     /** Uses a configuration file, in which a server records its role for a restart. */
     private void start(int port, String role, List<String> settings) {
-        try {
-            Path directory = Files.createDirectory(configuration(port).resolveSibling(""));
-            Files.writeString(
-                    configuration(port),
-                    "bind 127.0.0.1%nport %d%ndir \"%s\"%nsave \"\"%n%s%n%s%n"
-                            .formatted(port, directory, role, String.join("\n", settings)));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Path directory =
+                Unchecked.io(() -> Files.createDirectory(configuration(port).resolveSibling("")));
+        Unchecked.io(() -> Files.writeString(
+                configuration(port),
+                "bind 127.0.0.1%nport %d%ndir \"%s\"%nsave \"\"%n%s%n%s%n"
+                        .formatted(port, directory, role, String.join("\n", settings))));
         restart(port);
     }
 
@@ -103,11 +97,7 @@ public final class SentinelGroup implements FaultTarget {
 
     @Override
     public void signal(int server, Signal signal) {
-        try {
-            Signals.send(process(server).identity(), signal);
-        } catch (CommandFailedException e) {
-            throw new IllegalStateException(e.getMessage(), e);
-        }
+        process(server).signal(signal);
     }
 
     @Override

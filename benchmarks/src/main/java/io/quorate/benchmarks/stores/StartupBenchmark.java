@@ -98,8 +98,8 @@ public final class StartupBenchmark {
             long pid = process.process().pid();
             double cpuMillis = ProcessStats.cpuMicros(pid) / 1e3;
             Pause.millis(idle.toMillis());
-            double rss = ProcessStats.residentBytes(pid) / MEBI;
-            double anonymous = ProcessStats.anonymousBytes(pid) / MEBI;
+            double rss = ProcessStats.mappedBytes(pid, "Rss") / MEBI;
+            double anonymous = ProcessStats.mappedBytes(pid, "Anonymous") / MEBI;
             long stopNanos = System.nanoTime();
             process.process().destroy();
             process.awaitSuccess(TIMEOUT);

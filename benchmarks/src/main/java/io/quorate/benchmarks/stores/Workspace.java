@@ -1,10 +1,9 @@
 package io.quorate.benchmarks.stores;
 
 import io.quorate.acceptance.harness.ChildProcess;
+import io.quorate.acceptance.harness.Unchecked;
 import io.quorate.acceptance.torture.machine.RunCleanup;
 import io.quorate.benchmarks.wire.Content;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,15 +54,11 @@ public final class Workspace implements AutoCloseable {
         if (cleanedUp) {
             throw new IllegalStateException("Interrupted.");
         }
-        try {
-            Path own = Files.createDirectory(directory.resolve(started.size() + "-" + name));
-            ChildProcess process = new ChildProcess(
-                    name, new ProcessBuilder(command).directory(own.toFile()), own.resolve(name + ".log"));
-            started.add(process);
-            return process;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Path own = Unchecked.io(() -> Files.createDirectory(directory.resolve(started.size() + "-" + name)));
+        ChildProcess process =
+                new ChildProcess(name, new ProcessBuilder(command).directory(own.toFile()), own.resolve(name + ".log"));
+        started.add(process);
+        return process;
     }
 
     /** Stops all servers and deletes their files. */
@@ -73,12 +68,8 @@ public final class Workspace implements AutoCloseable {
         }
         cleanedUp = true;
         started.forEach(ChildProcess::close);
-        try {
-            RunCleanup.deleteAllIn(directory);
-            Files.delete(directory);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        RunCleanup.deleteAllIn(directory);
+        Unchecked.io(() -> Files.deleteIfExists(directory));
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.quorate.benchmarks.sweep;
 
+import io.quorate.benchmarks.wire.Content;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -48,9 +48,7 @@ final class Data {
     }
 
     private static String text(int bytes) {
-        byte[] random = new byte[bytes / 2];
-        new SplittableRandom(bytes).nextBytes(random);
-        return HexFormat.of().formatHex(random);
+        return Content.hex(new SplittableRandom(bytes), bytes);
     }
 
     private static String member(int position) {

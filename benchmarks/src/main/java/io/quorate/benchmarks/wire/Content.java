@@ -3,6 +3,7 @@ package io.quorate.benchmarks.wire;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 
@@ -91,6 +92,12 @@ public final class Content {
     /** Returns a field or member of a collection: the number as 16 hexadecimal digits. */
     public static String member(long number) {
         return HexFormat.of().toHexDigits(number);
+    }
+
+    public static String hex(SplittableRandom random, int digits) {
+        byte[] bytes = new byte[digits / 2];
+        random.nextBytes(bytes);
+        return HexFormat.of().formatHex(bytes);
     }
 
     /** Returns a key as text. */

@@ -140,13 +140,7 @@ public final class EtcdCodec implements Codec {
         reads[slot(written)] = isRead;
         int begin = out.position();
         frame(out, 0, HEADERS, END_HEADERS, stream());
-        if (isRead) {
-            headers.range(out);
-        } else if (transfers != null) {
-            headers.transaction(out);
-        } else {
-            headers.put(out);
-        }
+        headers.write(out, isRead ? headers.range : transfers == null ? headers.put : headers.transaction);
         length(out, begin, out.position() - begin - FRAME_HEADER_BYTES);
         int data = out.position();
         frame(out, 0, DATA, END_STREAM, stream());
@@ -241,8 +235,7 @@ public final class EtcdCodec implements Codec {
         int slot = slot(number);
         if (receivedBytes[slot] < PREFIX_BYTES) {
             responses.failed(number, "etcd rejected the request");
-        } else if (stamps[slot] == RangeResponse.NO_KEY) {
-            responses.missing(number);
+
         } else {
             responses.done(number, stamps[slot]);
         }

@@ -21,27 +21,15 @@ final class HeaderFields {
     private static final int CONTENT_TYPE = 31;
     private static final int NO_NAME = 0;
 
-    private final Field put = new Field(PATH, "", "/etcdserverpb.KV/Put");
-    private final Field transaction = new Field(PATH, "", "/etcdserverpb.KV/Txn");
-    private final Field range = new Field(PATH, "", "/etcdserverpb.KV/Range");
+    final Field put = new Field(PATH, "", "/etcdserverpb.KV/Put");
+    final Field transaction = new Field(PATH, "", "/etcdserverpb.KV/Txn");
+    final Field range = new Field(PATH, "", "/etcdserverpb.KV/Range");
     private final Field authority = new Field(AUTHORITY, "", "quorate");
     private final Field contentType = new Field(CONTENT_TYPE, "", "application/grpc");
     private final Field trailers = new Field(NO_NAME, "te", "trailers");
     private int added;
 
-    void put(ByteBuffer out) {
-        write(out, put);
-    }
-
-    void transaction(ByteBuffer out) {
-        write(out, transaction);
-    }
-
-    void range(ByteBuffer out) {
-        write(out, range);
-    }
-
-    private void write(ByteBuffer out, Field path) {
+    void write(ByteBuffer out, Field path) {
         out.put(METHOD_POST).put(SCHEME_HTTP);
         path.write(out);
         authority.write(out);
@@ -50,7 +38,7 @@ final class HeaderFields {
     }
 
     /** A field that is added to the dynamic table on first use. */
-    private final class Field {
+    final class Field {
         private final int nameIndex;
         private final byte[] name;
         private final byte[] value;

@@ -74,7 +74,7 @@ public final class HttpCodec implements Codec {
         if (status / 100 == 2) {
             responses.done(completed++, Content.stampAt(in, body, bodyBytes));
         } else if (status == NOT_FOUND) {
-            responses.missing(completed++);
+            responses.done(completed++, Content.NO_STAMP);
         } else {
             byte[] message = new byte[bodyBytes];
             in.get(body, message);

@@ -4,8 +4,6 @@ import java.nio.ByteBuffer;
 
 /** Finds the first value in an etcd {@code Range} response: Protocol Buffers field 5 inside field 2. */
 final class RangeResponse {
-    /** The response contains no key. */
-    static final long NO_KEY = Long.MIN_VALUE;
 
     private static final int KEY_VALUE = 2 << 3 | 2;
     private static final int VALUE = 5 << 3 | 2;
@@ -13,13 +11,10 @@ final class RangeResponse {
 
     private RangeResponse() {}
 
-    /** Returns the stamp of the first value in the range, or {@link #NO_KEY}. */
+    /** Returns the stamp of the first value in the range, or {@link Content#NO_STAMP}. */
     static long stamp(ByteBuffer in, int begin, int end) {
         int at = find(in, begin, end, KEY_VALUE);
-        if (at < 0) {
-            return NO_KEY;
-        }
-        int value = find(in, afterVarint(in, at), end, VALUE);
+        int value = at < 0 ? at : find(in, afterVarint(in, at), end, VALUE);
         if (value < 0) {
             return Content.NO_STAMP;
         }

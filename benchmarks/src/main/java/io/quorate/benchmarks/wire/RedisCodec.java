@@ -158,19 +158,11 @@ public final class RedisCodec implements Codec {
                 }
                 prefaceReplies--;
             } else if (kind == '$' && (write == RedisWrite.SET || write == RedisWrite.SET_OR_GET)) {
-                value(in, lineEnd, number(in, begin + 1), responses);
+                responses.done(completed++, Content.stampAt(in, lineEnd, number(in, begin + 1)));
             } else {
                 line(in, begin, lineEnd, responses);
             }
             in.position(end);
-        }
-    }
-
-    private void value(ByteBuffer in, int begin, int length, ResponseListener responses) {
-        if (length < 0) {
-            responses.missing(completed++);
-        } else {
-            responses.done(completed++, Content.stampAt(in, begin, length));
         }
     }
 

@@ -17,7 +17,7 @@ class ResultsTest {
         List<Outage> outages = DoubleStream.of(900, 300, 2_500, 400)
                 .mapToObj(millis -> new Outage(1, "w1", millis, 1_000))
                 .toList();
-        List<SummaryRow> summaryRows = RecoverySummary.of(outages);
+        List<SummaryRow> summaryRows = Outage.summary(outages);
         assertThat(summaryRows).extracting(SummaryRow::measured).containsExactly(0.4, 2.5);
     }
 
@@ -26,7 +26,7 @@ class ResultsTest {
         TransferResult transfer = new TransferResult(100, 2, result(10_000), result(25_000));
         assertThat(transfer.megabytesPerSecond()).isBetween(52.4, 52.5);
         assertThat(transfer.slowdown()).isEqualTo(2.5);
-        assertThat(RecoverySummary.of(transfer))
+        assertThat(transfer.summary("re-replication"))
                 .extracting(SummaryRow::measured)
                 .containsExactly(transfer.megabytesPerSecond(), 2.5);
     }

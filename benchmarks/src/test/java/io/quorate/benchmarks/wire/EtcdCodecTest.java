@@ -49,7 +49,7 @@ class EtcdCodecTest {
             askOn(fresh, 3);
             FragmentedResponses.read(fresh, sent, chunkBytes, received);
             assertThat(received.responses)
-                    .containsExactly("2 missing", "1 has 255", "0 refused: etcd rejected the request");
+                    .containsExactly("2 done", "1 has 255", "0 refused: etcd rejected the request");
         }
     }
 

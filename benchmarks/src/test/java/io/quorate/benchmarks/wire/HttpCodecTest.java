@@ -34,7 +34,7 @@ class HttpCodecTest {
             RecordingListener received = new RecordingListener();
             FragmentedResponses.read(
                     new HttpCodec(CONTENT), sent.getBytes(StandardCharsets.US_ASCII), chunkBytes, received);
-            assertThat(received.responses).containsExactly("0 done", "1 has 255", "2 missing", "3 refused: 503 wait");
+            assertThat(received.responses).containsExactly("0 done", "1 has 255", "2 done", "3 refused: 503 wait");
         }
     }
 }

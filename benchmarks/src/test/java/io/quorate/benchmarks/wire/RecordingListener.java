@@ -13,11 +13,6 @@ final class RecordingListener implements ResponseListener {
     }
 
     @Override
-    public void missing(long number) {
-        responses.add(number + " missing");
-    }
-
-    @Override
     public void failed(long number, String why) {
         responses.add(number + " refused: " + why);
     }

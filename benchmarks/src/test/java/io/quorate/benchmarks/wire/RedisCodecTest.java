@@ -31,7 +31,7 @@ class RedisCodecTest {
             received.responses.clear();
             read(new RedisCodec(CONTENT, Wait.NOTHING), sent, chunkBytes);
             assertThat(received.responses)
-                    .containsExactly("0 done", "1 has 255", "2 missing", "3 refused: -TRYAGAIN later", "4 done");
+                    .containsExactly("0 done", "1 has 255", "2 done", "3 refused: -TRYAGAIN later", "4 done");
         }
     }
 
@@ -40,7 +40,7 @@ class RedisCodecTest {
         read(new RedisCodec(CONTENT, Wait.REPLICA), "+OK\r\n:1\r\n+OK\r\n", 3);
         read(new RedisCodec(CONTENT, Wait.DISKS), "+OK\r\n*2\r\n:1\r\n:1\r\n$-1\r\n+OK\r\n*2\r\n:1\r\n", 3);
 
-        assertThat(received.responses).containsExactly("0 done", "0 done", "1 missing");
+        assertThat(received.responses).containsExactly("0 done", "0 done", "1 done");
     }
 
     @Test

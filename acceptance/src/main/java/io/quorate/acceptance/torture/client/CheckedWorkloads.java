@@ -4,7 +4,9 @@ import io.quorate.acceptance.harness.Polling;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.cluster.Violations;
+import io.quorate.api.Bytes;
 import io.quorate.client.QuorateClient;
+import io.quorate.core.redis.Databases;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -41,7 +43,9 @@ public final class CheckedWorkloads implements AutoCloseable {
 
     /** Whether a stored key was written by one of these workloads. */
     static boolean owns(String key) {
-        return ScriptCounters.owns(key)
+        return Databases.of(Bytes.utf8(key)) > 0
+                || key.startsWith(ScriptCounters.KEY_PREFIX)
+                || key.startsWith(CollectionClients.KEY_PREFIX)
                 || key.startsWith(DocumentClients.KEY_PREFIX)
                 || key.startsWith(Transfers.KEY_PREFIX)
                 || key.startsWith(LockHolder.KEY_PREFIX);

@@ -2,8 +2,6 @@ package io.quorate.acceptance.torture.client;
 
 import io.quorate.acceptance.harness.ClientThreads;
 import io.quorate.acceptance.torture.cluster.RunPlan;
-import io.quorate.api.Bytes;
-import io.quorate.api.Partitioning;
 import io.quorate.platform.threads.Pause;
 import io.quorate.simulation.history.Call;
 import io.quorate.simulation.history.Operation;
@@ -90,7 +88,7 @@ public final class ClientWorkload implements AutoCloseable {
             workers.add(RunPlan.WORKERS.get((first + i) % RunPlan.WORKERS.size()));
         }
         Operation operation = recorder.record(client, key, call, () -> kv.callIdempotent(workers, key, call));
-        availability.add(partition(key), operation);
+        availability.add(RunPlan.partitionOf(key), operation);
         return operation;
     }
 
@@ -115,12 +113,8 @@ public final class ClientWorkload implements AutoCloseable {
 
     private Operation call(int client, String worker, String key, Call call) {
         Operation operation = recorder.record(client, key, call, () -> kv.call(worker, key, call));
-        availability.add(partition(key), operation);
+        availability.add(RunPlan.partitionOf(key), operation);
         return operation;
-    }
-
-    private int partition(String key) {
-        return new Partitioning(RunPlan.PARTITIONS).of(Bytes.utf8(key));
     }
 
     private void probe(int client, int partition) {
@@ -150,7 +144,7 @@ public final class ClientWorkload implements AutoCloseable {
 
     private String tagOf(int partition) {
         for (int i = 0; i < 100 * RunPlan.PARTITIONS; i++) {
-            if (partition("{p" + i + "}") == partition) {
+            if (RunPlan.partitionOf("{p" + i + "}") == partition) {
                 return "p" + i;
             }
         }

@@ -6,8 +6,6 @@ import io.quorate.acceptance.harness.Polling;
 import io.quorate.acceptance.harness.Tasks;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.Violations;
-import io.quorate.api.Bytes;
-import io.quorate.api.Partitioning;
 import io.quorate.simulation.history.Call;
 import io.quorate.simulation.history.Operation;
 import io.quorate.simulation.history.Result;
@@ -83,7 +81,7 @@ public final class FinalCheck {
         if (!(read.result() instanceof Result.ReadValue(Optional<String> value, var _))) {
             return key + " cannot be read although the cluster is healthy";
         }
-        int partition = new Partitioning(RunPlan.PARTITIONS).of(Bytes.utf8(key));
+        int partition = RunPlan.partitionOf(key);
         List<String> replicas = status.replicas(partition);
         for (String worker : replicas) {
             Optional<Result.ReadValue> local = kv.readLocal(worker, key);

@@ -1,5 +1,6 @@
 package io.quorate.acceptance.torture.client;
 
+import io.quorate.acceptance.harness.Unchecked;
 import io.quorate.simulation.history.Call;
 import io.quorate.simulation.history.Operation;
 import io.quorate.simulation.history.Result;
@@ -31,12 +32,8 @@ public final class HistoryRecorder implements AutoCloseable {
 
     public HistoryRecorder(Path file) {
         this.file = file;
-        try {
-            Files.createDirectories(file.toAbsolutePath().getParent());
-            this.lines = Files.newBufferedWriter(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Unchecked.io(() -> Files.createDirectories(file.toAbsolutePath().getParent()));
+        this.lines = Unchecked.io(() -> Files.newBufferedWriter(file));
     }
 
     /** Records a restore as one read of every key that was used or restored, and returns the number of reads. */

@@ -69,9 +69,15 @@ public final class KvClient {
     }
 
     private Result call(String worker, String key, Call call, Optional<String> idempotencyKey) {
+        HttpRequest.Builder builder =
+                builderFor(worker, key, call instanceof Call.Add(long amount) ? "?add=" + amount : "");
+        idempotencyKey.ifPresent(text -> builder.header("Idempotency-Key", text));
+        return send(request(builder, call), call);
+    }
+
+    private Result send(HttpRequest request, Call call) {
         try {
-            HttpResponse<String> response =
-                    http.send(request(worker, key, call, idempotencyKey), BodyHandlers.ofString());
+            HttpResponse<String> response = http.send(request, BodyHandlers.ofString());
             recordIfUnexpected(response);
             return call instanceof Call.Read ? ofRead(response) : ofWrite(response, call);
         } catch (ConnectException | HttpConnectTimeoutException neverSent) {
@@ -84,10 +90,7 @@ public final class KvClient {
         }
     }
 
-    private HttpRequest request(String worker, String key, Call call, Optional<String> idempotencyKey) {
-        HttpRequest.Builder builder =
-                builderFor(worker, key, call instanceof Call.Add(long amount) ? "?add=" + amount : "");
-        idempotencyKey.ifPresent(text -> builder.header("Idempotency-Key", text));
+    private static HttpRequest request(HttpRequest.Builder builder, Call call) {
         return switch (call) {
             case Call.Read() ->
                 builder.header("Accept", "application/octet-stream").GET().build();
@@ -182,19 +185,9 @@ public final class KvClient {
 
     /** Reads the key from the worker's local replica. Returns empty if the worker does not serve the read. */
     Optional<Result.ReadValue> readLocal(String worker, String key) {
-        HttpRequest request = builderFor(worker, key, "?consistency=local")
-                .header("Accept", "application/octet-stream")
-                .GET()
-                .build();
-        try {
-            return ofRead(http.send(request, BodyHandlers.ofString())) instanceof Result.ReadValue read
-                    ? Optional.of(read)
-                    : Optional.empty();
-        } catch (IOException e) {
-            return Optional.empty();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return Optional.empty();
-        }
+        Call call = new Call.Read();
+        return send(request(builderFor(worker, key, "?consistency=local"), call), call) instanceof Result.ReadValue read
+                ? Optional.of(read)
+                : Optional.empty();
     }
 }

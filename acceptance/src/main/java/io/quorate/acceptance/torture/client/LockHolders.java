@@ -1,14 +1,13 @@
 package io.quorate.acceptance.torture.client;
 
 import io.quorate.acceptance.harness.ClientThreads;
+import io.quorate.acceptance.harness.Unchecked;
 import io.quorate.acceptance.torture.cluster.NodeUnderTest;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.api.Revision;
 import io.quorate.platform.threads.Pause;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -123,17 +122,13 @@ public final class LockHolders implements CheckedWorkload {
     }
 
     private Stream<Sample> samples(String id) {
-        try {
-            return (Files.exists(file(id)) ? Files.readAllLines(file(id)) : List.<String>of())
-                    .stream()
-                            .map(line -> line.split(" ", 2))
-                            .map(parts -> new Sample(
-                                    Long.parseLong(parts[0]),
-                                    Revision.parse(parts[1]).orElseThrow(),
-                                    id));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Unchecked.io(() -> (Files.exists(file(id)) ? Files.readAllLines(file(id)) : List.<String>of())
+                .stream()
+                        .map(line -> line.split(" ", 2))
+                        .map(parts -> new Sample(
+                                Long.parseLong(parts[0]),
+                                Revision.parse(parts[1]).orElseThrow(),
+                                id)));
     }
 
     /** Returns the number of leases and of the faults of their holders. */

@@ -6,8 +6,6 @@ import io.quorate.acceptance.harness.RedisConnection;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.cluster.Violations;
-import io.quorate.api.Bytes;
-import io.quorate.api.Partitioning;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -29,7 +27,7 @@ public record MastersCheck(TorturedCluster cluster, Violations violations) imple
     private Optional<String> problem() {
         ClusterStatus status = cluster.view().status();
         Map<Integer, String> leaders = status.leaders();
-        String master = leaders.get(new Partitioning(RunPlan.PARTITIONS).of(Bytes.utf8(NAME)));
+        String master = leaders.get(RunPlan.partitionOf(NAME));
         Set<String> fit = new TreeSet<>(RunPlan.WORKERS);
         fit.removeAll(status.degraded().keySet());
         for (String worker : fit) {

@@ -4,8 +4,6 @@ import io.quorate.acceptance.harness.RedisConnection;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.cluster.Violations;
-import io.quorate.api.Bytes;
-import io.quorate.core.redis.Databases;
 import io.quorate.platform.threads.Pause;
 import java.io.IOException;
 import java.util.Map;
@@ -22,7 +20,7 @@ import java.util.stream.LongStream;
  * therefore be exactly one more than the previous one.
  */
 public final class ScriptCounters extends RedisWorkload {
-    private static final String KEY_PREFIX = "script/";
+    static final String KEY_PREFIX = "script/";
     private static final String INCREMENT = "return redis.call('INCR', KEYS[1])";
     private static final String READ = "return tonumber(redis.call('GET', KEYS[1]) or 0)";
     private static final int DATABASES = 2;
@@ -49,13 +47,6 @@ public final class ScriptCounters extends RedisWorkload {
 
     ScriptCounters(TorturedCluster cluster, Violations violations) {
         super(cluster, violations);
-    }
-
-    /** Whether a stored key was written by Redis clients, whose calls are not in the history. */
-    static boolean owns(String key) {
-        return key.startsWith(KEY_PREFIX)
-                || key.startsWith(CollectionClients.KEY_PREFIX)
-                || Databases.of(Bytes.utf8(key)) > 0;
     }
 
     @Override

@@ -123,15 +123,13 @@ public final class Transfers implements CheckedWorkload {
             failed("failed reads", why);
             return false;
         }
-        Map<Bytes, String> balances = new TreeMap<>();
-        long total = 0;
+        Map<String, Long> balances = new TreeMap<>();
         for (CommitResult.Item item : result.orThrow().items()) {
             long balance =
                     item.found().map(found -> Codec.LONG.decode(found.value())).orElse(0L);
-            balances.put(item.key(), balance + " at " + item.revision());
-            total += balance;
+            balances.put(item.key() + " at " + item.revision(), balance);
         }
-        check("atomic reads", "an atomic read", total, balances);
+        check("atomic reads", "an atomic read", balances);
         return true;
     }
 
@@ -171,18 +169,18 @@ public final class Transfers implements CheckedWorkload {
     }
 
     private void check(String kind, String name, List<ListedKey> accounts) {
-        Map<Bytes, String> balances = new TreeMap<>();
-        long total = 0;
+        Map<String, Long> balances = new TreeMap<>();
         for (ListedKey each : accounts) {
-            long balance = Codec.LONG.decode(each.value().orElseThrow());
-            balances.put(each.key(), balance + " at " + each.revision());
-            total += balance;
+            balances.put(
+                    each.key() + " at " + each.revision(),
+                    Codec.LONG.decode(each.value().orElseThrow()));
         }
-        check(kind, name, total, balances);
+        check(kind, name, balances);
     }
 
     /** Reports the first wrong total of each kind, and counts the others. */
-    private void check(String kind, String name, long total, Map<Bytes, String> balances) {
+    private void check(String kind, String name, Map<String, Long> balances) {
+        long total = balances.values().stream().reduce(0L, Long::sum);
         count(total == 0 ? kind : "torn " + kind);
         if (total != 0 && reported.add(kind)) {
             violations.violation(name + " shows a part of a transfer: the total of " + balances + " is " + total);

@@ -1,17 +1,16 @@
 package io.quorate.acceptance.torture.cluster;
 
 import io.quorate.acceptance.harness.ChildProcess;
+import io.quorate.acceptance.harness.Unchecked;
 import io.quorate.acceptance.torture.machine.RunCleanup;
 import io.quorate.acceptance.torture.machine.SlowSyncs;
 import io.quorate.node.cluster.Signals;
-import io.quorate.platform.failure.CommandFailedException;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -24,7 +23,6 @@ public final class NodeUnderTest {
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(15);
 
     private static final String SNAPSHOT = "snapshot";
-    private static final JsonMapper MAPPER = new JsonMapper();
 
     private final String id;
     private final Path directory;
@@ -60,18 +58,14 @@ public final class NodeUnderTest {
         if (closed || isRunning()) {
             return;
         }
-        try {
-            Files.createDirectories(directory);
-            ChildProcess started = new ChildProcess(id, new ProcessBuilder(command), log());
-            process = started;
-            exitRequested = false;
-            exitAllowed = false;
-            exitAllowedUntilNanos = System.nanoTime();
-            Files.writeString(directory.resolve("process.json"), MAPPER.writeValueAsString(started.identity()) + "\n");
-            var _ = started.process().onExit().thenRun(() -> onExit(started));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Unchecked.io(() -> Files.createDirectories(directory));
+        ChildProcess started = new ChildProcess(id, new ProcessBuilder(command), log());
+        process = started;
+        exitRequested = false;
+        exitAllowed = false;
+        exitAllowedUntilNanos = System.nanoTime();
+        JsonMapper.shared().writeValue(directory.resolve("process.json"), started.identity());
+        var _ = started.process().onExit().thenRun(() -> onExit(started));
     }
 
     private void onExit(ChildProcess exited) {
@@ -152,18 +146,7 @@ public final class NodeUnderTest {
     }
 
     private void signal(Signals.Signal signal) {
-        ChildProcess current = current();
-        if (current == null) {
-            return;
-        }
-        try {
-            Signals.send(current.identity(), signal);
-        } catch (CommandFailedException notSent) {
-            // If the process has exited, the caller will notice.
-            if (!current.awaitExit(KILL_TIMEOUT)) {
-                throw new IllegalStateException(id + " did not get SIG" + signal, notSent);
-            }
-        }
+        Optional.ofNullable(current()).ifPresent(running -> running.signal(signal));
     }
 
     private boolean awaitExit(Duration timeout) {
@@ -177,20 +160,14 @@ public final class NodeUnderTest {
 
     /** Deletes the data directory's contents. The process must be stopped. */
     public void loseDisk() {
-        try {
-            RunCleanup.deleteAllIn(data);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        RunCleanup.deleteAllIn(data);
     }
 
     /** Copies the data directory while the process is suspended, like a volume snapshot. */
     public void snapshotDisk() {
         pause();
         try {
-            RunCleanup.copyAllIn(data, Files.createDirectories(directory.resolve(SNAPSHOT)));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            RunCleanup.copyAllIn(data, Unchecked.io(() -> Files.createDirectories(directory.resolve(SNAPSHOT))));
         } finally {
             resume();
         }
@@ -199,12 +176,8 @@ public final class NodeUnderTest {
     /** Replaces the data directory with the snapshot and deletes the snapshot. The process must be stopped. */
     public void restoreDisk() {
         loseDisk();
-        try {
-            RunCleanup.copyAllIn(directory.resolve(SNAPSHOT), data);
-            RunCleanup.deleteAllIn(directory.resolve(SNAPSHOT));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        RunCleanup.copyAllIn(directory.resolve(SNAPSHOT), data);
+        RunCleanup.deleteAllIn(directory.resolve(SNAPSHOT));
     }
 
     Path log() {

@@ -1,5 +1,7 @@
 package io.quorate.acceptance.torture.cluster;
 
+import io.quorate.api.Bytes;
+import io.quorate.api.Partitioning;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -47,6 +49,10 @@ public record RunPlan(
 
     public RunPlan {
         faults = Set.copyOf(faults);
+    }
+
+    public static int partitionOf(String key) {
+        return new Partitioning(PARTITIONS).of(Bytes.utf8(key));
     }
 
     public Path backupTarget() {

@@ -37,16 +37,12 @@ public final class SecureRun {
     private final Path directory;
     private final CertificateAuthority ca;
 
-    private SecureRun(Path directory, CertificateAuthority ca) {
+    SecureRun(Path directory) {
         this.directory = directory;
-        this.ca = ca;
-    }
-
-    static SecureRun in(Path directory) {
         try {
             Files.createDirectories(directory);
             Files.writeString(directory.resolve("password"), PASSWORD);
-            return new SecureRun(directory, CertificateAuthority.create("torture", VALIDITY));
+            this.ca = CertificateAuthority.create("torture", VALIDITY);
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }

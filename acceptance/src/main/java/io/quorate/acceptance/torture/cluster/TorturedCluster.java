@@ -22,6 +22,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -67,7 +68,7 @@ public final class TorturedCluster implements AutoCloseable {
         this.network = network;
         this.onUnexpectedExit = onUnexpectedExit;
         this.hasSmallDisk = hasSmallDisk;
-        this.secure = plan.secure() ? Optional.of(SecureRun.in(plan.directory().resolve("tls"))) : Optional.empty();
+        this.secure = plan.secure() ? Optional.of(new SecureRun(plan.directory().resolve("tls"))) : Optional.empty();
         RunPlan.NODES.forEach(id -> {
             List<String> command = network.inside(
                     id,
@@ -220,11 +221,7 @@ public final class TorturedCluster implements AutoCloseable {
     }
 
     public NodeUnderTest node(String id) {
-        NodeUnderTest node = nodes.get(id);
-        if (node == null) {
-            throw new IllegalArgumentException(id);
-        }
-        return node;
+        return Objects.requireNonNull(nodes.get(id), id);
     }
 
     public Collection<NodeUnderTest> nodes() {

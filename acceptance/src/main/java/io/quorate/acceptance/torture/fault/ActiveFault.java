@@ -1,6 +1,5 @@
 package io.quorate.acceptance.torture.fault;
 
-import io.quorate.acceptance.torture.cluster.FaultType;
 import io.quorate.platform.threads.Pause;
 import java.util.Set;
 
@@ -13,7 +12,7 @@ import java.util.Set;
  * @param hold blocks for the duration of the fault
  * @param heal undoes the fault
  */
-record ActiveFault(FaultType kind, String what, Set<String> affected, long fromNanos, Runnable hold, Runnable heal) {
+record ActiveFault(String what, Set<String> affected, long fromNanos, Runnable hold, Runnable heal) {
     /** Measures unavailability from the end of the fault, because no node can respond before then. */
     static final long FROM_HEAL = Long.MIN_VALUE;
 
@@ -22,9 +21,13 @@ record ActiveFault(FaultType kind, String what, Set<String> affected, long fromN
     }
 
     /** Returns a fault that is held for a fixed time. Its description is extended by that time. */
-    static ActiveFault timed(
-            FaultType kind, String what, Set<String> affected, long fromNanos, long millis, Runnable heal) {
-        return new ActiveFault(kind, what + forDuration(millis), affected, fromNanos, () -> Pause.millis(millis), heal);
+    static ActiveFault timed(String what, Set<String> affected, long fromNanos, long millis, Runnable heal) {
+        return new ActiveFault(what + forDuration(millis), affected, fromNanos, () -> Pause.millis(millis), heal);
+    }
+
+    /** The same for a fault of one node. */
+    static ActiveFault timed(String what, String node, long fromNanos, long millis, Runnable heal) {
+        return timed(what, Set.of(node), fromNanos, millis, heal);
     }
 
     static String forDuration(long millis) {

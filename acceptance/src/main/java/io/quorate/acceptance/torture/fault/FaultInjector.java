@@ -2,6 +2,7 @@ package io.quorate.acceptance.torture.fault;
 
 import io.quorate.acceptance.harness.ClusterStatus;
 import io.quorate.acceptance.harness.Polling;
+import io.quorate.acceptance.harness.Unchecked;
 import io.quorate.acceptance.torture.cluster.FaultType;
 import io.quorate.acceptance.torture.cluster.NodeUnderTest;
 import io.quorate.acceptance.torture.cluster.RunPlan;
@@ -11,8 +12,6 @@ import io.quorate.acceptance.torture.machine.Network;
 import io.quorate.acceptance.torture.machine.SlowSyncs;
 import io.quorate.acceptance.torture.machine.SmallDisk;
 import io.quorate.platform.threads.Pause;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,8 +52,8 @@ public final class FaultInjector {
             case KILL -> kill(random, worker(random, excluded));
             case KILL_ALL -> killAll(random);
             case KILL_CONTROLLER -> killController(random, activeController(random, excluded));
-            case PAUSE -> pause(kind, random, worker(random, excluded));
-            case PAUSE_CONTROLLER -> pause(kind, random, controller(random, excluded));
+            case PAUSE -> pause(random, worker(random, excluded));
+            case PAUSE_CONTROLLER -> pause(random, controller(random, excluded));
             case LOSE_DISK -> loseDisk(random, worker(random, excluded));
             case OLD_DISK -> restoreStaleDisk(random);
             case RESTART -> restart(random, worker(random, excluded));
@@ -103,13 +102,8 @@ public final class FaultInjector {
         Set<String> affected = Set.of(worker.id());
         return untilReplaced
                 ? new ActiveFault(
-                        FaultType.KILL,
-                        what + " until it is replaced",
-                        affected,
-                        from,
-                        () -> awaitReplaced(worker.id()),
-                        worker::start)
-                : ActiveFault.timed(FaultType.KILL, what, affected, from, millis, worker::start);
+                        what + " until it is replaced", affected, from, () -> awaitReplaced(worker.id()), worker::start)
+                : ActiveFault.timed(what, affected, from, millis, worker::start);
     }
 
     private void awaitReplaced(String worker) {
@@ -125,12 +119,7 @@ public final class FaultInjector {
         long millis = random.nextLong(100, 2_000);
         cluster.killAll();
         return ActiveFault.timed(
-                FaultType.KILL_ALL,
-                "kill -9 of all processes",
-                Set.of(),
-                ActiveFault.FROM_HEAL,
-                millis,
-                cluster::startAll);
+                "kill -9 of all processes", Set.of(), ActiveFault.FROM_HEAL, millis, cluster::startAll);
     }
 
     private ActiveFault killController(SplittableRandom random, NodeUnderTest controller) {
@@ -138,19 +127,13 @@ public final class FaultInjector {
         long from = System.nanoTime();
         controller.kill();
         return ActiveFault.timed(
-                FaultType.KILL_CONTROLLER,
-                "kill -9 of the controller " + controller.id(),
-                Set.of(controller.id()),
-                from,
-                millis,
-                controller::start);
+                "kill -9 of the controller " + controller.id(), controller.id(), from, millis, controller::start);
     }
 
-    private ActiveFault pause(FaultType kind, SplittableRandom random, NodeUnderTest node) {
+    private ActiveFault pause(SplittableRandom random, NodeUnderTest node) {
         long millis = random.nextLong(300, random.nextBoolean() ? 1_500 : 8_000);
         node.pause();
-        return ActiveFault.timed(
-                kind, "SIGSTOP of " + node.id(), Set.of(node.id()), System.nanoTime(), millis, node::resume);
+        return ActiveFault.timed("SIGSTOP of " + node.id(), node.id(), System.nanoTime(), millis, node::resume);
     }
 
     private ActiveFault loseDisk(SplittableRandom random, NodeUnderTest worker) {
@@ -158,13 +141,7 @@ public final class FaultInjector {
         long from = System.nanoTime();
         worker.kill();
         worker.loseDisk();
-        return ActiveFault.timed(
-                FaultType.LOSE_DISK,
-                "loss of the disk of " + worker.id(),
-                Set.of(worker.id()),
-                from,
-                millis,
-                worker::start);
+        return ActiveFault.timed("loss of the disk of " + worker.id(), worker.id(), from, millis, worker::start);
     }
 
     /**
@@ -192,7 +169,6 @@ public final class FaultInjector {
         String what = "%s restored from a disk snapshot, with %s lagging and %s down"
                 .formatted(restored.id(), lagging.id(), current.id());
         return new ActiveFault(
-                FaultType.OLD_DISK,
                 what + ActiveFault.forDuration(millis),
                 Set.of(restored.id(), lagging.id(), current.id()),
                 from,
@@ -206,13 +182,7 @@ public final class FaultInjector {
         if (!worker.stop()) {
             violations.violation(worker.id() + " did not shut down gracefully in time");
         }
-        return ActiveFault.timed(
-                FaultType.RESTART,
-                "graceful shutdown of " + worker.id(),
-                Set.of(worker.id()),
-                from,
-                millis,
-                worker::start);
+        return ActiveFault.timed("graceful shutdown of " + worker.id(), worker.id(), from, millis, worker::start);
     }
 
     private ActiveFault fillDisk(SplittableRandom random, SmallDisk disk) {
@@ -225,11 +195,10 @@ public final class FaultInjector {
         }
         disk.fill(completely ? 0 : REMAINING_DISK_BYTES);
         String how = completely ? " completely full" : " filled beyond its reserve";
-        return ActiveFault.timed(
-                FaultType.FILL_DISK, "disk of " + worker.id() + how, Set.of(worker.id()), from, millis, () -> {
-                    disk.free();
-                    worker.restartAfterAllowedExit();
-                });
+        return ActiveFault.timed("disk of " + worker.id() + how, worker.id(), from, millis, () -> {
+            disk.free();
+            worker.restartAfterAllowedExit();
+        });
     }
 
     private static ActiveFault slowDisk(SplittableRandom random, NodeUnderTest node) {
@@ -237,9 +206,8 @@ public final class FaultInjector {
         SlowSyncs slow = node.delaySyncs(delay);
         String how = delay.equals(SlowSyncs.FOREVER) ? " do not return" : " take " + delay.toMillis() + " ms";
         return ActiveFault.timed(
-                FaultType.SLOW_DISK,
                 "syncs of " + node.id() + how,
-                Set.of(node.id()),
+                node.id(),
                 System.nanoTime(),
                 random.nextLong(5_000, 15_000),
                 slow::close);
@@ -249,21 +217,12 @@ public final class FaultInjector {
         long millis = random.nextLong(2_000, 15_000);
         Path target = cluster.backupTarget();
         Path away = target.resolveSibling("backup-away");
-        move(target, away);
+        Unchecked.io(() -> Files.move(target, away));
         return ActiveFault.timed(
-                FaultType.TARGET_AWAY,
                 "backup target unavailable",
                 Set.of(),
                 System.nanoTime(),
                 millis,
-                () -> move(away, target));
-    }
-
-    private static void move(Path from, Path to) {
-        try {
-            Files.move(from, to);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+                () -> Unchecked.io(() -> Files.move(away, target)));
     }
 }

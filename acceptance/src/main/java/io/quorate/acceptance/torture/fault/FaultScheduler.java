@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -102,9 +101,9 @@ public final class FaultScheduler {
         Map<Integer, String> leaders = cluster.view().status().leaders();
         ActiveFault first = faults.inject(kind, random, Set.of());
         events.accept(first.what());
-        Optional<ActiveFault> second = second(first, random);
+        Optional<ActiveFault> second = second(kind, first, random);
         injected.add(kind);
-        second.ifPresent(other -> injected.add(other.kind()));
+
         Set<String> affectedNodes = new TreeSet<>(first.affected());
         second.ifPresent(other -> affectedNodes.addAll(other.affected()));
         workload.avoid(affectedNodes);
@@ -112,16 +111,19 @@ public final class FaultScheduler {
         long healedNanos = System.nanoTime();
         Optional<String> problem = cluster.awaitHealthy(HEALTHY_TIMEOUT);
         workload.avoid(Set.of());
-        if (problem.isPresent()) {
-            violations.violation("the cluster is not healthy " + HEALTHY_TIMEOUT.toSeconds() + " s after the end of '"
-                    + first.what() + "'"
-                    + second.map(other -> " and '" + other.what() + "'").orElse("") + ": " + problem.get());
-        }
+        String what = first.what() + second.map(other -> " and " + other.what()).orElse("");
+        problem.ifPresent(text -> violations.violation("the cluster is not healthy %d s after the end of '%s': %s"
+                .formatted(HEALTHY_TIMEOUT.toSeconds(), what, text)));
         long healthyNanos = System.nanoTime();
         long fromNanos = first.fromNanos() == ActiveFault.FROM_HEAL ? healedNanos : first.fromNanos();
         Set<Integer> affected = affected(leaders, affectedNodes);
         awaitWrites(affected, healedNanos);
-        reports.add(report(first, second, affected, fromNanos, healedNanos, healthyNanos));
+        reports.add(new FaultReport(
+                second.isPresent() ? FaultReport.TWO_AT_ONCE : kind.toString(),
+                what,
+                (healedNanos - fromNanos) / 1_000_000,
+                (healthyNanos - healedNanos) / 1_000_000,
+                gapsMillis(affected, fromNanos)));
         return problem.isEmpty();
     }
 
@@ -137,19 +139,20 @@ public final class FaultScheduler {
         fault.heal().run();
     }
 
-    private Optional<ActiveFault> second(ActiveFault first, SplittableRandom random) {
+    private Optional<ActiveFault> second(FaultType firstKind, ActiveFault first, SplittableRandom random) {
         List<FaultType> candidates = kinds.stream()
                 .filter(MAY_OVERLAP::contains)
-                .filter(kind -> kind != first.kind())
+                .filter(kind -> kind != firstKind)
                 .toList();
         boolean overlaps = random.nextInt(OVERLAP_ONE_IN) == 0;
         long laterMillis = random.nextLong(0, 1_500);
-        if (!overlaps || !MAY_OVERLAP.contains(first.kind()) || candidates.isEmpty()) {
+        if (!overlaps || !MAY_OVERLAP.contains(firstKind) || candidates.isEmpty()) {
             return Optional.empty();
         }
         FaultType kind = candidates.get(random.nextInt(candidates.size()));
         Pause.millis(laterMillis);
         ActiveFault second = faults.inject(kind, random, first.affected());
+        injected.add(kind);
         events.accept("  and " + second.what());
         return Optional.of(second);
     }
@@ -179,23 +182,11 @@ public final class FaultScheduler {
         }
     }
 
-    private FaultReport report(
-            ActiveFault first,
-            Optional<ActiveFault> second,
-            Set<Integer> affected,
-            long fromNanos,
-            long healedNanos,
-            long healthyNanos) {
+    private Map<Integer, Long> gapsMillis(Set<Integer> affected, long fromNanos) {
         long nowNanos = System.nanoTime();
-        TreeMap<Integer, Long> gaps = new TreeMap<>();
-        affected.forEach(partition ->
-                gaps.put(partition, availability.longestGapNanos(partition, fromNanos, nowNanos) / 1_000_000));
-        return new FaultReport(
-                second.map(other -> FaultReport.TWO_AT_ONCE).orElse(first.kind().toString()),
-                first.what() + second.map(other -> " and " + other.what()).orElse(""),
-                (healedNanos - fromNanos) / 1_000_000,
-                (healthyNanos - healedNanos) / 1_000_000,
-                gaps);
+        return affected.stream()
+                .collect(Collectors.toMap(
+                        each -> each, each -> availability.longestGapNanos(each, fromNanos, nowNanos) / 1_000_000));
     }
 
     /** Returns the fault types that have not been injected, either alone or together with another. */

@@ -1,6 +1,5 @@
 package io.quorate.acceptance.torture.fault;
 
-import io.quorate.acceptance.torture.cluster.FaultType;
 import io.quorate.acceptance.torture.cluster.NodeUnderTest;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.machine.Network;
@@ -44,7 +43,6 @@ final class NetworkPartitions {
         Others others = targetsController ? ofController(random, victim) : ofWorker(random, victim);
         others.ids().forEach(other -> cut(victim, other, direction));
         return ActiveFault.timed(
-                FaultType.CUT,
                 victim + " cut from " + others.description() + ", " + direction.description,
                 others.affectedWith(victim),
                 System.nanoTime(),
@@ -55,9 +53,8 @@ final class NetworkPartitions {
     ActiveFault losePackets(SplittableRandom random, String victim) {
         network.losePackets(victim, RunPlan.NODES, 20);
         return ActiveFault.timed(
-                FaultType.PACKET_LOSS,
                 "20 % packet loss at " + victim,
-                Set.of(victim),
+                victim,
                 System.nanoTime(),
                 random.nextLong(5_000, 20_000),
                 network::heal);

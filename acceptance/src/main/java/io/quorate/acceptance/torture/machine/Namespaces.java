@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -123,11 +124,7 @@ public final class Namespaces implements Network {
 
     @Override
     public String host(String id) {
-        String host = hosts.get(id);
-        if (host == null) {
-            throw new IllegalArgumentException(id);
-        }
-        return host;
+        return Objects.requireNonNull(hosts.get(id), id);
     }
 
     @Override

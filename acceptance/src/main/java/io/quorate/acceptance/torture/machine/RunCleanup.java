@@ -1,6 +1,7 @@
 package io.quorate.acceptance.torture.machine;
 
 import io.quorate.acceptance.harness.SystemCommand;
+import io.quorate.acceptance.harness.Unchecked;
 import io.quorate.node.cluster.ClusterDirectory;
 import io.quorate.node.cluster.Signals;
 import io.quorate.platform.failure.CommandFailedException;
@@ -46,11 +47,7 @@ public final class RunCleanup {
 
     /** Marks the run as finished and cleaned up. */
     public static void markFinished(Path directory) {
-        try {
-            Files.writeString(directory.resolve(MARKER_FILE), ENDED + "\n");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Unchecked.io(() -> Files.writeString(directory.resolve(MARKER_FILE), ENDED + "\n"));
     }
 
     private static void refuseIfInUse(Path directory) throws IOException {
@@ -123,14 +120,18 @@ public final class RunCleanup {
     }
 
     /** Deletes the contents of a directory. */
-    public static void deleteAllIn(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return;
+    public static void deleteAllIn(Path directory) {
+        if (Files.isDirectory(directory)) {
+            descendants(directory).reversed().forEach(file -> Unchecked.io(() -> Files.deleteIfExists(file)));
         }
+    }
+
+    /** Returns each directory before its contents. */
+    private static List<Path> descendants(Path directory) {
         try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.skip(1).toList().reversed()) {
-                Files.delete(file);
-            }
+            return files.skip(1).toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -141,11 +142,7 @@ public final class RunCleanup {
     }
 
     /** Copies the contents of a directory into an empty directory. */
-    public static void copyAllIn(Path from, Path to) throws IOException {
-        try (Stream<Path> files = Files.walk(from)) {
-            for (Path file : files.skip(1).toList()) {
-                Files.copy(file, to.resolve(from.relativize(file)));
-            }
-        }
+    public static void copyAllIn(Path from, Path to) {
+        descendants(from).forEach(file -> Unchecked.io(() -> Files.copy(file, to.resolve(from.relativize(file)))));
     }
 }

@@ -1,8 +1,8 @@
 package io.quorate.acceptance.torture.machine;
 
 import io.quorate.acceptance.harness.SystemCommand;
+import io.quorate.acceptance.harness.Unchecked;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -26,11 +26,7 @@ public final class SmallDisk implements AutoCloseable {
             throw new IllegalStateException("mounting a small file system needs root");
         }
         SystemCommand.requireProgram("mount");
-        try {
-            Files.createDirectories(directory);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Unchecked.io(() -> Files.createDirectories(directory));
         SystemCommand.runOrThrow(
                 "mount", "-t", "tmpfs", "-o", "mode=700,size=" + SIZE_MIB + "m", tag.text(), directory.toString());
         return new SmallDisk(directory);
@@ -55,11 +51,7 @@ public final class SmallDisk implements AutoCloseable {
 
     /** Frees the space used by {@link #fill}. */
     public void free() {
-        try {
-            Files.deleteIfExists(ballast());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Unchecked.io(() -> Files.deleteIfExists(ballast()));
     }
 
     private Path ballast() {
