@@ -12,7 +12,6 @@ import java.util.Optional;
  * @param freeBytes the free space of its file system, or -1 if unknown
  * @param totalBytes the size of its file system, or 0 if unknown
  * @param certificateEndMillis when its TLS certificate expires, if that is soon
- * @param cache releases before 0.5.0 omit it, and the backlog
  * @param backlogPercent how far the store is behind: 0 while it keeps up, and 100 when writes have to stop
  */
 public record WorkerSample(
@@ -32,7 +31,7 @@ public record WorkerSample(
      * The statistics of the worker's Redis server.
      *
      * @param port 0 if the worker does not listen for Redis clients
-     * @param clientBytes the memory that Redis and HTTP clients use; releases before 0.4.0 omit it, and the counts after it
+     * @param clientBytes the memory that Redis and HTTP clients use
      */
     public record Redis(
             int port,

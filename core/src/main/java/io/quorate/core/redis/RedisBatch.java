@@ -12,7 +12,7 @@ import java.util.OptionalInt;
  * Consecutive commands of one Redis connection for one partition. The leader runs them in order, and may stop after any
  * of them; the gateway then sends the others again in a new request.
  *
- * @param partitions the number of partitions, which only a leader of release 0.3.0 uses
+ * @param partitions the number of partitions, which the message format requires
  * @param maxValueBytes the gateway's MAX_VALUE_BYTES
  * @param writes whether an atomic command may change a key or publish a message
  * @param scripts the scripts that the atomic commands call
