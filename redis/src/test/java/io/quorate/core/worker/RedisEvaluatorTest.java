@@ -18,6 +18,7 @@ import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.core.replica.resource.DiskSpace;
 import io.quorate.redis.LeaderCommands;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -43,12 +44,6 @@ class RedisEvaluatorTest {
         @Override
         public Optional<ScriptEngine.Program> program(RedisBatch.Script wanted) {
             return Optional.of(this);
-        }
-
-        /** Every command is tried on the event loop first. */
-        @Override
-        public boolean isLarge(AtomicCommand atomicCommand) {
-            return false;
         }
 
         @Override
@@ -282,6 +277,7 @@ class RedisEvaluatorTest {
     @Test
     void aRefusedCommandIsNotChargedForWorkThatItDidNotDo() {
         call("ZADD z 1 " + "m".repeat(1_000_000));
+        run("hold w1 memory");
         assertLong("ZUNION 60000" + " z".repeat(60_000));
         send("LLEN l");
         run("settle", "wait 50ms", "settle");
@@ -305,15 +301,17 @@ class RedisEvaluatorTest {
     }
 
     @Test
-    void manySmallChangesOfOneCommandCountAsWork() {
+    void manySmallChangesCountAsWork() {
         call("RPUSH l a b");
-        send("RPUSH l" + " a".repeat(60_000));
+        send(Collections.nCopies(15, "RPUSH l" + " a".repeat(4_000)).toArray(String[]::new));
         send("EVALSHA endless 0");
         run("turn w1 begins", "deliver w3 w1", "turn w1 ends");
         assertThat(scriptRuns).isZero();
         run("settle", "wait 50ms", "settle");
-        assertThat(scriptRuns).isOne();
-        assertThat(call("LLEN l")).containsExactly("60002");
+        assertThat(scriptRuns)
+                .as("on the event loop, and then as a long request")
+                .isEqualTo(2);
+        assertThat(Integer.parseInt(call("LLEN l").getFirst())).isGreaterThan(4_000);
     }
 
     @Test

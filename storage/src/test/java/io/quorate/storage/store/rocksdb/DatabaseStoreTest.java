@@ -21,6 +21,7 @@ import io.quorate.core.pacing.Pressure;
 import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.SnapshotSink;
 import io.quorate.core.port.SnapshotSource;
+import io.quorate.core.port.StoredChange;
 import io.quorate.core.redis.RedisEnvironment.Stored;
 import io.quorate.platform.files.DurableFiles;
 import io.quorate.storage.store.StoreOpenException;
@@ -83,12 +84,8 @@ class DatabaseStoreTest {
 
     @Test
     void syncReclaimsTheSpaceOfAClearedReplica() {
-        Random random = new Random(1);
         for (int batch = 1; batch <= 4; batch++) {
-            byte[] text = new byte[200_000];
-            random.nextBytes(text);
-            Record record = record(batch, HexFormat.of().formatHex(text));
-            store.write(meta(5, 0, batch), List.of(put("k" + batch, record)));
+            store.write(meta(5, 0, batch), inTables("k" + batch, batch, 50));
             store.sync();
         }
         assertThat(store.property("rocksdb.total-sst-files-size")).isGreaterThan(400_000);
@@ -195,12 +192,8 @@ class DatabaseStoreTest {
 
     @Test
     void compactionWaitsWhileSnapshotsArrive() {
-        byte[] text = new byte[50_000];
-        new Random(1).nextBytes(text);
         for (int partition = 1; partition <= 14; partition++) {
-            store.write(
-                    meta(0, 0, partition),
-                    List.of(put("k", record(partition, HexFormat.of().formatHex(text)))));
+            store.write(meta(0, 0, partition), inTables("k", partition, 13));
             install(store, meta(partition, 1, 1), Map.of(key("a"), record(1, "v")));
         }
         store.sync();
@@ -210,6 +203,19 @@ class DatabaseStoreTest {
         store.sync();
         Rocks.awaitQuiet(store);
         assertThat(store.property("rocksdb.live-sst-files-size")).isLessThan(200_000);
+    }
+
+    /** Returns random values of 8,000 bytes, which are too small for blob files. */
+    private static List<StoredChange> inTables(String prefix, int index, int count) {
+        Random random = new Random(index);
+        return IntStream.range(0, count)
+                .mapToObj(number -> {
+                    byte[] text = new byte[4_000];
+                    random.nextBytes(text);
+                    return put(
+                            prefix + "-" + number, record(index, HexFormat.of().formatHex(text)));
+                })
+                .toList();
     }
 
     /** Counts the keys in all record column families, owned or not, after a crash and restart. */
