@@ -5,15 +5,14 @@ import io.quorate.node.metadata.MetadataLogSettings;
 import io.quorate.node.metadata.disk.PeersFile.Membership;
 import io.quorate.platform.files.Directories;
 import io.quorate.platform.files.DurableFiles;
-import io.quorate.platform.files.LockFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** A controller's metadata directory, locked against other processes and checked against the configured group. */
-public final class MetadataDirectory implements AutoCloseable {
+/** A controller's metadata directory, checked against the configured group. The caller has locked the data directory. */
+public final class MetadataDirectory {
     /** The Ratis storage directory. */
     public static final String STORAGE = "raft";
 
@@ -30,31 +29,20 @@ public final class MetadataDirectory implements AutoCloseable {
     public static final String NO_VOTE = "no-vote";
 
     private final Path directory;
-    private final LockFile lockFile;
     private Membership membership;
     private volatile boolean mayVote;
 
-    private MetadataDirectory(Path directory, LockFile lockFile, Membership membership) {
+    private MetadataDirectory(Path directory, Membership membership) {
         this.membership = membership;
         this.directory = directory;
-        this.lockFile = lockFile;
         this.mayVote = !Files.exists(directory.resolve(NO_VOTE));
     }
 
     public static MetadataDirectory open(MetadataLogSettings settings) throws IOException, MetadataLogException {
         Path directory = settings.directory();
         Directories.create(directory);
-        LockFile lockFile = LockFile.tryLock(directory.resolve("lock"))
-                .orElseThrow(() -> new MetadataLogException("Directory " + directory
-                        + " is in use by another controller. Stop that controller, or use a different directory."));
-        try {
-            finishRecovery(directory);
-            return new MetadataDirectory(
-                    directory, lockFile, check(directory, Membership.of(settings), settings.joins()));
-        } catch (IOException | MetadataLogException | RuntimeException e) {
-            lockFile.close();
-            throw e;
-        }
+        finishRecovery(directory);
+        return new MetadataDirectory(directory, check(directory, Membership.of(settings), settings.joins()));
     }
 
     public static void finishRecovery(Path directory) throws IOException {
@@ -168,11 +156,5 @@ public final class MetadataDirectory implements AutoCloseable {
 
     public Path storage() {
         return directory.resolve(STORAGE);
-    }
-
-    /** Releases the directory lock. */
-    @Override
-    public void close() throws IOException {
-        lockFile.close();
     }
 }

@@ -49,7 +49,6 @@ public final class RatisMetadataLog implements MetadataLog {
 
     private final MetadataLogSettings settings;
     private final Consumer<Throwable> onFailure;
-    private final MetadataDirectory directory;
     private final ListenerThread listenerThread;
     private final LeadershipNotifier notifier;
     private final GroupMember member;
@@ -68,7 +67,6 @@ public final class RatisMetadataLog implements MetadataLog {
             throws IOException {
         this.settings = settings;
         this.onFailure = onFailure;
-        this.directory = directory;
         this.recoveredAtMillis = Files.exists(directory.storage())
                 ? ControllerRecovery.lastRecoveryMillis(directory.storage())
                 : Optional.empty();
@@ -107,21 +105,16 @@ public final class RatisMetadataLog implements MetadataLog {
      *
      * @param onFailure called once, on any thread, after a fatal error (a disk failure, a listener exception, or
      *     the end of Ratis or one of its threads); the process should exit. A {@link MetadataLogException} means that the controller was removed from the group
-     * @throws MetadataLogException if the directory is in use, corrupt or another group's, or the port is in use
+     * @throws MetadataLogException if the directory is corrupt or another group's, or the port is in use
      */
     public static RatisMetadataLog open(
             MetadataLogSettings settings, GroupTls tls, Listener listener, Consumer<Throwable> onFailure)
             throws MetadataLogException {
         try {
             MetadataDirectory directory = MetadataDirectory.open(settings);
-            try {
-                TornTail.truncate(directory.storage());
-                UnfinishedPurge.finish(directory.storage());
-                return new RatisMetadataLog(settings, tls, listener, onFailure, directory);
-            } catch (IOException | RuntimeException e) {
-                directory.close();
-                throw e;
-            }
+            TornTail.truncate(directory.storage());
+            UnfinishedPurge.finish(directory.storage());
+            return new RatisMetadataLog(settings, tls, listener, onFailure, directory);
         } catch (IOException e) {
             throw MetadataLogException.because(e, settings);
         }
@@ -251,9 +244,6 @@ public final class RatisMetadataLog implements MetadataLog {
                         "Timed out waiting for the metadata log listener of controller {} to stop",
                         settings.controllerId());
             }
-            directory.close();
-        } catch (IOException unclean) {
-            LOG.warn("The metadata log of controller {} was not closed cleanly", settings.controllerId(), unclean);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

@@ -95,15 +95,7 @@ class RatisMetadataDirectoryTest {
     }
 
     @Test
-    void aDirectoryInUseIsRejected() {
-        List<ControllerPeer> peers = RatisGroups.peers(1);
-        try (MetadataLog _ = RatisGroups.open(settings(peers), listener)) {
-            assertRejected(settings(RatisGroups.peers(1)), "is in use by another controller");
-        }
-    }
-
-    @Test
-    void aPortInUseFailsStartupAndUnlocksTheDirectory() throws IOException {
+    void aPortInUseFailsStartupAndLeavesTheDirectoryUsable() throws IOException {
         List<ControllerPeer> peers = RatisGroups.peers(1);
         int port = peers.getFirst().port();
         try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {

@@ -143,61 +143,55 @@ class VoteGuardTest {
 
     @Test
     void twoEmptyControllersDoNotBootstrapIfAThirdHasALog() throws Exception {
-        try (MetadataDirectory own = MetadataDirectory.open(settings())) {
-            VoteGuard guard = new VoteGuard(settings(), own);
+        MetadataDirectory own = MetadataDirectory.open(settings());
+        VoteGuard guard = new VoteGuard(settings(), own);
 
-            assertThat(counts(guard, "c2", 0)).as("before c3 was polled").isFalse();
-            counts(guard, "c3", 4);
-            assertThat(counts(guard, "c2", 0)).isFalse();
-            assertThatIOException().isThrownBy(() -> guard.beforeVoting(vote("c2", "c1", 0, false)));
-        }
+        assertThat(counts(guard, "c2", 0)).as("before c3 was polled").isFalse();
+        counts(guard, "c3", 4);
+        assertThat(counts(guard, "c2", 0)).isFalse();
+        assertThatIOException().isThrownBy(() -> guard.beforeVoting(vote("c2", "c1", 0, false)));
     }
 
     @Test
     void withJoinAutoAnUnreachableControllerPreventsBootstrapping() throws Exception {
-        try (MetadataDirectory own = MetadataDirectory.open(settings())) {
-            var awaitingAll = new MetadataLogSettings(
-                    "c1", settings().peers(), "test", settings().directory(), "127.0.0.1", RARELY, 1_500, false, true);
-            VoteGuard guard = new VoteGuard(awaitingAll, own);
+        MetadataDirectory own = MetadataDirectory.open(settings());
+        var awaitingAll = new MetadataLogSettings(
+                "c1", settings().peers(), "test", settings().directory(), "127.0.0.1", RARELY, 1_500, false, true);
+        VoteGuard guard = new VoteGuard(awaitingAll, own);
 
-            guard.voteRequestFailed(vote("c1", "c3", 0, true));
-            assertThat(counts(guard, "c2", 0)).isFalse();
-            assertThat(counts(guard, "c3", 0)).isTrue();
-        }
+        guard.voteRequestFailed(vote("c1", "c3", 0, true));
+        assertThat(counts(guard, "c2", 0)).isFalse();
+        assertThat(counts(guard, "c3", 0)).isTrue();
     }
 
     @Test
     void aGroupBootstrapsWithoutAnUnreachableController() throws Exception {
-        try (MetadataDirectory own = MetadataDirectory.open(settings())) {
-            VoteGuard guard = new VoteGuard(settings(), own);
+        MetadataDirectory own = MetadataDirectory.open(settings());
+        VoteGuard guard = new VoteGuard(settings(), own);
 
-            guard.voteRequestFailed(vote("c1", "c3", 0, true));
-            assertThat(counts(guard, "c2", 0)).isTrue();
-            guard.beforeVoting(vote("c2", "c1", 0, true));
-            assertThat(own.mayVote()).isFalse();
-            guard.beforeVoting(vote("c2", "c1", 0, false));
-            assertThat(own.mayVote()).isTrue();
-        }
+        guard.voteRequestFailed(vote("c1", "c3", 0, true));
+        assertThat(counts(guard, "c2", 0)).isTrue();
+        guard.beforeVoting(vote("c2", "c1", 0, true));
+        assertThat(own.mayVote()).isFalse();
+        guard.beforeVoting(vote("c2", "c1", 0, false));
+        assertThat(own.mayVote()).isTrue();
     }
 
     @Test
     void votingResumesOnlyAfterCatchingUpWithACurrentLeaderEvenAcrossRestarts() throws Exception {
-        MetadataDirectory.open(settings()).close();
+        MetadataDirectory.open(settings());
         Files.createDirectory(directory.resolve("c1").resolve(MetadataDirectory.STORAGE));
-        try (MetadataDirectory own = MetadataDirectory.open(settings())) {
-            VoteGuard guard = new VoteGuard(settings(), own);
+        MetadataDirectory own = MetadataDirectory.open(settings());
+        VoteGuard guard = new VoteGuard(settings(), own);
 
-            assertThatIOException().as("c3 has not reported its term").isThrownBy(() -> guard.beforeFollowing("c2", 4));
-            counts(guard, "c3", 5);
-            assertThatIOException().as("c2 was deposed").isThrownBy(() -> guard.beforeFollowing("c2", 4));
-            guard.beforeFollowing("c3", 5);
-            append(guard, 5, 8);
-            append(guard, 4, 9);
-            assertThat(own.mayVote()).isFalse();
-            append(guard, 5, 9);
-        }
-        try (MetadataDirectory own = MetadataDirectory.open(settings())) {
-            assertThat(own.mayVote()).isTrue();
-        }
+        assertThatIOException().as("c3 has not reported its term").isThrownBy(() -> guard.beforeFollowing("c2", 4));
+        counts(guard, "c3", 5);
+        assertThatIOException().as("c2 was deposed").isThrownBy(() -> guard.beforeFollowing("c2", 4));
+        guard.beforeFollowing("c3", 5);
+        append(guard, 5, 8);
+        append(guard, 4, 9);
+        assertThat(own.mayVote()).isFalse();
+        append(guard, 5, 9);
+        assertThat(MetadataDirectory.open(settings()).mayVote()).isTrue();
     }
 }
