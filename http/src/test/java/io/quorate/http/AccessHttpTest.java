@@ -95,7 +95,6 @@ class AccessHttpTest {
             Map.entry("/admin/roles/{name}", "admin"),
             Map.entry("/admin/tokens", "admin"),
             Map.entry("/admin/tokens/{name}", "admin"),
-            Map.entry("/scan-position", "process"),
             Map.entry("/heartbeat", "process"),
             Map.entry("/declaration", "process"),
             Map.entry("/compact", "admin"),

@@ -58,17 +58,7 @@ final class HttpFixture implements AutoCloseable {
         Context context = ((io.vertx.core.internal.VertxInternal) vertx).createEventLoopContext();
         workerLoop = context;
         WorkerHttp http = new WorkerHttp(
-                vertx,
-                context,
-                fake,
-                settings.build(),
-                memory,
-                () -> "quorate_up 1\n",
-                meter,
-                cursor -> cursor == 7
-                        ? java.util.Optional.of(io.quorate.api.Bytes.utf8("0000key"))
-                        : java.util.Optional.empty(),
-                new LoopServers(1));
+                vertx, context, fake, settings.build(), memory, () -> "quorate_up 1\n", meter, new LoopServers(1));
         workers.add(http);
         int port = await(http.start());
         workerLoops.put(port, context);

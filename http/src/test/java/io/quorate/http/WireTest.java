@@ -251,7 +251,6 @@ class WireTest {
                 fixture.memory(1 << 20),
                 () -> "",
                 (_, _, _, _) -> {},
-                _ -> java.util.Optional.empty(),
                 new LoopServers(1));
         int port = HttpFixture.await(http.start());
         try (RawConnection connection = new RawConnection(port)) {

@@ -48,7 +48,6 @@ class RevokedConnectionsTest {
             new FakeKeyspace(),
             FakeConnection.settings(0, false, false, access),
             (_, _, _) -> {},
-            (_, _, _) -> {},
             new ConcurrentHashMap<>(),
             RedisLimits.DEFAULT);
     private int port;

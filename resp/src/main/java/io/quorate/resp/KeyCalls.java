@@ -24,7 +24,6 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +33,9 @@ final class KeyCalls {
 
     /** The keys or commands that are assigned to partitions before the event loop does other work. */
     private static final int SLICE_ITEMS = 4_096;
+
+    /** The total size of the different scripts in one transaction. */
+    private static final int MAX_SCRIPT_BYTES = 4 << 20;
 
     interface Step {
         void run(int index) throws CommandException;
@@ -71,7 +73,7 @@ final class KeyCalls {
         if (spec.step() == 2) {
             // A leader with the same heap would reject such a value.
             int length = Values.longestOfPairs(arguments);
-            Errors.checkSetting(length, gateway.maxValueBytes());
+            Errors.checkSetting(length, client.settings().maxValueBytes());
             Errors.checkHeap(length, HeapLimits.MAX_ARGUMENT_BYTES);
         }
         SplitCommand split = new SplitCommand(spec, arguments, client, pipeline);
@@ -95,7 +97,7 @@ final class KeyCalls {
     boolean isWhole(Prepared.Keyed command) {
         return command.spec().span() != CommandSpec.Span.SPLITTABLE
                 || command.arguments().count() <= 1 + command.spec().step()
-                || (client.database() > 0 && gateway.acceptsLargeRequests());
+                || client.database() > 0;
     }
 
     private Prepared.Work whole(Prepared.Keyed command) throws CommandException {
@@ -174,9 +176,8 @@ final class KeyCalls {
             }
             kind = kind(kind, command.spec());
         }
-        if (scriptBytes > RedisLimits.MAX_QUEUED_BYTES) {
-            throw new CommandException(
-                    "ERR the scripts of a transaction have at most " + RedisLimits.MAX_QUEUED_BYTES + " bytes");
+        if (scriptBytes > MAX_SCRIPT_BYTES) {
+            throw new CommandException("ERR the scripts of a transaction have at most " + MAX_SCRIPT_BYTES + " bytes");
         }
         return queues.newCall(
                 partitions.iterator().next(),
@@ -185,8 +186,8 @@ final class KeyCalls {
     }
 
     /**
-     * Replaces the keys that no message between partitions can hold. A coordinator of release 0.4.0 would fail to encode
-     * them, whereas it rejects a placeholder.
+     * Replaces the keys that no message between partitions can hold with a placeholder, which the coordinator
+     * rejects.
      */
     private AtomicCommand withPlaceholders(List<Prepared.Keyed> commands, AtomicCommand atomicCommand)
             throws CommandException {
@@ -239,11 +240,8 @@ final class KeyCalls {
             throw new CommandException(Errors.CROSS_SLOT);
         }
         for (Prepared.Keyed command : commands) {
-            Optional<Bytes> foreign = CopyCommands.foreignKey(command.spec(), command.arguments(), client.database());
-            if (foreign.isPresent()) {
-                gateway.requireUpgrade(command.spec().name() + " to another database");
-                found.add(partitioning.of(foreign.get()));
-            }
+            CopyCommands.foreignKey(command.spec(), command.arguments(), client.database())
+                    .ifPresent(key -> found.add(partitioning.of(key)));
         }
         if (found.isEmpty()) {
             found.add(

@@ -43,7 +43,6 @@ public final class LoaderConnection {
                 new ClientRegistry(System::nanoTime, 0, new ConcurrentHashMap<>(), this::later),
                 caller ->
                         new GatewayClient(shared.service(), settings, caller, shared.timer(), () -> isOpen, this::fail),
-                shared.positions(),
                 settings.memory().open(socket),
                 socket);
         client.caller(loader);

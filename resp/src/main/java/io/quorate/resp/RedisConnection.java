@@ -19,7 +19,6 @@ import io.quorate.resp.execution.GatewayClient;
 import io.quorate.resp.execution.Redelivery;
 import io.quorate.resp.execution.RedisLimits;
 import io.quorate.resp.execution.RedisSettings;
-import io.quorate.resp.peers.ScanPositions;
 import io.quorate.resp.protocol.CommandDecoder;
 import io.quorate.resp.protocol.CommandDecoder.Decoded;
 import io.quorate.resp.pubsub.Subscriber;
@@ -72,7 +71,6 @@ final class RedisConnection
             Context context,
             ClientMemory.Timer timer,
             ClientRegistry clients,
-            ScanPositions positions,
             CommandPermits permits,
             Redelivery redelivery,
             Pipeline.Shared pipelines,
@@ -131,7 +129,6 @@ final class RedisConnection
                 shared.clients(),
                 caller -> new GatewayClient(
                         shared.service(), ofPort, caller, shared.timer(), () -> isConnected, this::fail),
-                shared.positions(),
                 memory,
                 this);
         this.pipeline = new Pipeline(

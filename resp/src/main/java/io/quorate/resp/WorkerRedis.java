@@ -2,7 +2,6 @@ package io.quorate.resp;
 
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.OptionalSslHandler;
-import io.quorate.api.Bytes;
 import io.quorate.core.access.Caller;
 import io.quorate.core.cluster.AlignedTicks;
 import io.quorate.core.cluster.LoopId;
@@ -17,7 +16,6 @@ import io.quorate.resp.discovery.ServerMode;
 import io.quorate.resp.execution.Redelivery;
 import io.quorate.resp.execution.RedisLimits;
 import io.quorate.resp.execution.RedisSettings;
-import io.quorate.resp.peers.ScanPositions;
 import io.quorate.resp.pubsub.Tracking;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -68,7 +66,6 @@ public final class WorkerRedis {
 
     /**
      * @param context the worker's event loop
-     * @param positions resolves SCAN cursors that other workers issued
      * @param ofAllLoops the clients of the worker process by ID, which its loops share
      */
     public WorkerRedis(
@@ -77,7 +74,6 @@ public final class WorkerRedis {
             WorkerService service,
             RedisSettings settings,
             CommandMeter meter,
-            ScanPositions.Source positions,
             ConcurrentMap<Long, ClientState> ofAllLoops,
             RedisLimits limits) {
         this.vertx = vertx;
@@ -94,7 +90,6 @@ public final class WorkerRedis {
                         new SecureRandom().nextLong(MAX_FIRST_ID),
                         ofAllLoops,
                         step -> schedule(0, step)),
-                new ScanPositions(System::nanoTime, positions),
                 new CommandPermits(limits.commands(), connections::size, step -> schedule(0, step), this::schedule),
                 new Redelivery(service, settings, System::nanoTime),
                 new Pipeline.Shared(this::schedule, settings.commitDelayMillis(), meter),
@@ -261,14 +256,6 @@ public final class WorkerRedis {
         if (shared.clients().stats().sample(TICK_MILLIS)) {
             shared.clients().usage.sample();
         }
-    }
-
-    /** Resolves one of this worker's SCAN cursors for another worker. Called on the event loop. */
-    public Optional<Bytes> position(long cursor) {
-        return shared.positions()
-                .find(cursor)
-                .filter(_ -> ScanPositions.belongsTo(shared.service().status().worker(), cursor))
-                .map(ScanPositions.Position::encoded);
     }
 
     public Tracking tracking() {

@@ -25,7 +25,6 @@ import io.quorate.resp.execution.RedisSettings;
 import io.quorate.resp.execution.ServerOptions;
 import io.quorate.resp.execution.SharedState;
 import io.quorate.resp.execution.SnapshotLink;
-import io.quorate.resp.peers.ScanPositions;
 import io.quorate.resp.protocol.InlineParser;
 import io.quorate.resp.protocol.ReplyWriter;
 import io.quorate.resp.pubsub.Subscriber;
@@ -50,10 +49,7 @@ final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
     final Deque<Runnable> timers = new ArrayDeque<>();
     final List<String> metered = new ArrayList<>();
     final List<RuntimeException> broken = new ArrayList<>();
-    /** Cursors that were fetched from other workers. */
-    final List<String> fetchedCursors = new ArrayList<>();
 
-    Optional<Bytes> positionElsewhere = Optional.empty();
     boolean isAborted;
     long lastMeteredNanos;
     private boolean isHeld;
@@ -134,10 +130,6 @@ final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
 
     FakeConnection(FakeKeyspace cluster, RedisSettings settings, ClientRegistry registry) {
         this.cluster = cluster;
-        ScanPositions positions = new ScanPositions(System::nanoTime, (address, cursor, callback) -> {
-            fetchedCursors.add(address);
-            callback.accept(positionElsewhere);
-        });
         ClientMemory.Account memory = settings.memory().open(this);
         client = new ClientState(
                 registry.next(),
@@ -146,7 +138,6 @@ final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
                 registry,
                 caller -> new GatewayClient(
                         cluster, settings, caller, (_, step) -> timers.addLast(step), () -> isOpen, broken::add),
-                positions,
                 memory,
                 this);
         registry.add(client);

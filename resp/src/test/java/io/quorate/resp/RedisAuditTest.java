@@ -16,7 +16,6 @@ import io.quorate.resp.client.ClientState;
 import io.quorate.resp.discovery.ServerMode;
 import io.quorate.resp.execution.GatewayClient;
 import io.quorate.resp.execution.RedisSettings;
-import io.quorate.resp.peers.ScanPositions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -108,7 +107,6 @@ class RedisAuditTest {
                 "127.0.0.1:7001",
                 FakeConnection.newRegistry(),
                 caller -> new GatewayClient(new FakeKeyspace(), settings, caller, (_, _) -> {}, () -> true, _ -> {}),
-                new ScanPositions(System::nanoTime, (_, _, _) -> {}),
                 settings.memory().open(new FakeConnection(new FakeKeyspace())),
                 new FakeConnection(new FakeKeyspace()));
 

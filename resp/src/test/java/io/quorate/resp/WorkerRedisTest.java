@@ -56,8 +56,7 @@ class WorkerRedisTest {
         RedisSettings settings = FakeConnection.settings(
                 0, false, false, AccessService.OPEN, new FakePeers().add("w1", FakeConnection.SCRIPTS), memory);
         settings.server().changed().put(ServerOptions.MAX_CLIENTS, "3");
-        server = new WorkerRedis(
-                vertx, context, cluster, settings, (_, _, _) -> {}, (_, _, _) -> {}, new ConcurrentHashMap<>(), LIMITS);
+        server = new WorkerRedis(vertx, context, cluster, settings, (_, _, _) -> {}, new ConcurrentHashMap<>(), LIMITS);
         port = server.start().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
     }
 

@@ -1,5 +1,5 @@
 /**
- * HTTP clients for requests between nodes: heartbeats, controller health and SCAN positions. All are built on {@code
+ * HTTP clients for requests between nodes: heartbeats and controller health. All are built on {@code
  * NodeHttpClient}, whose failures distinguish a request that was never sent from one that may have arrived.
  */
 @NullMarked

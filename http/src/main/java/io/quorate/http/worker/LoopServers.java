@@ -1,6 +1,5 @@
 package io.quorate.http.worker;
 
-import io.quorate.api.Bytes;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.ProcessId;
@@ -15,13 +14,11 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.LongFunction;
 
 /**
  * The loops that accept connections on a worker's HTTP port. A request arrives at any of them, so the routes that describe
@@ -32,7 +29,7 @@ public final class LoopServers {
     private static final long TIMEOUT_SECONDS = 30;
 
     /** One loop. Use its members only on its context. */
-    record Loop(Context context, WorkerService service, LongFunction<Optional<Bytes>> scanPositions) {}
+    record Loop(Context context, WorkerService service) {}
 
     private final int loops;
     private final List<Loop> serving = new CopyOnWriteArrayList<>();

@@ -12,7 +12,6 @@ import static io.quorate.http.exchange.Route.patch;
 import static io.quorate.http.exchange.Route.post;
 import static io.quorate.http.exchange.Route.put;
 
-import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.cluster.Incarnation;
@@ -57,14 +56,12 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tools.jackson.core.JsonGenerator;
@@ -83,7 +80,6 @@ public final class WorkerHttp {
     /**
      * @param context the worker's event loop
      * @param scrape returns the metrics in the Prometheus text format
-     * @param scanPositions resolves the Redis SCAN cursors that this worker issued
      */
     public WorkerHttp(
             Vertx vertx,
@@ -93,12 +89,11 @@ public final class WorkerHttp {
             ClientMemory memory,
             Supplier<String> scrape,
             RequestMeter meter,
-            LongFunction<Optional<Bytes>> scanPositions,
             LoopServers loops) {
         this.service = service;
         this.access = settings.access();
         this.loops = loops;
-        this.self = new Loop(context, service, scanPositions);
+        this.self = new Loop(context, service);
         this.probes = new Probes(settings.certificates(), scrape);
         var watch = new WatchHandler(service, settings, new WatchScheduler(vertx, context, watchMetrics));
         this.routes = new Routes(
@@ -154,7 +149,6 @@ public final class WorkerHttp {
 
     private List<Route> nodeRoutes() {
         return List.of(
-                get("/scan-position", NODE, this::scanPosition),
                 post("/pull", ADMIN, this::pull),
                 getWithoutHead("/compact", ADMIN, this::compact),
                 post("/compact", ADMIN, this::compact),
@@ -277,30 +271,6 @@ public final class WorkerHttp {
                 exchange,
                 (loop, reply) -> loop.service().keys(query, reply),
                 pages -> KeyPages.respond(exchange, KeyPages.merged(pages, query.limit()), _ -> {}));
-    }
-
-    /** Resolves one of this worker's Redis SCAN cursors for another worker. */
-    private void scanPosition(Exchange exchange) {
-        String cursor = exchange.query(List.of("cursor")).text("cursor").orElse("");
-        if (!cursor.matches("\\d{1,18}")) {
-            throw ProblemException.badRequest("cursor must be a number returned by SCAN.");
-        }
-        readLoops(
-                exchange,
-                loop -> loop.scanPositions().apply(Long.parseLong(cursor)),
-                found -> respondWithPosition(exchange, found));
-    }
-
-    private static void respondWithPosition(Exchange exchange, List<Optional<Bytes>> found) {
-        Bytes position = found.stream()
-                .flatMap(Optional::stream)
-                .findFirst()
-                .orElseThrow(() -> ProblemException.of(
-                        Problem.POSITION_GONE, "This worker no longer has that cursor. Restart the SCAN from 0."));
-        exchange.json(
-                200,
-                json -> json.writeStringProperty(
-                        "position", Base64.getUrlEncoder().encodeToString(position.toArray())));
     }
 
     private void compact(Exchange exchange) {

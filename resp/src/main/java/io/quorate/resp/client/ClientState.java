@@ -14,7 +14,6 @@ import io.quorate.resp.discovery.ServerMode;
 import io.quorate.resp.execution.GatewayClient;
 import io.quorate.resp.execution.RedisSettings;
 import io.quorate.resp.execution.SharedState;
-import io.quorate.resp.peers.ScanPositions;
 import io.quorate.resp.protocol.ReplyWriter;
 import io.quorate.resp.pubsub.PortView;
 import io.quorate.resp.pubsub.Subscriber;
@@ -39,7 +38,6 @@ public final class ClientState {
     private final ClientRegistry registry;
     private final GatewayClient gateway;
     private final RedisSettings settings;
-    private final ScanPositions positions;
     private final ClientMemory.Account memory;
     private final Subscriber subscriber;
 
@@ -89,7 +87,6 @@ public final class ClientState {
             String local,
             ClientRegistry registry,
             Function<Supplier<Caller>, GatewayClient> gateway,
-            ScanPositions positions,
             ClientMemory.Account memory,
             Subscriber.Output output) {
         this.id = id;
@@ -98,7 +95,6 @@ public final class ClientState {
         this.registry = registry;
         this.gateway = gateway.apply(this::caller);
         this.settings = this.gateway.settings();
-        this.positions = positions;
         this.memory = memory;
 
         this.activeNanos = registry.nanos();
@@ -204,10 +200,6 @@ public final class ClientState {
     /** Scans the database that the client has selected now, within these slots. */
     public DatabaseScans scans(Optional<BitSet> slots) {
         return new DatabaseScans(gateway, database(), permissions(), slots);
-    }
-
-    public ScanPositions positions() {
-        return positions;
     }
 
     /** Whether the last SELECT failed. */

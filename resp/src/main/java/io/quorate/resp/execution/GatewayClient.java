@@ -97,18 +97,6 @@ public final class GatewayClient {
         return service;
     }
 
-    public boolean acceptsLargeRequests() {
-        return true;
-    }
-
-    public void requireUpgrade(String subject) throws CommandException {
-        requirePartitioning();
-    }
-
-    public int maxValueBytes() {
-        return settings.maxValueBytes();
-    }
-
     public ClusterMap map() {
         return service.map();
     }

@@ -27,9 +27,6 @@ public record RedisLimits(
 
     public static final int SMALL_BYTES = 8 << 20;
 
-    /** The total size of the different scripts in one transaction. */
-    public static final int MAX_QUEUED_BYTES = 4 << 20;
-
     public static final RedisLimits DEFAULT =
             new RedisLimits(ClientMemory.MAX_REQUEST_BYTES, 4_096, 1_024, 8L << 20, 32, 1L << 20, 60_000);
 }

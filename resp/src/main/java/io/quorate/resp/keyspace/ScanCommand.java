@@ -14,12 +14,10 @@ import io.quorate.resp.client.ClientState;
 import io.quorate.resp.client.Prepared;
 import io.quorate.resp.discovery.ServerMode;
 import io.quorate.resp.execution.RedisSettings;
-import io.quorate.resp.peers.ScanPositions;
 import io.quorate.resp.peers.SharedCursors;
+import io.quorate.resp.peers.SharedCursors.Position;
 import io.quorate.resp.scan.DatabaseScans;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -83,7 +81,7 @@ public final class ScanCommand {
         return of(arguments, client, client.scans(client.settings().slots()), layout);
     }
 
-    /** @param layout see {@link ScanPositions.Position} */
+    /** @param layout see {@link Position} */
     public static Prepared of(Arguments arguments, ClientState client, DatabaseScans scans, short layout)
             throws CommandException {
         long cursor = ScanOptions.cursor(arguments.at(1));
@@ -96,54 +94,27 @@ public final class ScanCommand {
     }
 
     private void find() {
-        if (cursor <= 0) {
-            resume(Optional.empty());
-        } else if (SharedCursors.isInRange(cursor)) {
+        if (SharedCursors.isInRange(cursor)) {
             cursors.fetch(client.database(), cursor, this::resume);
-        } else if (ScanPositions.belongsTo(client.gateway().service().status().worker(), cursor)) {
-            resume(client.positions().find(cursor));
         } else {
-            Deque<String> addresses = new ArrayDeque<>();
-            client.gateway().map().workers().forEach((worker, address) -> {
-                if (ScanPositions.belongsTo(worker, cursor)) {
-                    addresses.add(address.http());
-                }
-            });
-            fetchPosition(addresses);
-        }
-    }
-
-    private void fetchPosition(Deque<String> addresses) {
-        if (addresses.isEmpty()) {
             resume(Optional.empty());
-            return;
         }
-        client.positions().source().fetch(addresses.removeFirst(), cursor, position -> {
-            if (position.isPresent()) {
-                resume(position.map(ScanPositions.Position::decoded));
-            } else {
-                fetchPosition(addresses);
-            }
-        });
     }
 
     /** Without a position, it starts at the first partition, or at the only one that a hash tag in the prefix allows. */
-    private void resume(Optional<ScanPositions.Position> known) {
-        var start = new ScanPositions.Position(
-                scans.partitionOf(options.glob().prefix()).orElse(0), Bytes.EMPTY, layout);
-        ScanPositions.Position position = known.orElse(start);
+    private void resume(Optional<Position> known) {
+        var start = new Position(scans.partitionOf(options.glob().prefix()).orElse(0), Bytes.EMPTY, layout);
+        Position position = known.orElse(start);
         if (position.layout() == layout) {
             scanPartition(position);
             return;
         }
-        if (SharedCursors.isInRange(cursor)) {
-            // A program that has stored the cursor will send it again.
-            cursors.move(client.database(), cursor, start);
-        }
+        // A program that has stored the cursor will send it again.
+        cursors.move(client.database(), cursor, start);
         callback.accept(SLOTS_MOVED);
     }
 
-    private void scanPartition(ScanPositions.Position position) {
+    private void scanPartition(Position position) {
         ScanRequest request = new ScanRequest(
                 position.partition(),
                 options.glob().prefix(),
@@ -169,12 +140,12 @@ public final class ScanCommand {
         }
     }
 
-    private void advance(ScanPositions.Position position, ScanOutcome.Page page) {
+    private void advance(Position position, ScanOutcome.Page page) {
         left -= page.count();
         pagesLeft--;
         client.listingBytes = bytes > UNCOUNTED_BYTES ? bytes : 0;
         boolean isFull = client.listingBytes > 0 && !client.memory().mayKeep();
-        Optional<ScanPositions.Position> next = next(position, page.next());
+        Optional<Position> next = next(position, page.next());
         // The leader has reached its limit of deleted or expired keys, and the next page may take as long.
         boolean isFruitless = page.count() == 0
                 && page.next().filter(key -> !scans.isBoundary(key)).isPresent();
@@ -185,24 +156,20 @@ public final class ScanCommand {
         }
     }
 
-    private Optional<ScanPositions.Position> next(ScanPositions.Position position, Optional<Bytes> inPartition) {
+    private Optional<Position> next(Position position, Optional<Bytes> inPartition) {
         int partition = position.partition();
         if (inPartition.isPresent()) {
-            return inPartition.map(from -> new ScanPositions.Position(partition, from, layout));
+            return inPartition.map(from -> new Position(partition, from, layout));
         }
         OptionalInt next = scans.nextPartition(partition + 1);
         boolean last =
                 next.isEmpty() || scans.partitionOf(options.glob().prefix()).isPresent();
-        return last ? Optional.empty() : Optional.of(new ScanPositions.Position(next.getAsInt(), Bytes.EMPTY, layout));
+        return last ? Optional.empty() : Optional.of(new Position(next.getAsInt(), Bytes.EMPTY, layout));
     }
 
-    private void reply(Optional<ScanPositions.Position> next) {
+    private void reply(Optional<Position> next) {
         client.listingBytes = 0;
-        String self = client.gateway().service().status().worker();
-        long nextCursor = cursors.isEnabled()
-                ? cursors.advance(client.database(), cursor, next)
-                : next.map(position -> client.positions().store(self, position)).orElse(0L);
-        callback.accept(reply(nextCursor, found));
+        callback.accept(reply(cursors.advance(client.database(), cursor, next), found));
     }
 
     private static Reply reply(long cursor, List<Reply> keys) {

@@ -2,13 +2,11 @@ package io.quorate.resp.peers;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.ClusterMap;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.PartitionRoute;
 import io.quorate.core.message.PeerQuery;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Reply;
-import io.quorate.resp.peers.ScanPositions.Position;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -40,6 +38,28 @@ public final class SharedCursors {
     private static final int MAX_RESENT = 1_024;
 
     private static final int HEAD_BYTES = 2 * Long.BYTES + Integer.BYTES;
+
+    /**
+     * The partition and key at which a SCAN resumes.
+     *
+     * @param from the inclusive lower bound
+     * @param layout on the cluster port, a checksum of the slots' owners when the scan began; otherwise 0
+     */
+    public record Position(int partition, Bytes from, short layout) {
+        /** Encodes the position for another worker: the layout and the partition in two bytes each, then the key. */
+        public Bytes encoded() {
+            ByteBuffer buffer = ByteBuffer.allocate(Integer.BYTES + from.length());
+            buffer.putShort(layout).putShort((short) partition);
+            from.putTo(buffer);
+            return Bytes.wrap(buffer.array());
+        }
+
+        public static Position decoded(Bytes encoded) {
+            int head = encoded.asBuffer().getInt();
+            return new Position(
+                    (short) head, encoded.slice(Integer.BYTES, encoded.length()), (short) (head >> Short.SIZE));
+        }
+    }
 
     /** @param previous the cursor that led here, so that iterations with different pages share no entry */
     private record Entry(int database, long previous, Position position) {}
@@ -73,11 +93,6 @@ public final class SharedCursors {
         peers.onMissed(this::resend);
     }
 
-    /** Whether all workers know these cursors. */
-    public boolean isEnabled() {
-        return peers.level() >= FeatureLevel.V0_6;
-    }
-
     public static boolean isInRange(long cursor) {
         return cursor >= FIRST && cursor <= Integer.MAX_VALUE;
     }
@@ -92,7 +107,7 @@ public final class SharedCursors {
     /** Like {@link #find}, but also asks the other workers. */
     public void fetch(int database, long cursor, Consumer<Optional<Position>> callback) {
         Optional<Position> known = find(database, cursor);
-        if (known.isPresent() || !isEnabled()) {
+        if (known.isPresent()) {
             callback.accept(known);
             return;
         }

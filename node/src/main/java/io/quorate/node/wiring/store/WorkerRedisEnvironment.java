@@ -22,8 +22,8 @@ import io.quorate.resp.ServerCalls;
 import io.quorate.resp.execution.CommandRewrites;
 import io.quorate.resp.execution.SharedState;
 import io.quorate.resp.execution.SnapshotLink;
-import io.quorate.resp.peers.ScanPositions.Position;
 import io.quorate.resp.peers.SharedCursors;
+import io.quorate.resp.peers.SharedCursors.Position;
 import io.quorate.resp.peers.SharedScripts;
 import io.quorate.resp.pubsub.SubscriptionCounts;
 import io.quorate.resp.stats.KeyspaceStats;
@@ -155,9 +155,7 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
 
     @Override
     public Optional<Long> scanCursor(int database, long previous, Optional<Bytes> next) {
-        return cursors.isEnabled()
-                ? Optional.of(cursors.advance(database, previous, next.map(key -> new Position(0, key, (short) 0))))
-                : Optional.empty();
+        return Optional.of(cursors.advance(database, previous, next.map(key -> new Position(0, key, (short) 0))));
     }
 
     @Override

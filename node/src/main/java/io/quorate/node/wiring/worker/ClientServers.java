@@ -6,7 +6,6 @@ import io.quorate.core.access.Caller;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.replica.rules.WorkerSettings;
 import io.quorate.http.exchange.HttpSettings;
-import io.quorate.http.outgoing.ScanPositionClient;
 import io.quorate.http.worker.WorkerHttp;
 import io.quorate.node.config.RedisBehavior;
 import io.quorate.node.config.RedisPorts;
@@ -65,7 +64,6 @@ final class ClientServers {
 
     private final WorkerHttp http;
     private final Optional<WorkerRedis> redis;
-    private final ScanPositionClient positions;
     private final LocalWorkerService service;
     private final RedisParameters parameters;
     private final PubSubMetrics pubSub;
@@ -93,9 +91,7 @@ final class ClientServers {
         this.pubSub = shared.subscriptions().metrics();
         HttpSettings settings =
                 options.node().http(options.network(), options.config().maxValueBytes(), secure, access);
-        this.positions =
-                new ScanPositionClient(vertx, secure.nodes(), options.common().requestTimeoutMillis());
-        this.redis = redis(vertx, context, service, options, secure, activity, positions, access, shared);
+        this.redis = redis(vertx, context, service, options, secure, activity, access, shared);
         this.http = new WorkerHttp(
                 vertx,
                 context,
@@ -104,7 +100,6 @@ final class ClientServers {
                 memory,
                 activity.telemetry::scrape,
                 activity::recordRequest,
-                cursor -> redis.flatMap(server -> server.position(cursor)),
                 options.process().servers());
         options.process()
                 .snapshots()
@@ -146,7 +141,6 @@ final class ClientServers {
             WorkerOptions options,
             SecureLinks secure,
             WorkerActivity activity,
-            ScanPositionClient positions,
             AccessService access,
             SharedState shared) {
         RedisPorts ports = options.config().redisPorts();
@@ -186,7 +180,6 @@ final class ClientServers {
                 service,
                 settings,
                 activity::recordCommand,
-                positions::fetch,
                 options.process().redisClients(),
                 RedisLimits.DEFAULT));
     }
@@ -250,10 +243,7 @@ final class ClientServers {
     /** Stops accepting requests, waits up to the grace period for those in flight, and closes. */
     Future<Void> close(Duration grace) {
         Future<Void> redisClosed = redis.map(server -> server.close(grace)).orElseGet(Future::succeededFuture);
-        return Future.join(http.close(grace), redisClosed)
-                .<Void>mapEmpty()
-                .eventually(positions::close)
-                .eventually(parameters::close);
+        return Future.join(http.close(grace), redisClosed).<Void>mapEmpty().eventually(parameters::close);
     }
 
     /** Adds the statistics of the servers and the store. Thread-safe. */
