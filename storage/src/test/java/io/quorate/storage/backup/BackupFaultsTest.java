@@ -29,6 +29,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,6 +112,7 @@ class BackupFaultsTest {
     }
 
     @Test
+    @Tag("background")
     void anHourLongTargetOutageLosesNoRestorePoint() {
         cluster.run(10).storage.away = true;
         assertThat(cluster.run(3_600).rounds.problems(cluster.map()))
