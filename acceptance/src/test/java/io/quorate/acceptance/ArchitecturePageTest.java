@@ -20,15 +20,18 @@ class ArchitecturePageTest {
     private static final List<String> SOURCES = List.of(
             "ARCHITECTURE.md",
             "docs/formats.md",
+            "docs/pacing.md",
             "core/src/main/java",
             "redis/src/main/java",
             "storage/src/main/java",
             "resp/src/main/java",
             "http/src/main/java",
+            "transfer/src/main/java",
             "node/src/main/java");
     private static final Pattern JAVADOC_CODE = Pattern.compile("\\{@code[\\s*]+([^}]+)}");
     private static final Pattern CLASS = Pattern.compile("`([A-Z]\\w*[a-z]\\w*)(?:\\.(\\w+))?`");
-    private static final Pattern PACKAGE = Pattern.compile("`((?:core|redis|server)\\.[a-z.]+)`");
+    private static final Pattern PACKAGE =
+            Pattern.compile("`(?!node.lock)((?:core|redis|platform|storage|resp|http|transfer|node)\\.[a-z.]+)`");
 
     private final Map<String, List<JavaClass>> classes =
             ArchitectureTest.PRODUCT.stream().collect(groupingBy(JavaClass::getSimpleName));
