@@ -1,7 +1,6 @@
 package io.quorate.simulation.cluster;
 
 import io.quorate.core.cluster.Configuration;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.Watermark;
@@ -16,7 +15,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** The controller rules, with the injected bug if there is one. */
-record BuggyControllerRules(Optional<InjectedBug> bug, SimulatedCluster.Topology topology) implements ControllerRules {
+record BuggyControllerRules(Optional<InjectedBug> bug, int partitions, int initialLevel) implements ControllerRules {
     private boolean is(InjectedBug candidate) {
         return bug.filter(candidate::equals).isPresent();
     }
@@ -83,11 +82,6 @@ record BuggyControllerRules(Optional<InjectedBug> bug, SimulatedCluster.Topology
     }
 
     @Override
-    public int initialLevel() {
-        return topology.grows() ? FeatureLevel.CURRENT : FeatureLevel.OLDEST_PEER;
-    }
-
-    @Override
     public int level(Collection<Software> processes) {
         return STANDARD.level(processes.stream()
                 .filter(software -> !is(InjectedBug.LEVEL_IGNORES_THE_SILENT) || !software.equals(Software.UNKNOWN))
@@ -97,6 +91,6 @@ record BuggyControllerRules(Optional<InjectedBug> bug, SimulatedCluster.Topology
     /** Low enough that repairs are queued even with only four partitions. */
     @Override
     public int maxConcurrentRepairs() {
-        return Math.clamp(topology.partitions() / 2, 2, STANDARD.maxConcurrentRepairs());
+        return Math.clamp(partitions / 2, 2, STANDARD.maxConcurrentRepairs());
     }
 }

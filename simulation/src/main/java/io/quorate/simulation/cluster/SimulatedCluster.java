@@ -5,6 +5,7 @@ import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.Configuration;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.RedisConfig;
@@ -237,7 +238,8 @@ public final class SimulatedCluster {
     }
 
     ControllerRules controllerRules() {
-        return new BuggyControllerRules(bug, topology);
+        return new BuggyControllerRules(
+                bug, topology.partitions(), topology.grows() ? FeatureLevel.CURRENT : FeatureLevel.OLDEST_PEER);
     }
 
     public boolean hasBug(InjectedBug candidate) {
