@@ -9,7 +9,6 @@ import io.quorate.node.config.PropertiesFile;
 import io.quorate.node.config.Role;
 import io.quorate.node.config.Settings;
 import io.quorate.platform.failure.CommandFailedException;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,7 +43,7 @@ final class FuzzedCluster implements AutoCloseable {
             cluster = RunningCluster.prepare(
                     new ClusterDirectory(directory), request(port), false, events(onUnexpectedExit));
             cluster.start();
-        } catch (IOException | CommandFailedException | InvalidSettingsException refused) {
+        } catch (CommandFailedException | InvalidSettingsException refused) {
             throw new IllegalStateException("The cluster cannot start: " + refused.getMessage(), refused);
         }
         List<String> missing = cluster.awaitReady(READY_TIMEOUT);
