@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.transfer.admin.StoringWorker;
+import io.quorate.transfer.cluster.ClusterReads;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -35,12 +36,14 @@ class UnavailablePartitionTest {
     private void rejectUntilReported(HttpExchange exchange) throws IOException {
         if (command.errors.toString().contains(REASON)) {
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            boolean opensSnapshot =
+                    String.valueOf(exchange.getRequestURI().getQuery()).contains("cursor=" + ClusterReads.NEW_SNAPSHOT);
             StoringWorker.respond(
                     exchange,
                     200,
                     exchange.getRequestMethod().equals("POST")
                             ? StoringWorker.notFound(body).orElse("{'items':[{'status':201,'revision':'7-41'}]}")
-                            : "{'items':[],'count':0,'deleted':0}");
+                            : "{'items':[],'count':0,'deleted':0" + (opensSnapshot ? ",'cursor':'opened'}" : "}"));
         } else {
             StoringWorker.reject(exchange, 503, "no-leader", REASON);
         }
