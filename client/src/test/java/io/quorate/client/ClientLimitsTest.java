@@ -13,6 +13,7 @@ import io.quorate.client.ReadResult.NotServed;
 import io.quorate.client.WriteResult.Applied;
 import io.quorate.client.WriteResult.NotApplied;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -92,6 +93,21 @@ class ClientLimitsTest {
             assertThat(first.get(10, TimeUnit.SECONDS)).isInstanceOf(Applied.class);
             assertThat(second.get(10, TimeUnit.SECONDS)).isInstanceOf(Applied.class);
         }
+    }
+
+    @Test
+    void anUnknownWriteStaysUnknownIfItCannotBeSentAgain() {
+        Command delete = new Command.Delete(KEY);
+        try (QuorateClient client = client().build()) {
+            Thread.currentThread().interrupt();
+            WriteResult single = client.write(delete, new WriteResult.Unknown("first", "lost"));
+            AtomicResult batch = client.atomicBatch(List.of(delete), new AtomicResult.Unknown("second", "lost"));
+
+            assertThat(Thread.interrupted()).isTrue();
+            assertThat(single).isInstanceOf(WriteResult.Unknown.class);
+            assertThat(batch).isInstanceOf(AtomicResult.Unknown.class);
+        }
+        assertThat(worker.received()).isEmpty();
     }
 
     @Test

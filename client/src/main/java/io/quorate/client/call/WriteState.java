@@ -62,6 +62,16 @@ class WriteState<T> extends CallState<T> {
         return inDoubt == null ? super.finalResult() : unknown.apply(idempotencyKey, unknown(inDoubt));
     }
 
+    /** A write that is sent again is in doubt from the start. */
+    @Override
+    public T rejected(Refusal why) {
+        if (inDoubt == null) {
+            return super.rejected(why);
+        }
+        last = why;
+        return finalResult();
+    }
+
     private String unknown(String detail) {
         String since = last == null ? "" : " Another attempt: " + sentence(last.detail());
         return "It is not known whether the write was applied: " + sentence(detail) + since
