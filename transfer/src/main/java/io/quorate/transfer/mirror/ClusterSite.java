@@ -45,7 +45,7 @@ public record ClusterSite(String id, Cluster cluster) implements Site {
             throw RequestFailedException.notApplied(
                     Problem.NOT_READY,
                     "The cluster of " + health.path("address").asString("a controller")
-                            + " is still starting, or has nodes that are unreachable . Run"
+                            + " is still starting, or has nodes that are unreachable. Run"
                             + " 'quorate status' to list them.");
         }
         return health;
