@@ -99,7 +99,7 @@ class SlotsIT {
         programs.run(Programs.words("quorate backup verify backups --drill"));
         assertThat(programs.run(Programs.words("quorate history foo --from backups" + controller)))
                 .contains("backed-up");
-        assertThat(fails(released() + "/bin/quorate backup list backups")).contains("format version 4");
+        assertThat(fails(released() + "/bin/quorate backup list backups")).contains("format version 3");
         try (ClusterUnderTest other = ClusterUnderTest.inOneProcess(
                 "slots-other", "--workers=1", "--replicas=1", "--write-quorum=1", "--partitions=8")) {
             String restore = "quorate restore backups --controller " + other.address("c1");
