@@ -36,17 +36,14 @@ public record RedisBatch(
 
     public static final int MAX_COMMANDS = 1_024;
 
-    /** Creates a request within one partition that is no step of a blocking command. */
+    /** Creates a request within one partition, without scripts or a preceding message. */
     public RedisBatch(
             int partition,
             int partitions,
             int database,
             int maxValueBytes,
             boolean writes,
-            List<AtomicCommand> atomicCommands,
-            List<Script> scripts,
-            Optional<Publication.Predecessor> after,
-            Optional<Attempt> attempt) {
+            List<AtomicCommand> atomicCommands) {
         this(
                 partition,
                 partitions,
@@ -54,17 +51,16 @@ public record RedisBatch(
                 maxValueBytes,
                 writes,
                 atomicCommands,
-                scripts,
-                after,
-                attempt,
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty(),
                 false);
     }
 
     /** Creates a request of internal commands, which take stored keys. */
     public static RedisBatch of(int partition, int partitions, boolean writes, List<AtomicCommand> commands) {
-        return new RedisBatch(
-                partition, partitions, 0, 0, writes, commands, List.of(), Optional.empty(), Optional.empty());
+        return new RedisBatch(partition, partitions, 0, 0, writes, commands);
     }
 
     /**

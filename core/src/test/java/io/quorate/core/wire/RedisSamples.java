@@ -156,8 +156,7 @@ final class RedisSamples {
         Map<String, Message> samples = new LinkedHashMap<>();
         samples.put(
                 "read",
-                forward(new RedisBatch(
-                        3, 16, 0, 1 << 20, false, List.of(get), List.of(), Optional.empty(), Optional.empty())));
+                forward(new RedisBatch(3, 16, 0, 1 << 20, false, List.of(get))));
         samples.put(
                 "retry",
                 forward(new RedisBatch(
@@ -169,17 +168,29 @@ final class RedisSamples {
                         atomicCommands,
                         scripts,
                         AFTER,
-                        Optional.of(new RedisBatch.Attempt(-2, 3, 900, true)))));
+                        Optional.of(new RedisBatch.Attempt(-2, 3, 900, true)),
+                        Optional.empty(),
+                        false)));
         var numbered = new RedisBatch.Script(Bytes.utf8("c3"), Optional.empty(), OptionalInt.of(16));
         samples.put(
                 "first-database",
                 forward(new RedisBatch(
-                        3, 16, 1, 1_000, false, List.of(get), List.of(numbered), Optional.empty(), Optional.empty())));
+                        3,
+                        16,
+                        1,
+                        1_000,
+                        false,
+                        List.of(get),
+                        List.of(numbered),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        false)));
         samples.put("done", reply(new RedisOutcome.Done(REPLIES, 2, 300, true)));
         samples.put("not-served", reply(new RedisOutcome.NotServed(Problem.NO_QUORUM, "no quorum")));
         samples.put("unknown", reply(new RedisOutcome.Unknown()));
         samples.put("script-missing", reply(new RedisOutcome.ScriptMissing()));
-        var pop = new RedisBatch(3, 16, 0, 1 << 20, true, List.of(get), List.of(), Optional.empty(), Optional.empty());
+        var pop = new RedisBatch(3, 16, 0, 1 << 20, true, List.of(get));
         samples.put("renew", forward(pop.as(new RedisBatch.Wait(RedisBatch.Wait.Step.RENEW, 76, 300))));
         samples.put("blocked", reply(new RedisOutcome.Blocked(300, get, true)));
         samples.put("woken", reply(new RedisOutcome.Woken()));

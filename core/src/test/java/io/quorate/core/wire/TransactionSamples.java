@@ -109,16 +109,7 @@ final class TransactionSamples {
         }
         var write =
                 new WriteRequest(List.of(new Command.Get(KEY), new Command.Delete(Bytes.utf8("k"))), Optional.empty());
-        var run = new RedisBatch(
-                4,
-                16,
-                0,
-                99,
-                true,
-                List.of(new Arguments(List.of(KEY))),
-                List.of(),
-                Optional.empty(),
-                Optional.empty());
+        var run = new RedisBatch(4, 16, 0, 99, true, List.of(new Arguments(List.of(KEY))));
         var changed = new KeyChange.Put(KEY, RECORD, 1, 2_000);
         var entry = new Revision(3, 12);
         var round =

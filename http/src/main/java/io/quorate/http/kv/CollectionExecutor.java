@@ -22,7 +22,6 @@ import io.quorate.http.message.ResponseJson;
 import io.quorate.platform.heap.HeapLimits;
 import io.quorate.redis.transfer.DocumentCommands;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -158,10 +157,7 @@ public final class CollectionExecutor {
                 database,
                 settings.maxValueBytes(),
                 writes,
-                atomicCommands,
-                List.of(),
-                Optional.empty(),
-                Optional.empty());
+                atomicCommands);
     }
 
     private void send(

@@ -16,7 +16,6 @@ import io.quorate.core.worker.gateway.BlockedClients;
 import io.quorate.redis.LeaderCommands;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -262,8 +261,7 @@ class BlockingTest {
                 new Arguments(Stream.of(line.split(" ", -1)).map(Bytes::utf8).toList());
         boolean writes =
                 LeaderCommands.find(command).map(spec -> spec.mayWrite()).orElse(true);
-        return new RedisBatch(
-                0, 1, 0, 1 << 20, writes, List.of(command), List.of(), Optional.empty(), Optional.empty());
+        return new RedisBatch(0, 1, 0, 1 << 20, writes, List.of(command));
     }
 
     private long block(String worker, String line) {

@@ -123,8 +123,7 @@ class FeedsTest {
     private void send(String... words) {
         AtomicCommand atomicCommand =
                 new Arguments(Stream.of(words).map(Bytes::utf8).toList());
-        var request = new RedisBatch(
-                0, 1, 0, 1 << 20, true, List.of(atomicCommand), List.of(), Optional.empty(), Optional.empty());
+        var request = new RedisBatch(0, 1, 0, 1 << 20, true, List.of(atomicCommand));
         cluster.submit("run", "w1", new ClientRequest.Redis(request), 30_000 * Now.NANOS_PER_MILLI);
     }
 

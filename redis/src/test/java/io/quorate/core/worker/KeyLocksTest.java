@@ -17,7 +17,6 @@ import io.quorate.core.replica.rules.WorkerSettings;
 import io.quorate.core.worker.gateway.Withdrawals;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -218,7 +217,7 @@ class KeyLocksTest extends RedisScenario {
     private void submit(String name, String... lines) {
         List<AtomicCommand> commands =
                 Stream.of(lines).map(RedisScenario::atomicCommand).toList();
-        var batch = new RedisBatch(0, 1, 1, 1 << 20, true, commands, List.of(), Optional.empty(), Optional.empty());
+        var batch = new RedisBatch(0, 1, 1, 1 << 20, true, commands);
         cluster.submit(name, "w3", new ClientRequest.Redis(batch), TIMEOUT_NANOS);
     }
 

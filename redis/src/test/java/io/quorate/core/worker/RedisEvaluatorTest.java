@@ -406,7 +406,17 @@ class RedisEvaluatorTest {
         List<RedisBatch.Script> scripts =
                 first.equals("EVALSHA") ? List.of(new RedisBatch.Script(endless, Optional.of(endless))) : List.of();
         var request = new RedisBatch(
-                0, 1, 0, 1 << 20, !first.endsWith("GET"), atomicCommands, scripts, Optional.empty(), Optional.empty());
+                0,
+                1,
+                0,
+                1 << 20,
+                !first.endsWith("GET"),
+                atomicCommands,
+                scripts,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                false);
         Now now = cluster.now();
         cluster.worker("w3")
                 .act(core -> core.request(

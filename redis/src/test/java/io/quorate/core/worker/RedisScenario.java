@@ -21,7 +21,6 @@ import io.quorate.redis.LeaderCommands;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -116,8 +115,7 @@ abstract class RedisScenario {
     }
 
     void send(int database, List<AtomicCommand> atomicCommands) {
-        var request = new RedisBatch(
-                0, 1, database, 1 << 20, true, atomicCommands, List.of(), Optional.empty(), Optional.empty());
+        var request = new RedisBatch(0, 1, database, 1 << 20, true, atomicCommands);
         cluster.answered(0, PENDING);
         Now now = cluster.now();
         cluster.worker(gateway())

@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -136,8 +135,7 @@ class RunningJobsTest extends RedisScenario {
     }
 
     private static ClientRequest request(AtomicCommand command) {
-        return new ClientRequest.Redis(new RedisBatch(
-                0, 1, 1, 1 << 20, true, List.of(command), List.of(), Optional.empty(), Optional.empty()));
+        return new ClientRequest.Redis(new RedisBatch(0, 1, 1, 1 << 20, true, List.of(command)));
     }
 
     private long nowMillis() {

@@ -103,7 +103,9 @@ class SearchesTest extends RedisScenario {
                 List.of(atomicCommand(command)),
                 List.of(),
                 Optional.empty(),
-                Optional.of(attempt));
+                Optional.of(attempt),
+                Optional.empty(),
+                false);
         var forward =
                 new Message.Forward(new ForwardedRequest(++requestId, 0, 30_000, 0, new ClientRequest.Redis(batch)));
         cluster.worker("w1").act(core -> core.received("w3", forward, cluster.now()));

@@ -127,7 +127,9 @@ class ThresholdsTest extends RedisScenario {
                 List.of(atomicCommand("EVALSHA_RO chase 0")),
                 List.of(new RedisBatch.Script(chase.sha1(), Optional.of(chase.source()))),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                Optional.empty(),
+                false);
         cluster.submit("chase", "w3", new ClientRequest.Redis(request), TIMEOUT_NANOS);
         run("settle");
         IntStream.range(0, 5).forEach(_ -> run("release w1 load"));

@@ -115,10 +115,7 @@ public final class Redelivery {
                 database,
                 settings.maxValueBytes(),
                 true,
-                List.of(request.command()),
-                List.of(),
-                Optional.empty(),
-                Optional.empty());
+                List.of(request.command()));
         service.run(batch, settings.commandTimeoutMillis(), outcome -> {
             long before = tracker.redelivered();
             reportUndelivered(database, tracker.ended(request, outcome, nowMillis()));

@@ -140,10 +140,7 @@ public final class FlushCommand {
                 selected,
                 gateway.settings().maxValueBytes(),
                 true,
-                List.of(InternalCommands.FLUSH),
-                List.of(),
-                Optional.empty(),
-                Optional.empty());
+                List.of(InternalCommands.FLUSH));
         gateway.run(request, outcome -> {
             inFlight--;
             if (GatewayClient.reply(outcome, 0) instanceof Reply.ErrorReply why) {

@@ -107,10 +107,7 @@ final class BlockingPops {
                 waiter.log().database,
                 RedisConnections.MAX_VALUE_BYTES,
                 true,
-                List.of(CollectionCall.arguments(waiter.command())),
-                List.of(),
-                Optional.empty(),
-                Optional.empty());
+                List.of(CollectionCall.arguments(waiter.command())));
         waiter.worker().block(requestId, request, RedisConnections.TIMEOUT_NANOS);
     }
 

@@ -119,7 +119,9 @@ final class CollectionCalls implements FeatureClient {
                                 ? List.of(CollectionCall.SCRIPT)
                                 : List.of(),
                         Optional.empty(),
-                        Optional.empty()));
+                        Optional.empty(),
+                        Optional.empty(),
+                        false));
         worker.request(requestId, request, RedisConnections.TIMEOUT_NANOS);
     }
 

@@ -155,7 +155,9 @@ final class RedisConnections implements FeatureClient {
                 calls.stream().map(RedisCall::atomicCommand).toList(),
                 has(calls, RedisCall.Kind.SCRIPT) ? List.of(RedisCall.SCRIPT) : List.of(),
                 connection.lastPublished,
-                Optional.empty());
+                Optional.empty(),
+                Optional.empty(),
+                false);
         connection.lastMessage.ifPresent(last -> calls.forEach(call -> subscriber.expectAfter(call.token(), last)));
         long committed = effects.get(partition).log().last();
         long requestId = requestIds.getAsLong();

@@ -82,10 +82,7 @@ final class RedisDatabase {
                 number,
                 RedisConnections.MAX_VALUE_BYTES,
                 writes,
-                List.of(command),
-                List.of(),
-                Optional.empty(),
-                Optional.empty());
+                List.of(command));
         worker.request(requestId, new ClientRequest.Redis(batch), RedisConnections.TIMEOUT_NANOS);
     }
 

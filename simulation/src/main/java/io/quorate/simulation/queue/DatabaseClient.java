@@ -220,7 +220,9 @@ public abstract class DatabaseClient implements FeatureClient {
                 List.of(command),
                 scripts,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                Optional.empty(),
+                false);
     }
 
     public static Arguments parse(String command) {

@@ -255,16 +255,7 @@ public final class TransactionCalls implements FeatureClient {
                 .map(partitioning::of)
                 .distinct()
                 .toList();
-        var run = new RedisBatch(
-                used.getFirst(),
-                partitions,
-                0,
-                1 << 20,
-                writes,
-                List.of(atomicCommand),
-                List.of(),
-                Optional.empty(),
-                Optional.empty());
+        var run = new RedisBatch(used.getFirst(), partitions, 0, 1 << 20, writes, List.of(atomicCommand));
         return new ClientRequest.Redis(used.size() > 1 ? run.acrossPartitions() : run);
     }
 

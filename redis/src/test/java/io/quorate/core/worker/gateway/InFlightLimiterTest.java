@@ -8,7 +8,6 @@ import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.redis.delivery.DeliveryTracker;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class InFlightLimiterTest {
@@ -28,7 +27,7 @@ class InFlightLimiterTest {
 
     private static GatewayRequest request(Arguments command) {
         var batch =
-                new RedisBatch(0, 1, 1, 1 << 20, true, List.of(command), List.of(), Optional.empty(), Optional.empty());
+                new RedisBatch(0, 1, 1, 1 << 20, true, List.of(command));
         return new GatewayRequest(1, new ClientRequest.Redis(batch), 0, 0);
     }
 }
