@@ -42,11 +42,6 @@ final class LargeScript implements ScriptEngine.Program {
     }
 
     @Override
-    public boolean isLarge() {
-        return true;
-    }
-
-    @Override
     public Reply run(List<Bytes> keys, List<Bytes> arguments, ScriptEngine.Host host) {
         Budget budget = host.budget();
         Script script = compiled;

@@ -178,11 +178,6 @@ public final class Dictionary {
                 from, to, isHashed ? (key, value) -> reader.accept(key.view(HASH_BYTES, key.length()), value) : reader);
     }
 
-    /** Removes fields by position. */
-    public void removeRange(long from, long to) {
-        tree.removeRange(from, to);
-    }
-
     /**
      * Selects about {@code count} fields; all of them unless it is hashed. A field that exists throughout a scan is
      * returned exactly once.

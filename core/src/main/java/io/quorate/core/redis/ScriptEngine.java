@@ -20,11 +20,6 @@ public interface ScriptEngine {
 
         Bytes source();
 
-        /** Whether only a long request compiles it. */
-        default boolean isLarge() {
-            return false;
-        }
-
         /** Present if the source is a library. The first argument of a run then names the function to call. */
         default Optional<Library> library() {
             return Optional.empty();

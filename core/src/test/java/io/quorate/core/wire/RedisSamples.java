@@ -154,9 +154,7 @@ final class RedisSamples {
                 new RedisBatch.Script(Bytes.utf8("a1"), Optional.of(Bytes.utf8("return 1"))),
                 new RedisBatch.Script(Bytes.utf8("b2"), Optional.empty()));
         Map<String, Message> samples = new LinkedHashMap<>();
-        samples.put(
-                "read",
-                forward(new RedisBatch(3, 16, 0, 1 << 20, false, List.of(get))));
+        samples.put("read", forward(new RedisBatch(3, 16, 0, 1 << 20, false, List.of(get))));
         samples.put(
                 "retry",
                 forward(new RedisBatch(

@@ -26,8 +26,7 @@ class InFlightLimiterTest {
     }
 
     private static GatewayRequest request(Arguments command) {
-        var batch =
-                new RedisBatch(0, 1, 1, 1 << 20, true, List.of(command));
+        var batch = new RedisBatch(0, 1, 1, 1 << 20, true, List.of(command));
         return new GatewayRequest(1, new ClientRequest.Redis(batch), 0, 0);
     }
 }
