@@ -6,6 +6,7 @@ import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Reply;
 import io.quorate.redis.json.JsonPath;
 import io.quorate.redis.json.Meter;
+import io.quorate.redis.json.Node;
 import io.quorate.redis.json.Parser;
 import io.quorate.redis.search.OptionReader;
 import io.quorate.search.index.Corpus;
@@ -62,7 +63,7 @@ public final class Recordings {
                 new InputStreamReader(new GZIPInputStream(Files.newInputStream(FILE)), StandardCharsets.UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 Bytes json = Parser.canonical(Bytes.utf8(line), new Meter());
-                for (JsonPath.Value setup :
+                for (Node setup :
                         JsonPath.parse(Bytes.utf8("$.setup")).select(json)) {
                     setUp(setup, indexes);
                 }
@@ -100,9 +101,9 @@ public final class Recordings {
                         + recorded.expected.orElse("an error") + " but was " + actual);
     }
 
-    private static void setUp(JsonPath.Value commands, Map<Bytes, MemoryCorpus> indexes) throws CommandException {
+    private static void setUp(Node commands, Map<Bytes, MemoryCorpus> indexes) throws CommandException {
         indexes.clear();
-        for (JsonPath.Value each : commands.children()) {
+        for (Node each : commands.children()) {
             Arguments command = arguments(each);
             if (command.keyword(0).equals("FT.CREATE")) {
                 indexes.put(command.at(1), new MemoryCorpus(command));
@@ -119,39 +120,39 @@ public final class Recordings {
     }
 
     private static Optional<Case> parse(Bytes json) throws CommandException {
-        List<JsonPath.Value> parts =
+        List<Node> parts =
                 JsonPath.parse(Bytes.utf8("$['topic','command','reply']")).select(json);
         return parts.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Case(
-                        parts.get(0).text().toString(),
+                        parts.get(0).content().toString(),
                         arguments(parts.get(1)),
                         parts.size() > 2 ? Optional.of(plain(parts.get(2))) : Optional.empty()));
     }
 
-    private static Arguments arguments(JsonPath.Value array) throws CommandException {
+    private static Arguments arguments(Node array) throws CommandException {
         List<Bytes> arguments = new ArrayList<>();
-        for (JsonPath.Value element : array.children()) {
+        for (Node element : array.children()) {
             arguments.add(bytes(element));
         }
         return new Arguments(arguments);
     }
 
-    private static Bytes bytes(JsonPath.Value value) throws CommandException {
-        return value.json().at(0) == '{'
+    private static Bytes bytes(Node value) throws CommandException {
+        return value.text().at(0) == '{'
                 ? Bytes.wrap(
-                        HexFormat.of().parseHex(text(value.children().getFirst().text())))
-                : value.text();
+                        HexFormat.of().parseHex(text(value.children().getFirst().content())))
+                : value.content();
     }
 
-    private static Object plain(JsonPath.Value value) throws CommandException {
-        if (!value.isArray()) {
-            return value.isNull()
+    private static Object plain(Node value) throws CommandException {
+        if (!value.is(Node.Type.ARRAY)) {
+            return value.is(Node.Type.NULL)
                     ? Reply.NULL
-                    : value.isNumber() ? Long.valueOf(text(value.text())) : text(bytes(value));
+                    : value.is(Node.Type.NUMBER) ? Long.valueOf(text(value.content())) : text(bytes(value));
         }
         List<Object> items = new ArrayList<>();
-        for (JsonPath.Value item : value.children()) {
+        for (Node item : value.children()) {
             items.add(plain(item));
         }
         return items;

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A value within canonical text. On any other text, which an earlier release may have stored with the content type of
- * documents, the results are meaningless, but no method fails.
+ * documents, the results are meaningless, but no method fails. Not thread-safe.
  *
  * @param nameStart where its name starts if it is a member, or else {@code start}
  * @param depth the number of arrays and objects that enclose it
  */
-record Node(Bytes source, Meter meter, int nameStart, int start, int end, int depth) {
+public record Node(Bytes source, Meter meter, int nameStart, int start, int end, int depth) {
 
-    enum Type {
+    public enum Type {
         NULL,
         BOOLEAN,
         NUMBER,
@@ -51,6 +51,10 @@ record Node(Bytes source, Meter meter, int nameStart, int start, int end, int de
         };
     }
 
+    public boolean is(Type expected) {
+        return type() == expected;
+    }
+
     boolean isContainer() {
         return type() == Type.ARRAY || type() == Type.OBJECT;
     }
@@ -59,8 +63,13 @@ record Node(Bytes source, Meter meter, int nameStart, int start, int end, int de
         return end - start;
     }
 
-    Bytes text() {
+    public Bytes text() {
         return source.view(start, end);
+    }
+
+    /** Returns the content of a string, or the canonical text of any other value. */
+    public Bytes content() throws CommandException {
+        return is(Type.STRING) ? string() : text();
     }
 
     Bytes withName() {
@@ -137,7 +146,8 @@ record Node(Bytes source, Meter meter, int nameStart, int start, int end, int de
         return deepest;
     }
 
-    List<Node> children() throws CommandException {
+    /** Returns the elements of an array, or the values of an object. */
+    public List<Node> children() throws CommandException {
         List<Node> children = new ArrayList<>();
         for (Node child = first(); child != null; child = after(child)) {
             child.addTo(children);
@@ -179,7 +189,7 @@ record Node(Bytes source, Meter meter, int nameStart, int start, int end, int de
         return members;
     }
 
-    boolean isTrue() {
+    public boolean isTrue() {
         return source.at(start) == 't';
     }
 

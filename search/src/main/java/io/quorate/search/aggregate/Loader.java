@@ -3,7 +3,7 @@ package io.quorate.search.aggregate;
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.CommandException;
 import io.quorate.redis.expression.Value;
-import io.quorate.redis.json.JsonPath;
+import io.quorate.redis.json.Node;
 import io.quorate.redis.search.Content;
 import io.quorate.redis.search.FieldType;
 import io.quorate.redis.search.SchemaField;
@@ -107,17 +107,17 @@ final class Loader {
         }
     }
 
-    private void fill(Row row, Field field, List<JsonPath.Value> selected) throws CommandException {
+    private void fill(Row row, Field field, List<Node> selected) throws CommandException {
         if (selected.isEmpty()) {
             return;
         }
         row.put(field.slot(), valueOf(selected.getFirst()));
         if (showsArrays) {
             ByteArrayOutputStream array = new ByteArrayOutputStream();
-            for (JsonPath.Value value : selected) {
+            for (Node value : selected) {
                 scratch.use(2L * array.size());
                 array.write(array.size() == 0 ? '[' : ',');
-                array.writeBytes(value.json().toArray());
+                array.writeBytes(value.text().toArray());
             }
             array.write(']');
             row.put(field.shownSlot(), new Value.Text(Bytes.wrap(array.toByteArray())));
@@ -125,16 +125,16 @@ final class Loader {
     }
 
     /** An array or an object is its JSON text. A string is compacted, so that a row does not retain its document. */
-    private static Value valueOf(JsonPath.Value value) throws CommandException {
-        if (value.isNull()) {
+    private static Value valueOf(Node value) throws CommandException {
+        if (value.is(Node.Type.NULL)) {
             return Value.NULL;
         }
-        if (value.isBoolean()) {
-            return Value.of(value.json().at(0) == 't');
+        if (value.is(Node.Type.BOOLEAN)) {
+            return Value.of(value.isTrue());
         }
-        return value.isNumber()
-                ? number(value.json())
-                : new Value.Text(value.text().compact());
+        return value.is(Node.Type.NUMBER)
+                ? number(value.text())
+                : new Value.Text(value.content().compact());
     }
 
     private static Value number(Bytes text) {

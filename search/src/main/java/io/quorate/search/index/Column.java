@@ -3,7 +3,7 @@ package io.quorate.search.index;
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
-import io.quorate.redis.json.JsonPath;
+import io.quorate.redis.json.Node;
 import io.quorate.redis.search.Content;
 import io.quorate.redis.search.FieldType;
 import io.quorate.redis.search.SchemaField;
@@ -37,18 +37,18 @@ public record Column(SchemaField field, Source source, String name, String sortN
             Bytes value = source.first(content);
             return value == null ? null : List.of(value);
         }
-        List<JsonPath.Value> selected = source.select(document);
+        List<Node> selected = source.select(document);
         List<Bytes> values = new ArrayList<>();
-        for (JsonPath.Value value : selected) {
+        for (Node value : selected) {
             int before = values.size();
-            for (JsonPath.Value element : value.isArray() ? value.children() : List.of(value)) {
-                if (fits(element, value.isArray())) {
-                    values.add(element.text());
-                } else if (!element.isNull() || (value.isArray() && type() instanceof FieldType.Vector)) {
+            for (Node element : value.is(Node.Type.ARRAY) ? value.children() : List.of(value)) {
+                if (fits(element, value.is(Node.Type.ARRAY))) {
+                    values.add(element.content());
+                } else if (!element.is(Node.Type.NULL) || (value.is(Node.Type.ARRAY) && type() instanceof FieldType.Vector)) {
                     throw invalid("Invalid JSON type");
                 }
             }
-            if (value.isArray()
+            if (value.is(Node.Type.ARRAY)
                     && type() instanceof FieldType.Vector vector
                     && values.size() - before != vector.dimensions()) {
                 throw invalid("Invalid vector length");
@@ -57,12 +57,12 @@ public record Column(SchemaField field, Source source, String name, String sortN
         return selected.isEmpty() ? null : values;
     }
 
-    private boolean fits(JsonPath.Value value, boolean isElement) {
+    private boolean fits(Node value, boolean isElement) {
         return switch (type()) {
-            case FieldType.Text _, FieldType.Geo _ -> value.isString();
-            case FieldType.Tag _ -> value.isString() || value.isBoolean();
-            case FieldType.Numeric _ -> value.isNumber();
-            case FieldType.Vector _ -> value.isNumber() && isElement;
+            case FieldType.Text _, FieldType.Geo _ -> value.is(Node.Type.STRING);
+            case FieldType.Tag _ -> value.is(Node.Type.STRING) || value.is(Node.Type.BOOLEAN);
+            case FieldType.Numeric _ -> value.is(Node.Type.NUMBER);
+            case FieldType.Vector _ -> value.is(Node.Type.NUMBER) && isElement;
         };
     }
 

@@ -3,6 +3,7 @@ package io.quorate.search.index;
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.CommandException;
 import io.quorate.redis.json.JsonPath;
+import io.quorate.redis.json.Node;
 import io.quorate.redis.search.Content;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,7 @@ public final class Source {
         return path != null && !path.isDefinite();
     }
 
-    public List<JsonPath.Value> select(Content.Json document) throws CommandException {
+    public List<Node> select(Content.Json document) throws CommandException {
         return path == null ? List.of() : path.select(document.text());
     }
 
@@ -49,10 +50,10 @@ public final class Source {
         return switch (content) {
             case Content.Hash hash -> hash.fields().get(identifier);
             case Content.Json document -> {
-                List<JsonPath.Value> values = select(document);
-                yield values.isEmpty() || values.getFirst().isNull()
+                List<Node> values = select(document);
+                yield values.isEmpty() || values.getFirst().is(Node.Type.NULL)
                         ? null
-                        : values.getFirst().text();
+                        : values.getFirst().content();
             }
         };
     }

@@ -4,7 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Reply;
 import io.quorate.redis.expression.Value;
-import io.quorate.redis.json.JsonPath;
+import io.quorate.redis.json.Node;
 import io.quorate.redis.search.Content;
 import io.quorate.redis.search.SchemaField;
 import io.quorate.search.index.Column;
@@ -110,30 +110,30 @@ final class Projection {
             Bytes value = source.first(content);
             return value == null ? null : new Reply.Bulk(value);
         }
-        List<JsonPath.Value> values = source.select(document);
+        List<Node> values = source.select(document);
         if (values.isEmpty()) {
             return null;
         }
         if (returnsAllValues) {
             return array(values);
         }
-        JsonPath.Value first = values.getFirst();
-        if (first.isNull() || first.isBoolean()) {
-            return first.isNull() ? Reply.NULL : Reply.bulk(first.json().at(0) == 't' ? "1" : "0");
+        Node first = values.getFirst();
+        if (first.is(Node.Type.NULL) || first.is(Node.Type.BOOLEAN)) {
+            return first.is(Node.Type.NULL) ? Reply.NULL : Reply.bulk(first.isTrue() ? "1" : "0");
         }
-        Bytes text = first.text();
+        Bytes text = first.content();
         int fraction = text.length() - ZERO_FRACTION.length();
         return new Reply.Bulk(
-                (first.isNumber() && text.hasAt(fraction, ZERO_FRACTION) ? text.view(0, fraction) : text).compact());
+                (first.is(Node.Type.NUMBER) && text.hasAt(fraction, ZERO_FRACTION) ? text.view(0, fraction) : text).compact());
     }
 
-    private Reply array(List<JsonPath.Value> values) throws IOException {
+    private Reply array(List<Node> values) throws IOException {
         matches.limits.hold(
-                values.stream().mapToLong(value -> value.json().length()).sum());
+                values.stream().mapToLong(value -> value.text().length()).sum());
         ByteArrayOutputStream array = new ByteArrayOutputStream();
-        for (JsonPath.Value value : values) {
+        for (Node value : values) {
             array.write(array.size() == 0 ? '[' : ',');
-            array.writeBytes(value.json().toArray());
+            array.writeBytes(value.text().toArray());
         }
         array.write(']');
         return new Reply.Bulk(Bytes.wrap(array.toByteArray()));
