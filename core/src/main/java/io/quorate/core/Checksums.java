@@ -28,7 +28,9 @@ public final class Checksums {
 
     /** Returns the SHA-1 in lower-case hexadecimal, by which Redis identifies a script. */
     public static String sha1Hex(Bytes bytes) {
-        return HexFormat.of().formatHex(digest("SHA-1").digest(bytes.toArray()));
+        MessageDigest digest = digest("SHA-1");
+        bytes.addTo(digest);
+        return HexFormat.of().formatHex(digest.digest());
     }
 
     private static MessageDigest digest(String algorithm) {

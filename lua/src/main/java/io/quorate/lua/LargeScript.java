@@ -1,6 +1,7 @@
 package io.quorate.lua;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.Checksums;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Reply;
@@ -27,7 +28,7 @@ final class LargeScript implements ScriptEngine.Program {
             throw CommandException.limit(
                     "ERR the script has more than " + MAX_SOURCE_BYTES + " bytes: pass data in ARGV instead");
         }
-        this.sha1 = Bytes.utf8(RedisLibrary.sha1(source));
+        this.sha1 = Bytes.utf8(Checksums.sha1Hex(source));
         this.source = source;
     }
 

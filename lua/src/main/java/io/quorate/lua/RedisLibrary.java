@@ -3,19 +3,16 @@ package io.quorate.lua;
 import static io.quorate.lua.Values.NONE;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.Checksums;
 import io.quorate.core.redis.Reply;
 import io.quorate.lua.Builtin.Call;
 import io.quorate.redis.KeylessCommands;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
 /** The table {@code redis}, which Valkey calls {@code server}. */
 final class RedisLibrary {
-
     private static final List<String> LOG_LEVELS = List.of("LOG_DEBUG", "LOG_VERBOSE", "LOG_NOTICE", "LOG_WARNING");
     private static final List<String> REPLICATION_MODES = List.of("REPL_NONE", "REPL_AOF", "REPL_REPLICA", "REPL_ALL");
     private static final int DIGEST_WORK = 80;
@@ -52,16 +49,6 @@ final class RedisLibrary {
         redis.put("VALKEY_VERSION", "9.1.0");
         redis.put("VALKEY_VERSION_NUM", (double) 0x090100);
         return redis;
-    }
-
-    static String sha1(Bytes bytes) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-1");
-            bytes.addTo(digest);
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("every JDK has SHA-1", missing);
-        }
     }
 
     private static Object command(Call call, boolean raisesErrors) {
@@ -160,7 +147,7 @@ final class RedisLibrary {
         }
         String text = Values.isText(call.at(1)) ? call.string(1) : "";
         call.meter.charge(DIGEST_WORK + text.length() / 2L);
-        return sha1(Values.toBytes(text));
+        return Checksums.sha1Hex(Values.toBytes(text));
     }
 
     /** Checks the arguments and discards the message, because the engine does no I/O. */

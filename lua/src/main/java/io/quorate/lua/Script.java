@@ -1,6 +1,7 @@
 package io.quorate.lua;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.Checksums;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
@@ -44,7 +45,7 @@ record Script(Bytes sha1, Bytes source, Bytecode bytecode, List<String> flags, O
         }
         List<String> words =
                 List.of(Values.toLine(text.substring(0, bodyStart)).strip().split("\\s+", -1));
-        Bytes sha1 = Bytes.utf8(RedisLibrary.sha1(source));
+        Bytes sha1 = Bytes.utf8(Checksums.sha1Hex(source));
         boolean isLibrary = words.size() == 2
                 && words.getFirst().equalsIgnoreCase("#!lua")
                 && words.getLast().startsWith("name=");

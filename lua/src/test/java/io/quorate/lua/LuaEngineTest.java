@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.Checksums;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ScriptEngine.Program;
@@ -52,7 +53,7 @@ class LuaEngineTest {
     @Test
     void aScriptThatDoesNotCompileIsNotCached() {
         assertThatThrownBy(() -> load("return +")).isInstanceOf(CommandException.class);
-        assertThat(engine.find(Bytes.utf8(RedisLibrary.sha1(Bytes.utf8("return +")))))
+        assertThat(engine.find(Bytes.utf8(Checksums.sha1Hex(Bytes.utf8("return +")))))
                 .isEmpty();
     }
 

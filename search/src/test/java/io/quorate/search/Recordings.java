@@ -63,8 +63,7 @@ public final class Recordings {
                 new InputStreamReader(new GZIPInputStream(Files.newInputStream(FILE)), StandardCharsets.UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 Bytes json = Parser.canonical(Bytes.utf8(line), new Meter());
-                for (Node setup :
-                        JsonPath.parse(Bytes.utf8("$.setup")).select(json)) {
+                for (Node setup : JsonPath.parse(Bytes.utf8("$.setup")).select(json)) {
                     setUp(setup, indexes);
                 }
                 Optional<Case> recorded =

@@ -1,6 +1,7 @@
 package io.quorate.redis.delivery;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.Checksums;
 import io.quorate.core.collection.Dictionary;
 import io.quorate.core.collection.Item;
 import io.quorate.core.redis.Arguments;
@@ -8,7 +9,6 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.zip.CRC32C;
 
 /**
  * How often the pops whose elements are back in their keys have been undone. From feature level 8.
@@ -21,7 +21,6 @@ import java.util.zip.CRC32C;
  * </pre>
  */
 record ReturnCounts(Dictionary leases) {
-
     /** Every sweep reads the counts, and an element may leave its key without a pop. The newest ones are kept. */
     private static final int MAX_COUNTS = 1_024;
 
@@ -81,16 +80,10 @@ record ReturnCounts(Dictionary leases) {
         return value.getLong(value.position() + 1);
     }
 
-    private static int checksum(Bytes bytes) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes.asBuffer());
-        return (int) crc.getValue();
-    }
-
     private static Bytes field(Bytes key, Bytes element) {
         return Bytes.wrap(ByteBuffer.allocate(FIELD_BYTES)
-                .putInt(checksum(key))
-                .putInt(checksum(element))
+                .putInt(Checksums.crc32c(key.asBuffer()))
+                .putInt(Checksums.crc32c(element.asBuffer()))
                 .putInt(element.length())
                 .array());
     }

@@ -44,7 +44,8 @@ public record Column(SchemaField field, Source source, String name, String sortN
             for (Node element : value.is(Node.Type.ARRAY) ? value.children() : List.of(value)) {
                 if (fits(element, value.is(Node.Type.ARRAY))) {
                     values.add(element.content());
-                } else if (!element.is(Node.Type.NULL) || (value.is(Node.Type.ARRAY) && type() instanceof FieldType.Vector)) {
+                } else if (!element.is(Node.Type.NULL)
+                        || (value.is(Node.Type.ARRAY) && type() instanceof FieldType.Vector)) {
                     throw invalid("Invalid JSON type");
                 }
             }

@@ -124,7 +124,8 @@ final class Projection {
         Bytes text = first.content();
         int fraction = text.length() - ZERO_FRACTION.length();
         return new Reply.Bulk(
-                (first.is(Node.Type.NUMBER) && text.hasAt(fraction, ZERO_FRACTION) ? text.view(0, fraction) : text).compact());
+                (first.is(Node.Type.NUMBER) && text.hasAt(fraction, ZERO_FRACTION) ? text.view(0, fraction) : text)
+                        .compact());
     }
 
     private Reply array(List<Node> values) throws IOException {
