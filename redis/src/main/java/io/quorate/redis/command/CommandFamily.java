@@ -2,8 +2,10 @@ package io.quorate.redis.command;
 
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.SpaceUse;
+import io.quorate.redis.command.CommandSpec.Span;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** The group of a command, used as a metric label. Its methods create the rows of the command tables. */
 public enum CommandFamily {
@@ -47,12 +49,12 @@ public enum CommandFamily {
 
     /** A command that reads one key, which is its first argument. */
     public CommandSpec<LeaderCommand> reads(String name, int arity, String summary, LeaderCommand command) {
-        return new CommandSpec<>(name, arity, this, List.of(CommandSpec.READONLY), 1, 1, 1, summary, command);
+        return row(name, arity, List.of(CommandSpec.READONLY), 1, summary, command);
     }
 
     /** A command that may change one key, which is its first argument. */
     public CommandSpec<LeaderCommand> writes(String name, int arity, String summary, LeaderCommand command) {
-        return new CommandSpec<>(name, arity, this, List.of(CommandSpec.WRITE), 1, 1, 1, summary, command);
+        return row(name, arity, List.of(CommandSpec.WRITE), 1, summary, command);
     }
 
     /** Like {@link #writes}, for a command that only removes data, and so runs on a full disk. */
@@ -61,6 +63,14 @@ public enum CommandFamily {
     }
 
     public <H> CommandSpec<H> keyless(String name, int arity, String summary, H handler) {
-        return new CommandSpec<>(name, arity, this, List.of("fast", "loading", "stale"), 0, 0, 0, summary, handler);
+        return row(name, arity, List.of("fast", "loading", "stale"), 0, summary, handler);
+    }
+
+    /** @param key the index of the only key, or 0 if there is none */
+    public <H> CommandSpec<H> row(String name, int arity, List<String> flags, int key, String summary, H handler) {
+        int step = Math.min(key, 1);
+        SpaceUse use = flags.contains(CommandSpec.WRITE) ? SpaceUse.ADDS : SpaceUse.NONE;
+        return new CommandSpec<>(
+                name, arity, this, flags, key, key, step, 0, Optional.empty(), use, Span.ONE_PARTITION, summary, handler);
     }
 }

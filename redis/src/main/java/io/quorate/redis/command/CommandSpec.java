@@ -70,31 +70,7 @@ public record CommandSpec<H>(
     /** The command may block the client. */
     public static final String BLOCKING = "blocking";
 
-    public CommandSpec(
-            String name,
-            int arity,
-            CommandFamily family,
-            List<String> flags,
-            int firstKey,
-            int lastKey,
-            int step,
-            String summary,
-            H handler) {
-        this(
-                name,
-                arity,
-                family,
-                flags,
-                firstKey,
-                lastKey,
-                step,
-                0,
-                Optional.empty(),
-                flags.contains(WRITE) ? SpaceUse.ADDS : SpaceUse.NONE,
-                Span.ONE_PARTITION,
-                summary,
-                handler);
-    }
+    
 
     public CommandSpec<H> withDestination(int index) {
         return copy(flags, firstKey, lastKey, step, index, movableKeys, spaceUse, span, handler);

@@ -146,16 +146,7 @@ public final class CatalogCommands {
         return Subcommands.usage(words[0], words[1])
                 .flatMap(usage -> CommandTable.find(Bytes.utf8(words[0])).map(spec -> {
                     int key = usage.contains("<key>") ? spec.firstKey() : 0;
-                    return new CommandSpec<>(
-                            words[0] + "|" + words[1],
-                            -2,
-                            spec.family(),
-                            spec.flags(),
-                            key,
-                            key,
-                            Math.min(key, 1),
-                            usage,
-                            spec.handler());
+                    return spec.family().row(words[0] + "|" + words[1], -2, spec.flags(), key, usage, spec.handler());
                 }));
     }
 

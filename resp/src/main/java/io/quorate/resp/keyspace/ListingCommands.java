@@ -60,7 +60,7 @@ public final class ListingCommands {
     }
 
     private static CommandSpec<Preparation> flush(String name, String summary) {
-        return new CommandSpec<>(name, -1, CommandFamily.LISTING, List.of("write"), 0, 0, 0, summary, FlushCommand::of);
+        return CommandFamily.LISTING.row(name, -1, List.of("write"), 0, summary, FlushCommand::of);
     }
 
     private static Prepared randomKey(ClientState client) {
