@@ -52,9 +52,7 @@ public final class KeylessCommands {
 
     /** The {@link Interpreter} changes the database. */
     private static Reply select(Arguments arguments, Keyspace keyspace) throws CommandException {
-        if (arguments.integer(1) < 0 || arguments.integer(1) >= Databases.COUNT) {
-            throw new CommandException(Errors.NO_SUCH_DATABASE);
-        }
+        arguments.integerBetween(1, 0, Databases.COUNT - 1, Errors.NO_SUCH_DATABASE);
         return Reply.OK;
     }
 

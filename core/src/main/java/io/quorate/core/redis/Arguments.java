@@ -99,6 +99,20 @@ public final class Arguments implements AtomicCommand {
         return number(at(index)).orElseThrow(Errors::notAnInteger);
     }
 
+    /** Like {@link #integer}, with its own error for a smaller number. */
+    public long integerAtLeast(int index, long min, String error) throws CommandException {
+        return integerBetween(index, min, Long.MAX_VALUE, error);
+    }
+
+    /** Like {@link #integer}, with its own error for a number outside the inclusive range. */
+    public long integerBetween(int index, long min, long max, String error) throws CommandException {
+        long number = integer(index);
+        if (number < min || number > max) {
+            throw new CommandException(error);
+        }
+        return number;
+    }
+
     public static Optional<Long> number(Bytes given) {
         boolean isNegative = given.length() > 1 && given.at(0) == '-';
         int first = isNegative ? 1 : 0;

@@ -107,10 +107,7 @@ final class GeoSearch {
             if (option.equals("ASC") || option.equals("DESC")) {
                 order = option;
             } else if (option.equals("COUNT")) {
-                limit = arguments.integer(take(1));
-                if (limit <= 0) {
-                    throw new CommandException("ERR COUNT must be > 0");
-                }
+                limit = arguments.integerAtLeast(take(1), 1, "ERR COUNT must be > 0");
             } else if (stores && isLegacy && !name.endsWith("_RO")) {
                 destination = arguments.at(take(1));
                 storesDistances = option.equals("STOREDIST");

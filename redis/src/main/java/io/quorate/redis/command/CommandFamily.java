@@ -71,6 +71,18 @@ public enum CommandFamily {
         int step = Math.min(key, 1);
         SpaceUse use = flags.contains(CommandSpec.WRITE) ? SpaceUse.ADDS : SpaceUse.NONE;
         return new CommandSpec<>(
-                name, arity, this, flags, key, key, step, 0, Optional.empty(), use, Span.ONE_PARTITION, summary, handler);
+                name,
+                arity,
+                this,
+                flags,
+                key,
+                key,
+                step,
+                0,
+                Optional.empty(),
+                use,
+                Span.ONE_PARTITION,
+                summary,
+                handler);
     }
 }

@@ -70,8 +70,6 @@ public record CommandSpec<H>(
     /** The command may block the client. */
     public static final String BLOCKING = "blocking";
 
-    
-
     public CommandSpec<H> withDestination(int index) {
         return copy(flags, firstKey, lastKey, step, index, movableKeys, spaceUse, span, handler);
     }

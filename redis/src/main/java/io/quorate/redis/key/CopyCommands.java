@@ -66,11 +66,7 @@ public final class CopyCommands {
     }
 
     private static int parseDatabase(Arguments arguments, int index) throws CommandException {
-        long database = arguments.integer(index);
-        if (database < 0 || database >= Databases.COUNT) {
-            throw new CommandException(Errors.NO_SUCH_DATABASE);
-        }
-        return (int) database;
+        return (int) arguments.integerBetween(index, 0, Databases.COUNT - 1, Errors.NO_SUCH_DATABASE);
     }
 
     public static boolean namesDatabase(CommandSpec<?> spec) {

@@ -82,10 +82,7 @@ public final class DumpCommands {
         if (!options.contains("REPLACE") && keyspace.exists(key)) {
             throw new CommandException("BUSYKEY Target key name already exists.");
         }
-        long ttlMillis = arguments.integer(2);
-        if (ttlMillis < 0) {
-            throw new CommandException("ERR Invalid TTL value, must be >= 0");
-        }
+        long ttlMillis = arguments.integerAtLeast(2, 0, "ERR Invalid TTL value, must be >= 0");
         long baseMillis = options.contains("ABSTTL") ? 0 : keyspace.nowMillis();
         long expiresMillis = baseMillis + Math.min(ttlMillis, Record.NEVER - 1 - baseMillis);
         RestoredValue value = new RestoredValue(keyspace, arguments.at(3));
@@ -106,14 +103,10 @@ public final class DumpCommands {
             String option = arguments.keyword(index);
             boolean hasValue = index + 1 < arguments.count();
             if (option.equals("IDLETIME") && hasValue && !options.contains("FREQ")) {
-                if (arguments.integer(++index) < 0) {
-                    throw new CommandException("ERR Invalid IDLETIME value, must be >= 0");
-                }
+                arguments.integerAtLeast(++index, 0, "ERR Invalid IDLETIME value, must be >= 0");
             } else if (option.equals("FREQ") && hasValue && !options.contains("IDLETIME")) {
-                long frequency = arguments.integer(++index);
-                if (frequency < 0 || frequency > MAX_FREQUENCY) {
-                    throw new CommandException("ERR Invalid FREQ value, must be >= 0 and <= " + MAX_FREQUENCY);
-                }
+                arguments.integerBetween(
+                        ++index, 0, MAX_FREQUENCY, "ERR Invalid FREQ value, must be >= 0 and <= " + MAX_FREQUENCY);
             } else if (!option.equals("REPLACE") && !option.equals("ABSTTL")) {
                 throw Errors.syntax();
             }

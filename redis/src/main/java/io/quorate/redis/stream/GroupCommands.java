@@ -48,10 +48,8 @@ final class GroupCommands {
             if (subcommand.equals("CREATE") && arguments.keyword(index).equals("MKSTREAM")) {
                 mayCreate = true;
             } else if (arguments.keyword(index).equals("ENTRIESREAD") && index + 1 < arguments.count()) {
-                entriesRead = arguments.integer(++index);
-                if (entriesRead < StoredStream.UNKNOWN) {
-                    throw new CommandException("ERR value for ENTRIESREAD must be positive or -1");
-                }
+                entriesRead = arguments.integerAtLeast(
+                        ++index, StoredStream.UNKNOWN, "ERR value for ENTRIESREAD must be positive or -1");
             } else {
                 throw Replies.subcommandSyntax(arguments);
             }

@@ -79,10 +79,7 @@ final class PendingCommands {
                         "number of IDs doesn't match numids");
                 index += 1 + ids.size();
             } else if (hasValue && option.equals("RETRYCOUNT")) {
-                long count = arguments.integer(++index);
-                if (count < 0) {
-                    throw new CommandException("ERR Invalid RETRYCOUNT value, must be >= 0");
-                }
+                long count = arguments.integerAtLeast(++index, 0, "ERR Invalid RETRYCOUNT value, must be >= 0");
                 deliveries = _ -> count;
             } else if (option.equals("FORCE")) {
                 isForced = true;

@@ -119,12 +119,8 @@ public final class StreamCommands {
         long added = StoredStream.UNKNOWN;
         for (int index = 3; index < arguments.count(); index += 2) {
             switch (index + 1 < arguments.count() ? arguments.keyword(index) : "") {
-                case "ENTRIESADDED" -> {
-                    added = arguments.integer(index + 1);
-                    if (added < 0) {
-                        throw new CommandException("ERR entries_added must be positive");
-                    }
-                }
+                case "ENTRIESADDED" ->
+                    added = arguments.integerAtLeast(index + 1, 0, "ERR entries_added must be positive");
                 case "MAXDELETEDID" -> {
                     maxDeleted = StreamId.parse(arguments.at(index + 1));
                     rejectIf(maxDeleted.isAfter(id), "ID", "the provided max_deleted_entry_id");

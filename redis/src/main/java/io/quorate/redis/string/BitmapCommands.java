@@ -155,10 +155,7 @@ public final class BitmapCommands {
 
     /** Unless the range has an explicit end, the value counts as followed by clear bits. */
     private static Reply position(Arguments arguments, Keyspace keyspace) throws CommandException {
-        long bit = arguments.integer(2);
-        if (bit != 0 && bit != 1) {
-            throw new CommandException("ERR The bit argument must be 1 or 0.");
-        }
+        long bit = arguments.integerBetween(2, 0, 1, "ERR The bit argument must be 1 or 0.");
 
         if (arguments.count() > 6) {
             throw Errors.syntax();

@@ -140,10 +140,7 @@ public final class StringCommands {
     }
 
     private static Reply setRange(Arguments arguments, Keyspace keyspace) throws CommandException {
-        long offset = arguments.integer(2);
-        if (offset < 0) {
-            throw new CommandException(Errors.OFFSET_RANGE);
-        }
+        long offset = arguments.integerAtLeast(2, 0, Errors.OFFSET_RANGE);
         return arguments.at(3).isEmpty()
                 ? length(arguments, keyspace)
                 : overwrite(keyspace, arguments.at(1), offset, arguments.at(3), "setrange");
