@@ -6,7 +6,6 @@ import static io.quorate.core.wire.Codecs.UUID128;
 import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
 import io.quorate.core.Checksums;
-import io.quorate.core.wire.ByteReader;
 import io.quorate.core.wire.ByteWriter;
 import io.quorate.core.wire.Codec;
 import io.quorate.core.wire.MalformedException;
@@ -110,9 +109,7 @@ public final class WatchPosition {
 
     /** Returns the token with which a client resumes from this position. */
     public String text() {
-        ByteWriter encoded = new ByteWriter();
-        BODY.write(encoded, this);
-        byte[] body = encoded.toArray();
+        byte[] body = BODY.encode(this).toArray();
         boolean isLong = body.length >= DEFLATE_FROM_BYTES;
         ByteWriter writer = new ByteWriter();
         writer.u8(VERSION);
@@ -171,10 +168,7 @@ public final class WatchPosition {
                 return Optional.empty();
             }
             byte[] body = Arrays.copyOfRange(decoded, 2, end);
-            ByteReader reader = new ByteReader(Bytes.wrap(decoded[1] == DEFLATED ? inflated(body) : body));
-            WatchPosition position = BODY.read(reader);
-            reader.end();
-            return Optional.of(position);
+            return Optional.of(BODY.decode(Bytes.wrap(decoded[1] == DEFLATED ? inflated(body) : body)));
         } catch (IllegalArgumentException | MalformedException | DataFormatException malformed) {
             return Optional.empty();
         }

@@ -1,5 +1,6 @@
 package io.quorate.core.wire;
 
+import io.quorate.api.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,20 @@ public interface Codec<T> {
 
     default T read(ByteReader in) {
         return read(in, new MemberTable());
+    }
+
+    default Bytes encode(T value) {
+        ByteWriter out = new ByteWriter();
+        write(out, value);
+        return out.toBytes();
+    }
+
+    /** Reads a value that nothing may follow. */
+    default T decode(Bytes encoded) {
+        ByteReader in = new ByteReader(encoded);
+        T value = read(in);
+        in.end();
+        return value;
     }
 
     /** Writes a value in a {@link Codec#of primitive}. */
@@ -104,6 +119,19 @@ public interface Codec<T> {
                     var _ = layout.apply(new Encoder<>(out, value, members));
                 },
                 (in, members) -> layout.apply(new Decoder<>(in, members)));
+    }
+
+    /** Describes a version byte, then the value. The name is that of the format in an error message. */
+    static <T> Codec<T> versioned(String name, int version, Codec<T> codec) {
+        return of(
+                (out, value, members) -> {
+                    out.u8(version);
+                    codec.write(out, value, members);
+                },
+                (in, members) -> {
+                    in.version(name, version);
+                    return codec.read(in, members);
+                });
     }
 
     /** Describes a flag, then the value if the flag is set. */

@@ -51,9 +51,7 @@ public final class CopyCommandsV1 {
 
     /** The reply to {@link #list}. */
     public static Reply encode(ScanOutcome page) {
-        ByteWriter writer = new ByteWriter();
-        ScanCodecV1.OUTCOME.write(writer, page);
-        return new Reply.Bulk(writer.toBytes());
+        return new Reply.Bulk(ScanCodecV1.OUTCOME.encode(page));
     }
 
     public static ScanOutcome decode(Bytes page) {

@@ -79,6 +79,8 @@ public final class TransactionCodecV1 {
                     Decision.class,
                     f -> new Decision(f.field(ID, Decision::id), f.field(CHANGES, Decision::changes))));
 
+    private static final Codec<TransactionRecord> ROW = Codec.versioned("a transaction record", VERSION, STORED);
+
     private static final Codec<KeyUse.Access> ACCESS = enumeration("key access", 0, List.of(KeyUse.Access.values()));
     private static final Codec<KeyUse.Need> NEED = enumeration("key need", 0, List.of(KeyUse.Need.values()));
 
@@ -140,17 +142,10 @@ public final class TransactionCodecV1 {
 
     /** Returns the value of a row. That of a free row is empty. */
     public static Bytes encode(TransactionRecord record) {
-        ByteWriter writer = new ByteWriter();
-        writer.u8(VERSION);
-        STORED.write(writer, record);
-        return writer.toBytes();
+        return ROW.encode(record);
     }
 
     public static TransactionRecord decode(Bytes encoded) {
-        ByteReader reader = new ByteReader(encoded);
-        reader.version("a transaction record", VERSION);
-        TransactionRecord record = STORED.read(reader);
-        reader.end();
-        return record;
+        return ROW.decode(encoded);
     }
 }

@@ -6,10 +6,6 @@ import java.util.List;
 /**
  * One step in the transfer of a large message between workers. Its frame has the checksum.
  *
- * <pre>
- * packet = 0x81 kind:u8 transfer:fixed64 requestId:fixed64 number data:bytes
- * </pre>
- *
  * <p>The first byte is the version with the highest bit set, which distinguishes a packet from a whole message.
  *
  * @param transfer chosen by the sender of the message
@@ -30,38 +26,23 @@ public record TransferPacketV1(Kind kind, long transfer, long requestId, long nu
     }
 
     private static final int VERSION = 0x81;
-    private static final int MAX_HEADER_BYTES = 32;
-    private static final List<Kind> KINDS = List.of(Kind.values());
+    private static final Codec<TransferPacketV1> FIELDS = Codec.record(f -> new TransferPacketV1(
+            f.field(Codec.enumeration("packet kind", 0, List.of(Kind.values())), TransferPacketV1::kind),
+            f.field(Codecs.FIXED64, TransferPacketV1::transfer),
+            f.field(Codecs.FIXED64, TransferPacketV1::requestId),
+            f.field(Codecs.LONG, TransferPacketV1::number),
+            f.field(Codecs.bytes(WireLimits.MAX_ENCODED_BYTES), TransferPacketV1::data)));
+    private static final Codec<TransferPacketV1> PACKET = Codec.versioned("a transfer packet", VERSION, FIELDS);
 
     public static boolean isPacket(Bytes payload) {
         return !payload.isEmpty() && payload.at(0) < 0;
     }
 
     public Bytes encode() {
-        ByteWriter writer = new ByteWriter(MAX_HEADER_BYTES + data.length(), WireLimits.MAX_ENCODED_BYTES);
-        writer.u8(VERSION);
-        writer.u8(KINDS.indexOf(kind));
-        writer.fixed64(transfer);
-        writer.fixed64(requestId);
-        writer.nonNegative(number);
-        writer.bytes(data, WireLimits.MAX_ENCODED_BYTES);
-        return writer.finish();
+        return PACKET.encode(this);
     }
 
     public static TransferPacketV1 decode(Bytes payload) {
-        ByteReader reader = new ByteReader(payload);
-        reader.version("a transfer packet", VERSION);
-        int kind = reader.u8();
-        if (kind >= KINDS.size()) {
-            throw reader.unknown("packet kind", kind);
-        }
-        var packet = new TransferPacketV1(
-                KINDS.get(kind),
-                reader.fixed64(),
-                reader.fixed64(),
-                reader.nonNegative(),
-                reader.bytes(WireLimits.MAX_ENCODED_BYTES));
-        reader.end();
-        return packet;
+        return PACKET.decode(payload);
     }
 }
