@@ -55,8 +55,8 @@ import io.quorate.core.replica.table.KeyTable;
 import io.quorate.core.replica.table.ScannedPage;
 import io.quorate.core.replica.table.TableMemory;
 import io.quorate.core.wire.ItemResultsV1;
+import io.quorate.core.wire.PubSubCodecV1;
 import io.quorate.core.wire.RecordCodecV1;
-import io.quorate.core.wire.RedisCodecV1;
 import io.quorate.redis.Interpreter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -270,7 +270,7 @@ final class FakeKeyspace implements WorkerService {
             KeyspaceEvents current = events.getOrDefault(request.partition(), KeyspaceEvents.NONE);
             if (offered.isPresent()) {
                 events.put(request.partition(), offered.get().supersedes(current) ? offered.get() : current);
-                replies.add(new Reply.Bulk(RedisCodecV1.encode(current)));
+                replies.add(new Reply.Bulk(PubSubCodecV1.EVENTS.encode(current)));
                 continue;
             }
             var context = new Keyspace.Context(

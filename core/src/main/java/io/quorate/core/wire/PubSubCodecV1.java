@@ -7,6 +7,7 @@ import static io.quorate.core.wire.Codec.union;
 import static io.quorate.core.wire.Codec.variant;
 import static io.quorate.core.wire.Codecs.INT;
 import static io.quorate.core.wire.Codecs.LONG;
+import static io.quorate.core.wire.Codecs.NAME;
 import static io.quorate.core.wire.Codecs.PROBLEM;
 import static io.quorate.core.wire.Codecs.TEXT;
 import static io.quorate.core.wire.Codecs.bytes;
@@ -22,12 +23,19 @@ import io.quorate.core.message.FeedRequest.ChangedKeys;
 import io.quorate.core.message.FeedRequest.FindEnd;
 import io.quorate.core.message.FeedRequest.Poll;
 import io.quorate.core.message.PeerQuery;
+import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.Reply;
 import java.util.List;
 
-/** The layouts of pub/sub feeds and of queries between workers. */
-final class PubSubCodecV1 {
+/** The layouts of pub/sub feeds, of the notification setting, and of queries between workers. */
+public final class PubSubCodecV1 {
+    private static final int VERSION = 1;
     private static final int MAX = WireLimits.MAX_ENCODED_BYTES;
+
+    private static final Codec<KeyspaceEvents> SETTING = record(
+            f -> new KeyspaceEvents(f.field(NAME, KeyspaceEvents::flags), f.field(LONG, KeyspaceEvents::version)));
+
+    public static final Codec<KeyspaceEvents> EVENTS = Codec.versioned("the notification setting", VERSION, SETTING);
 
     private static final Codec<Publication> PUBLICATION =
             Codec.of(RedisCodecV1::writePublication, RedisCodecV1::readPublication);

@@ -8,7 +8,6 @@ import io.quorate.core.log.Publication;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Databases;
-import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
@@ -21,8 +20,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * Encodes Redis requests, their outcomes, retry records and the notification setting. This is on the hot path, so it is written
- * by hand.
+ * Encodes Redis requests, their outcomes and retry records. This is on the hot path, so it is written by hand.
  *
  * <pre>
  * request = partitions database maxValueBytes flags:u8 count atomicCommand... count script... after? attempt? wait?
@@ -35,7 +33,6 @@ import java.util.OptionalInt;
  * outcome = DONE count reply... acks publishedIndex isRetry:flag | NOT_SERVED problem text | UNKNOWN | SCRIPT_MISSING
  *         | BLOCKED ticket command isRetry:flag | WOKEN
  * session    = version:u8 sequence isLast:flag hasPublished:flag count reply...
- * events  = version:u8 flags:text changeVersion
  * reply   = type:u8 (text | zigzag | bytes | flag | count reply... | nothing)
  * </pre>
  *
@@ -308,22 +305,6 @@ public final class RedisCodecV1 {
                 new RetryRecord(reader.nonNegative(), reader.flag(), reader.flag(), readReplies(reader, 0));
         reader.end();
         return session;
-    }
-
-    public static Bytes encode(KeyspaceEvents events) {
-        ByteWriter writer = new ByteWriter();
-        writer.u8(VERSION);
-        writer.text(events.flags(), WireLimits.MAX_NAME_BYTES);
-        writer.nonNegative(events.version());
-        return writer.finish();
-    }
-
-    public static KeyspaceEvents decodeEvents(Bytes encoded) {
-        ByteReader reader = new ByteReader(encoded);
-        reader.version("the notification setting", VERSION);
-        KeyspaceEvents events = new KeyspaceEvents(reader.text(WireLimits.MAX_NAME_BYTES), reader.nonNegative());
-        reader.end();
-        return events;
     }
 
     static void writeReply(ByteWriter writer, Reply reply) {

@@ -112,8 +112,8 @@ final class RedisSamples {
                         "notification-setting",
                         Map.of("expired", new KeyspaceEvents("gxE", 1_700_000_000_000L)),
                         values -> new KeyspaceEvents("K", values.below(1 << 30)),
-                        RedisCodecV1::encode,
-                        RedisCodecV1::decodeEvents));
+                        PubSubCodecV1.EVENTS::encode,
+                        PubSubCodecV1.EVENTS::decode));
     }
 
     private static LogRecord published(Bytes message, boolean isShard) {

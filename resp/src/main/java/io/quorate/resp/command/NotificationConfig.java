@@ -6,7 +6,7 @@ import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.wire.RedisCodecV1;
+import io.quorate.core.wire.PubSubCodecV1;
 import io.quorate.platform.fault.InjectedFaults;
 import io.quorate.resp.execution.GatewayClient;
 import java.util.List;
@@ -86,7 +86,7 @@ public final class NotificationConfig {
         leaders.accept(request, outcome -> {
             if (outcome instanceof RedisOutcome.Done done
                     && done.replies().getFirst() instanceof Reply.Bulk(Bytes stored)) {
-                then.accept(Optional.of(RedisCodecV1.decodeEvents(stored)));
+                then.accept(Optional.of(PubSubCodecV1.EVENTS.decode(stored)));
             } else {
                 failure = Optional.of(Errors.failure("TRYAGAIN partition " + partition + " is unavailable, so " + NAME
                         + " may differ between partitions; repeat the command"));

@@ -7,7 +7,7 @@ import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.replica.entry.OpenEntry;
 import io.quorate.core.replica.lead.pipeline.LeaderContext;
 import io.quorate.core.replica.lead.pipeline.RequestView;
-import io.quorate.core.wire.RedisCodecV1;
+import io.quorate.core.wire.PubSubCodecV1;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,7 +38,7 @@ public final class NotificationSetting {
                 return KeyspaceEvents.NONE;
             }
             current = stored.map(
-                            record -> RedisCodecV1.decodeEvents(record.value().bytes()))
+                            record -> PubSubCodecV1.EVENTS.decode(record.value().bytes()))
                     .orElse(KeyspaceEvents.NONE);
         }
         return current;
@@ -69,7 +69,7 @@ public final class NotificationSetting {
     long update(KeyspaceEvents events) {
         if (events.supersedes(Objects.requireNonNull(current))) {
             openEntry.makeRoomFor(List.of(), Optional.of(SystemKeys.NOTIFICATIONS));
-            openEntry.putSystem(SystemKeys.NOTIFICATIONS, RedisCodecV1.encode(events), Record.NEVER);
+            openEntry.putSystem(SystemKeys.NOTIFICATIONS, PubSubCodecV1.EVENTS.encode(events), Record.NEVER);
             current = events;
         }
         return openEntry.lastAssignedIndex();

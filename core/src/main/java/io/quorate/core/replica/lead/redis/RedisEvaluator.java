@@ -42,7 +42,7 @@ import io.quorate.core.replica.resource.RedisScheduler;
 import io.quorate.core.replica.response.Origin;
 import io.quorate.core.replica.rules.Rule;
 import io.quorate.core.transaction.TransactionPlan;
-import io.quorate.core.wire.RedisCodecV1;
+import io.quorate.core.wire.PubSubCodecV1;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -214,7 +214,7 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
         if (offered.isPresent()) {
             if (!view.hasMisses()) {
                 view.require(shared.notifications().update(offered.get()));
-                log.add(new Reply.Bulk(RedisCodecV1.encode(events)));
+                log.add(new Reply.Bulk(PubSubCodecV1.EVENTS.encode(events)));
             }
             return Optional.empty();
         }
