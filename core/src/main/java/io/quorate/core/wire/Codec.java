@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -207,11 +208,11 @@ public interface Codec<T> {
             return new Variant<>(tag, type, restriction, codec);
         }
 
-        private boolean tryWrite(ByteWriter out, Object value, MemberTable members) {
+        private boolean tryWrite(ByteWriter out, Object value, MemberTable members, IntConsumer writeTag) {
             if (!type.isInstance(value) || !condition.test(type.cast(value))) {
                 return false;
             }
-            out.u8(tag);
+            writeTag.accept(tag);
             codec.write(out, type.cast(value), members);
             return true;
         }
@@ -221,8 +222,13 @@ public interface Codec<T> {
     record Union<T>(String name, List<Variant<? extends T>> variants) implements Codec<T> {
         @Override
         public void write(ByteWriter out, T value, MemberTable members) {
+            write(out, value, members, out::u8);
+        }
+
+        /** Lets the caller write the tag, as a part of a header that precedes the variant's fields. */
+        void write(ByteWriter out, T value, MemberTable members, IntConsumer writeTag) {
             for (Variant<?> variant : variants) {
-                if (variant.tryWrite(out, value, members)) {
+                if (variant.tryWrite(out, value, members, writeTag)) {
                     return;
                 }
             }

@@ -6,6 +6,7 @@ import static io.quorate.core.wire.Codec.variant;
 import static io.quorate.core.wire.Codecs.CONFIGURATION;
 import static io.quorate.core.wire.Codecs.FIXED64;
 import static io.quorate.core.wire.Codecs.FLAG;
+import static io.quorate.core.wire.Codecs.INT;
 import static io.quorate.core.wire.Codecs.LEARNERS;
 import static io.quorate.core.wire.Codecs.LONG;
 import static io.quorate.core.wire.Codecs.MEMBER;
@@ -13,7 +14,19 @@ import static io.quorate.core.wire.Codecs.NAME;
 import static io.quorate.core.wire.Codecs.PARTITION;
 import static io.quorate.core.wire.Codecs.POSITION;
 
+import io.quorate.api.Bytes;
+import io.quorate.api.ScanRequest;
 import io.quorate.core.cluster.Member;
+import io.quorate.core.message.ClientReply;
+import io.quorate.core.message.ClientReply.Counted;
+import io.quorate.core.message.ClientReply.Polled;
+import io.quorate.core.message.ClientReply.Scanned;
+import io.quorate.core.message.ClientReply.Watched;
+import io.quorate.core.message.ClientRequest;
+import io.quorate.core.message.ClientRequest.Count;
+import io.quorate.core.message.ClientRequest.Feed;
+import io.quorate.core.message.ClientRequest.Scan;
+import io.quorate.core.message.ClientRequest.Watch;
 import io.quorate.core.message.Directive;
 import io.quorate.core.message.Directive.Create;
 import io.quorate.core.message.Directive.Drop;
@@ -171,5 +184,42 @@ final class ControlCodecV1 {
                             f.field(list(WireLimits.MAX_BATCH, DIRECTIVE), Directives::directives),
                             f.field(TransactionCodecV1.ROUND, Directives::round))));
 
+    /** {@link ForwardCodecV1} uses the other tags up to 10. */
+    static final Codec.Union<ClientReply> FORWARDED_REPLY = union(
+            "forwarded reply kind",
+            variant(4, Scanned.class, f -> new Scanned(f.field(ScanCodecV1.OUTCOME, Scanned::outcome))),
+            variant(5, Watched.class, f -> new Watched(f.field(WatchCodecV1.OUTCOME, Watched::outcome)))
+                    .when(watched -> watched.entries().isEmpty()),
+            variant(7, Polled.class, f -> new Polled(f.field(PubSubCodecV1.OUTCOME, Polled::outcome))),
+            variant(
+                    9,
+                    Watched.class,
+                    f -> new Watched(
+                            f.field(WatchCodecV1.OUTCOME, Watched::outcome),
+                            f.field(WatchCodecV1.ENTRIES, Watched::entries))),
+            variant(11, Counted.class, f -> f.field(ScanCodecV1.COUNTED, counted -> counted)));
+
     private ControlCodecV1() {}
+
+    /** {@link ForwardCodecV1} uses the other tags up to 10, and its header has the partition. */
+    static Codec.Union<ClientRequest> forwardedRequest(int partition) {
+        Codec<ScanRequest> range = ScanCodecV1.request(partition);
+        Codec<Bytes> pattern = Codecs.bytes(Scan.MAX_PATTERN_BYTES);
+        return union(
+                "forwarded request kind",
+                variant(3, Scan.class, f -> new Scan(f.field(range, Scan::request)))
+                        .when(scan -> scan.pattern().isEmpty() && !scan.avoidsTransactions()),
+                variant(4, Watch.class, f -> new Watch(f.field(WatchCodecV1.request(partition), Watch::request))),
+                variant(8, Feed.class, f -> new Feed(f.field(PubSubCodecV1.request(partition), Feed::request))),
+                variant(11, Scan.class, f -> new Scan(f.field(range, Scan::request), true))
+                        .when(Scan::avoidsTransactions),
+                variant(
+                        12,
+                        Count.class,
+                        f -> new Count(partition, f.field(INT, Count::database), f.field(FLAG, Count::awaitsLocks))),
+                variant(
+                        13,
+                        Scan.class,
+                        f -> new Scan(f.field(range, Scan::request), false, f.field(pattern, Scan::pattern))));
+    }
 }

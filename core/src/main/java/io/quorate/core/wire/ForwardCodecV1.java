@@ -1,64 +1,44 @@
 package io.quorate.core.wire;
 
-import io.quorate.api.Bytes;
 import io.quorate.api.Consistency;
 import io.quorate.api.Outcome;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.ReadRequest;
-import io.quorate.api.Revision;
-import io.quorate.api.ScanOutcome;
-import io.quorate.api.ScanRequest;
-import io.quorate.api.WatchOutcome;
-import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.backup.RoundId;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
-import io.quorate.core.message.FeedOutcome;
-import io.quorate.core.message.FeedRequest;
 import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.transaction.TransactionReply;
-import java.util.List;
 
 /**
- * Encodes forwarded requests and their replies. This is on the hot path, so it is written by hand.
+ * Encodes forwarded requests and their replies. This is on the hot path, so it is written by hand. {@link
+ * ControlCodecV1} describes the bodies of scans, counts, watches and feeds, which have the other kinds.
  * <pre>
  * request = kind:u8 requestId partition remainingMillis:zigzag mapVersion body
- * body    = WRITE: write | WRITE_WITH_OPTIONS: acks explain:flag write | READ, READ_LOCAL: key | SCAN: scan | WATCH: watch
- *         | RUN: request | FEED: feed | TRANSACT: unused acks explain:flag write | STEP: round step
- *         | SCAN_WITHOUT_TRANSACTIONS: scan | COUNT: database awaitsLocks:flag | SCAN_MATCHING: scan pattern:bytes
- * reply   = kind:u8 requestId (NOT_LEADER: term | BUSY: isRunning:flag | WATCHED_WITH_ENTRIES: outcome entries | others: outcome)
+ * body    = WRITE: write | WRITE_WITH_OPTIONS: acks explain:flag write | READ, READ_LOCAL: key
+ *         | RUN: request | TRANSACT: unused acks explain:flag write | STEP: round step
+ * reply   = kind:u8 requestId (NOT_LEADER: term | BUSY: isRunning:flag | others: outcome)
  * </pre>
  */
 final class ForwardCodecV1 {
     private static final int WRITE = 1;
     private static final int READ = 2;
-    private static final int SCAN = 3;
-    private static final int WATCH = 4;
     private static final int WRITE_WITH_OPTIONS = 5;
     private static final int READ_LOCAL = 6;
     private static final int RUN = 7;
-    private static final int FEED = 8;
     private static final int TRANSACT = 9;
     private static final int STEP = 10;
-    private static final int SCAN_WITHOUT_TRANSACTIONS = 11;
-    private static final int COUNT = 12;
-    private static final int SCAN_MATCHING = 13;
 
     private static final int WRITTEN = 1;
     private static final int READ_REPLY = 2;
     private static final int NOT_LEADER = 3;
-    private static final int SCANNED = 4;
-    private static final int WATCHED = 5;
     private static final int RAN = 6;
-    private static final int FED = 7;
     private static final int STEPPED = 8;
-    private static final int WATCHED_WITH_ENTRIES = 9;
     private static final int BUSY = 10;
-    private static final int COUNTED = 11;
 
     private ForwardCodecV1() {}
 
@@ -91,27 +71,9 @@ final class ForwardCodecV1 {
                 head(writer, RUN, request);
                 RedisCodecV1.writeRequest(writer, batch);
             }
-            case ClientRequest.Feed(FeedRequest feed) -> {
-                head(writer, FEED, request);
-                PubSubCodecV1.request(feed.partition()).write(writer, feed);
-            }
-            case ClientRequest.Scan scan
-            when !scan.pattern().isEmpty() -> {
-                head(writer, SCAN_MATCHING, request);
-                ScanCodecV1.matching(scan.request().partition()).write(writer, scan);
-            }
-            case ClientRequest.Scan(ScanRequest scan, boolean avoidsTransactions, Bytes _) -> {
-                head(writer, avoidsTransactions ? SCAN_WITHOUT_TRANSACTIONS : SCAN, request);
-                ScanCodecV1.request(scan.partition()).write(writer, scan);
-            }
-            case ClientRequest.Count count -> {
-                head(writer, COUNT, request);
-                ScanCodecV1.count(count.partition()).write(writer, count);
-            }
-            case ClientRequest.Watch(WatchRequest watch) -> {
-                head(writer, WATCH, request);
-                WatchCodecV1.request(watch.partition()).write(writer, watch);
-            }
+            case ClientRequest.Scan _, ClientRequest.Count _, ClientRequest.Watch _, ClientRequest.Feed _ ->
+                ControlCodecV1.forwardedRequest(request.partition())
+                        .write(writer, request.request(), new MemberTable(), kind -> head(writer, kind, request));
         }
     }
 
@@ -150,14 +112,7 @@ final class ForwardCodecV1 {
             case READ -> new ClientRequest.Read(ReadRequest.linearizable(KeyCodecV1.read(reader)));
             case READ_LOCAL -> new ClientRequest.Read(ReadRequest.local(KeyCodecV1.read(reader)));
             case RUN -> new ClientRequest.Redis(RedisCodecV1.readRequest(reader, partition));
-            case FEED -> new ClientRequest.Feed(PubSubCodecV1.request(partition).read(reader));
-            case SCAN, SCAN_WITHOUT_TRANSACTIONS ->
-                new ClientRequest.Scan(ScanCodecV1.request(partition).read(reader), kind != SCAN);
-            case SCAN_MATCHING -> ScanCodecV1.matching(partition).read(reader);
-            case COUNT -> ScanCodecV1.count(partition).read(reader);
-            case WATCH ->
-                new ClientRequest.Watch(WatchCodecV1.request(partition).read(reader));
-            default -> throw reader.unknown("forwarded request kind", kind);
+            default -> ControlCodecV1.forwardedRequest(partition).read(kind, reader, new MemberTable());
         };
     }
 
@@ -195,25 +150,9 @@ final class ForwardCodecV1 {
                 TransactionCodecV1.ROUND.write(writer, round);
                 TransactionCodecV1.REPLY.write(writer, reply);
             }
-            case ClientReply.Polled(FeedOutcome outcome) -> {
-                replyHead(writer, FED, requestId);
-                PubSubCodecV1.OUTCOME.write(writer, outcome);
-            }
-            case ClientReply.Scanned(ScanOutcome outcome) -> {
-                replyHead(writer, SCANNED, requestId);
-                ScanCodecV1.OUTCOME.write(writer, outcome);
-            }
-            case ClientReply.Counted counted -> {
-                replyHead(writer, COUNTED, requestId);
-                ScanCodecV1.COUNTED.write(writer, counted);
-            }
-            case ClientReply.Watched(WatchOutcome outcome, List<Revision> entries) -> {
-                replyHead(writer, entries.isEmpty() ? WATCHED : WATCHED_WITH_ENTRIES, requestId);
-                WatchCodecV1.OUTCOME.write(writer, outcome);
-                if (!entries.isEmpty()) {
-                    WatchCodecV1.ENTRIES.write(writer, entries);
-                }
-            }
+            case ClientReply.Scanned _, ClientReply.Counted _, ClientReply.Watched _, ClientReply.Polled _ ->
+                ControlCodecV1.FORWARDED_REPLY.write(
+                        writer, result, new MemberTable(), kind -> replyHead(writer, kind, requestId));
         }
     }
 
@@ -234,13 +173,7 @@ final class ForwardCodecV1 {
             case RAN -> new ClientReply.Executed(RedisCodecV1.readOutcome(reader));
             case STEPPED ->
                 new ClientReply.Stepped(TransactionCodecV1.ROUND.read(reader), TransactionCodecV1.REPLY.read(reader));
-            case FED -> new ClientReply.Polled(PubSubCodecV1.OUTCOME.read(reader));
-            case SCANNED -> new ClientReply.Scanned(ScanCodecV1.OUTCOME.read(reader));
-            case COUNTED -> ScanCodecV1.COUNTED.read(reader);
-            case WATCHED -> new ClientReply.Watched(WatchCodecV1.OUTCOME.read(reader));
-            case WATCHED_WITH_ENTRIES ->
-                new ClientReply.Watched(WatchCodecV1.OUTCOME.read(reader), WatchCodecV1.ENTRIES.read(reader));
-            default -> throw reader.unknown("forwarded reply kind", kind);
+            default -> ControlCodecV1.FORWARDED_REPLY.read(kind, reader, new MemberTable());
         };
     }
 

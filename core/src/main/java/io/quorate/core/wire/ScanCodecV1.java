@@ -23,8 +23,6 @@ import io.quorate.api.ScanOutcome.NotServed;
 import io.quorate.api.ScanOutcome.Page;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.message.ClientReply.Counted;
-import io.quorate.core.message.ClientRequest.Count;
-import io.quorate.core.message.ClientRequest.Scan;
 import io.quorate.core.message.KeyCounts;
 import io.quorate.core.redis.Databases;
 import java.util.List;
@@ -66,19 +64,6 @@ final class ScanCodecV1 {
             f.field(Codecs.REVISION, Counted::applied)));
 
     private ScanCodecV1() {}
-
-    /** The partition is part of the enclosing forwarded request. */
-    static Codec<Count> count(int partition) {
-        return record(
-                f -> new Count(partition, f.field(INT, Count::database), f.field(Codecs.FLAG, Count::awaitsLocks)));
-    }
-
-    static Codec<Scan> matching(int partition) {
-        return record(f -> new Scan(
-                f.field(request(partition), Scan::request),
-                false,
-                f.field(bytes(Scan.MAX_PATTERN_BYTES), Scan::pattern)));
-    }
 
     /** The partition is part of the enclosing forwarded request. */
     static Codec<ScanRequest> request(int partition) {
