@@ -16,6 +16,7 @@ import static io.quorate.core.wire.Codecs.POSITION;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ScanRequest;
+import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientReply.Counted;
@@ -50,6 +51,7 @@ import io.quorate.core.message.Message.MapChanged;
 import io.quorate.core.message.Message.MapDelta;
 import io.quorate.core.message.Message.Query;
 import io.quorate.core.message.Message.QueryReply;
+import java.util.function.Predicate;
 
 /** The layouts of the messages that are not on the hot path. {@link MessageCodecV1} uses the tags 4 to 7 and 11. */
 final class ControlCodecV1 {
@@ -126,17 +128,9 @@ final class ControlCodecV1 {
                     DirectiveReplies.class,
                     f -> new DirectiveReplies(f.field(list(WireLimits.MAX_BATCH, REPLY), DirectiveReplies::replies))),
             // These two precede the other layouts of the map, which would omit a part of it.
-            variant(20, MapChanged.class, f -> new MapChanged(f.field(MapCodecV1.WITH_REDIS, MapChanged::map)))
-                    .when(changed -> MapCodecV1.needsRedisLayout(changed.map())),
-            variant(
-                            21,
-                            MapDelta.class,
-                            f -> new MapDelta(
-                                    f.field(LONG, MapDelta::sinceVersion),
-                                    f.field(MapCodecV1.WITH_REDIS, MapDelta::changes)))
-                    .when(delta -> MapCodecV1.needsRedisLayout(delta.changes())),
-            variant(3, MapChanged.class, f -> new MapChanged(f.field(MapCodecV1.WITHOUT_REGIONS, MapChanged::map)))
-                    .when(changed -> changed.map().regions().isEmpty()),
+            mapChanged(20, MapCodecV1.WITH_REDIS, MapCodecV1::needsRedisLayout),
+            mapDelta(21, MapCodecV1.WITH_REDIS, MapCodecV1::needsRedisLayout),
+            mapChanged(3, MapCodecV1.WITHOUT_REGIONS, map -> map.regions().isEmpty()),
             variant(8, IdleHeartbeat.class, f -> f.field(IDLE_HEARTBEAT, idle -> idle)),
             variant(
                     9,
@@ -148,7 +142,7 @@ final class ControlCodecV1 {
                     Controllers.class,
                     f -> new Controllers(f.field(list(MAX_CONTROLLERS, NAME), Controllers::addresses))),
             variant(12, Backup.class, f -> new Backup(f.field(BackupCodecV1.MESSAGE, Backup::content))),
-            variant(13, MapChanged.class, f -> new MapChanged(f.field(MapCodecV1.WITH_REGIONS, MapChanged::map))),
+            mapChanged(13, MapCodecV1.WITH_REGIONS, _ -> true),
             variant(
                     14,
                     Query.class,
@@ -164,19 +158,8 @@ final class ControlCodecV1 {
                     f -> new BusyHeartbeat(
                             f.field(IDLE_HEARTBEAT, BusyHeartbeat::heartbeat),
                             f.field(LONG, BusyHeartbeat::durableSequence))),
-            variant(
-                            17,
-                            MapDelta.class,
-                            f -> new MapDelta(
-                                    f.field(LONG, MapDelta::sinceVersion),
-                                    f.field(MapCodecV1.WITHOUT_REGIONS, MapDelta::changes)))
-                    .when(delta -> delta.changes().regions().isEmpty()),
-            variant(
-                    18,
-                    MapDelta.class,
-                    f -> new MapDelta(
-                            f.field(LONG, MapDelta::sinceVersion),
-                            f.field(MapCodecV1.WITH_REGIONS, MapDelta::changes))),
+            mapDelta(17, MapCodecV1.WITHOUT_REGIONS, map -> map.regions().isEmpty()),
+            mapDelta(18, MapCodecV1.WITH_REGIONS, _ -> true),
             variant(
                     19,
                     Directives.class,
@@ -200,6 +183,19 @@ final class ControlCodecV1 {
             variant(11, Counted.class, f -> f.field(ScanCodecV1.COUNTED, counted -> counted)));
 
     private ControlCodecV1() {}
+
+    private static Codec.Variant<MapChanged> mapChanged(int tag, Codec<ClusterMap> map, Predicate<ClusterMap> applies) {
+        return variant(tag, MapChanged.class, f -> new MapChanged(f.field(map, MapChanged::map)))
+                .when(changed -> applies.test(changed.map()));
+    }
+
+    private static Codec.Variant<MapDelta> mapDelta(int tag, Codec<ClusterMap> map, Predicate<ClusterMap> applies) {
+        return variant(
+                        tag,
+                        MapDelta.class,
+                        f -> new MapDelta(f.field(LONG, MapDelta::sinceVersion), f.field(map, MapDelta::changes)))
+                .when(delta -> applies.test(delta.changes()));
+    }
 
     /** {@link ForwardCodecV1} uses the other tags up to 10, and its header has the partition. */
     static Codec.Union<ClientRequest> forwardedRequest(int partition) {
