@@ -11,6 +11,7 @@ import static io.quorate.core.wire.Codecs.FIXED64;
 import static io.quorate.core.wire.Codecs.FLAG;
 import static io.quorate.core.wire.Codecs.INT;
 import static io.quorate.core.wire.Codecs.LONG;
+import static io.quorate.core.wire.Codecs.NON_ZERO_OFFSET;
 import static io.quorate.core.wire.Codecs.PARTITION;
 import static io.quorate.core.wire.Codecs.POSITION;
 import static io.quorate.core.wire.Codecs.TEXT;
@@ -55,9 +56,6 @@ public final class BackupCodecV1 {
             f.field(POSITION, EntryRange::last)));
 
     public static final Codec<List<EntryRange>> RANGES = list(MAX_ITEMS, RANGE);
-
-    private static final Codec<ClockOffset> NON_ZERO_OFFSET =
-            Codec.of((out, offset) -> out.zigzag(offset.millis()), ClusterCodecV1::readClockOffset);
 
     /** Kind 2 is a full backup with a clock offset. */
     private static final Codec<BackupFile> FILE = record(file -> {

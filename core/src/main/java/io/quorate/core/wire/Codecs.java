@@ -16,6 +16,7 @@ import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.cluster.WorkerAddress;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.redis.Databases;
 import java.util.List;
 import java.util.UUID;
@@ -43,9 +44,12 @@ public final class Codecs {
     public static final Codec<Partitioner> PARTITIONER =
             Codec.enumeration("partitioner", 0, List.of(Partitioner.SHA256, Partitioner.CRC16));
 
+    static final Codec<Long> UNSIGNED = Codec.of(ByteWriter::varint, ByteReader::varint);
     static final Codec<String> TEXT = text(WireLimits.MAX_TEXT_BYTES);
     static final Codec<Integer> PARTITION = Codec.of(ClusterCodecV1::writePartition, ClusterCodecV1::readPartition);
     static final Codec<LogPosition> POSITION = Codec.of(ClusterCodecV1::writePosition, ClusterCodecV1::readPosition);
+    static final Codec<ClockOffset> NON_ZERO_OFFSET =
+            Codec.of((out, offset) -> out.zigzag(offset.millis()), ClusterCodecV1::readClockOffset);
     static final Codec<Revision> REVISION = Codec.of(OutcomeCodecV1::writeRevision, OutcomeCodecV1::readRevision);
     static final Codec<Problem> PROBLEM = Codec.of(OutcomeCodecV1::writeProblem, OutcomeCodecV1::readProblem);
     static final Codec<Bytes> KEY = Codec.of(KeyCodecV1::write, KeyCodecV1::read);

@@ -1,11 +1,11 @@
 package io.quorate.core.wire;
 
-import io.quorate.api.Bytes;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.message.Replication;
+import io.quorate.core.message.Replication.SnapshotChunk;
 import java.util.List;
 
 /**
@@ -53,9 +53,11 @@ final class ReplicationRequestCodecV1 {
                 head(writer, LEASE_REQUEST, request, members);
                 writer.fixed64(lease.sentNanos());
             }
-            case Replication.SnapshotChunk chunk -> {
-                head(writer, chunk.clockOffset().isNone() ? SNAPSHOT_CHUNK : OFFSET_SNAPSHOT_CHUNK, request, members);
-                writeChunk(writer, chunk);
+            case SnapshotChunk chunk -> {
+                boolean hasOffset = !chunk.clockOffset().isNone();
+                head(writer, hasOffset ? OFFSET_SNAPSHOT_CHUNK : SNAPSHOT_CHUNK, request, members);
+                chunk(chunk.partition(), chunk.term(), chunk.leader(), hasOffset)
+                        .write(writer, chunk);
             }
             case Replication.ChecksumRequest checksum -> {
                 head(writer, CHECKSUM_REQUEST, request, members);
@@ -80,9 +82,8 @@ final class ReplicationRequestCodecV1 {
         return switch (kind) {
             case APPEND -> readAppend(reader, partition, term, leader);
             case LEASE_REQUEST -> new Replication.LeaseRequest(partition, term, leader, reader.fixed64());
-            case SNAPSHOT_CHUNK -> readChunk(reader, partition, term, leader, ClockOffset.NONE);
-            case OFFSET_SNAPSHOT_CHUNK ->
-                readChunk(reader, partition, term, leader, ClusterCodecV1.readClockOffset(reader));
+            case SNAPSHOT_CHUNK, OFFSET_SNAPSHOT_CHUNK ->
+                chunk(partition, term, leader, kind == OFFSET_SNAPSHOT_CHUNK).read(reader);
             case CHECKSUM_REQUEST -> new Replication.ChecksumRequest(partition, term, leader, reader.varint());
             case TRACE -> new Replication.Trace(partition, term, leader, reader.nonNegative());
             case REPAIR_REQUEST -> new Replication.RepairRequest(partition, term, leader, reader.nonNegative());
@@ -105,43 +106,23 @@ final class ReplicationRequestCodecV1 {
         return new Replication.Append(partition, term, leader, previous, commitIndex, entries, logTimeMillis);
     }
 
-    private static void writeChunk(ByteWriter writer, Replication.SnapshotChunk chunk) {
-        if (!chunk.clockOffset().isNone()) {
-            writer.zigzag(chunk.clockOffset().millis());
-        }
-        writer.varint(chunk.transfer());
-        ClusterCodecV1.writePosition(writer, chunk.position());
-        writer.zigzag(chunk.logTimeMillis());
-        writer.nonNegative(chunk.idempotencyRecords());
-        writer.nonNegative(chunk.sequence());
-        writer.flag(chunk.last());
-        writer.flag(chunk.forced());
-        writer.bytes(chunk.data(), WireLimits.MAX_ENCODED_BYTES);
-    }
-
-    private static Replication.Request readChunk(
-            ByteReader reader, int partition, long term, Member leader, ClockOffset offset) {
-        long transfer = reader.varint();
-        LogPosition position = ClusterCodecV1.readPosition(reader);
-        long logTimeMillis = reader.zigzag();
-        int idempotencyRecords = reader.nonNegativeInt();
-        int sequence = reader.nonNegativeInt();
-        boolean last = reader.flag();
-        boolean forced = reader.flag();
-        Bytes data = reader.bytes(WireLimits.MAX_ENCODED_BYTES);
-        return new Replication.SnapshotChunk(
-                partition,
-                term,
-                leader,
-                transfer,
-                position,
-                logTimeMillis,
-                offset,
-                idempotencyRecords,
-                sequence,
-                last,
-                forced,
-                data);
+    private static Codec<SnapshotChunk> chunk(int partition, long term, Member leader, boolean hasOffset) {
+        return Codec.record(f -> {
+            var offset = f.fieldIf(hasOffset, Codecs.NON_ZERO_OFFSET, SnapshotChunk::clockOffset, ClockOffset.NONE);
+            return new SnapshotChunk(
+                    partition,
+                    term,
+                    leader,
+                    f.field(Codecs.UNSIGNED, SnapshotChunk::transfer),
+                    f.field(Codecs.POSITION, SnapshotChunk::position),
+                    f.field(Codecs.ZIGZAG, SnapshotChunk::logTimeMillis),
+                    offset,
+                    f.field(Codecs.INT, SnapshotChunk::idempotencyRecords),
+                    f.field(Codecs.INT, SnapshotChunk::sequence),
+                    f.field(Codecs.FLAG, SnapshotChunk::last),
+                    f.field(Codecs.FLAG, SnapshotChunk::forced),
+                    f.field(Codecs.bytes(WireLimits.MAX_ENCODED_BYTES), SnapshotChunk::data));
+        });
     }
 
     private static void head(ByteWriter writer, int kind, Replication.Request request, MemberTable members) {
