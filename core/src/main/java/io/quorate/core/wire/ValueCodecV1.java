@@ -4,6 +4,8 @@ import io.quorate.api.Limits;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
 import io.quorate.core.collection.CollectionType;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Encodes a value: {@code head:u8 [contentType:text] content:bytes}. Bit 0 of the head is the value's form. Bits 1 to 4
@@ -16,8 +18,20 @@ final class ValueCodecV1 {
     private static final int RAW = 1;
     private static final int LITERAL = 0;
 
-    /** This code and the next ones are the {@link CollectionType}s. */
-    private static final int FIRST_COLLECTION = 8;
+    /** The content types with the codes from 1 on. Their order is part of the format. */
+    private static final List<String> COMMON_TYPES = Stream.concat(
+                    Stream.of(
+                            "",
+                            "application/octet-stream",
+                            "application/json",
+                            "text/plain",
+                            "text/plain; charset=utf-8",
+                            "text/plain;charset=utf-8",
+                            "text/html"),
+                    CollectionType.ALL.stream().map(CollectionType::contentType))
+            .toList();
+
+    private static final int HASH = contentTypeCode(CollectionType.HASH.contentType());
 
     private ValueCodecV1() {}
 
@@ -40,12 +54,12 @@ final class ValueCodecV1 {
     }
 
     static boolean isHash(int head) {
-        return head >> 1 == FIRST_COLLECTION;
+        return head >> 1 == HASH;
     }
 
     /** Whether this is a valid head that no content type follows. */
     static boolean hasCommonType(int head) {
-        return head >> 1 != LITERAL && head >> 1 < FIRST_COLLECTION + CollectionType.ALL.size();
+        return head >> 1 != LITERAL && head >> 1 <= COMMON_TYPES.size();
     }
 
     static void writeBody(ByteWriter writer, Value value, int head) {
@@ -64,38 +78,15 @@ final class ValueCodecV1 {
                 form);
     }
 
+    /** Returns {@link #LITERAL} for a type that is not common. */
     private static int contentTypeCode(String contentType) {
-        return switch (contentType) {
-            case "" -> 1;
-            case "application/octet-stream" -> 2;
-            case "application/json" -> 3;
-            case "text/plain" -> 4;
-            case "text/plain; charset=utf-8" -> 5;
-            case "text/plain;charset=utf-8" -> 6;
-            case "text/html" -> 7;
-            default ->
-                CollectionType.ofContentType(contentType)
-                        .map(type -> FIRST_COLLECTION + CollectionType.ALL.indexOf(type))
-                        .orElse(LITERAL);
-        };
+        return COMMON_TYPES.indexOf(contentType) + 1;
     }
 
     private static String contentType(ByteReader reader, int code) {
-        return switch (code) {
-            case LITERAL -> reader.text(Limits.MAX_CONTENT_TYPE_BYTES);
-            case 1 -> "";
-            case 2 -> "application/octet-stream";
-            case 3 -> "application/json";
-            case 4 -> "text/plain";
-            case 5 -> "text/plain; charset=utf-8";
-            case 6 -> "text/plain;charset=utf-8";
-            case 7 -> "text/html";
-            default -> {
-                if (code >= FIRST_COLLECTION + CollectionType.ALL.size()) {
-                    throw reader.unknown("content type", code);
-                }
-                yield CollectionType.ALL.get(code - FIRST_COLLECTION).contentType();
-            }
-        };
+        if (code > COMMON_TYPES.size()) {
+            throw reader.unknown("content type", code);
+        }
+        return code == LITERAL ? reader.text(Limits.MAX_CONTENT_TYPE_BYTES) : COMMON_TYPES.get(code - 1);
     }
 }
