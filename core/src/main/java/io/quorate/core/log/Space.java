@@ -20,7 +20,7 @@ public enum Space {
         return this != SYSTEM;
     }
 
-    /** Returns the stored code, 1 to 127. Codes never change, and ascend in declaration order. */
+    /** Returns the stored code, 1 to 127. Codes never change, and count up in declaration order. */
     public int code() {
         return code;
     }

@@ -133,6 +133,15 @@ public final class ByteReader {
         return elements;
     }
 
+    /** Reads one byte: {@code firstCode} for the first of the constants, and counting up from there. */
+    public <E> E constant(String what, int firstCode, List<E> constants) {
+        int code = u8();
+        if (code < firstCode || code >= firstCode + constants.size()) {
+            throw unknown(what, code);
+        }
+        return constants.get(code - firstCode);
+    }
+
     public Bytes bytes(int max) {
         return copy(count(max, 1));
     }

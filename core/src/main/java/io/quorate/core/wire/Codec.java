@@ -174,13 +174,7 @@ public interface Codec<T> {
             }
             out.u8(firstCode + constants.indexOf(constant));
         };
-        return of(writer, in -> {
-            int code = in.u8();
-            if (code < firstCode || code >= firstCode + constants.size()) {
-                throw in.unknown(name, code);
-            }
-            return constants.get(code - firstCode);
-        });
+        return of(writer, in -> in.constant(name, firstCode, constants));
     }
 
     /** Describes another type with the same bytes. A conversion rejects a value with {@link IllegalArgumentException}. */

@@ -3,10 +3,13 @@ package io.quorate.core.wire;
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
 import io.quorate.core.log.Space;
+import java.util.List;
 
 /** Encodes a key (its length, then at least one byte) and a key space (its code, one byte). */
 final class KeyCodecV1 {
     static final int MIN_BYTES = 2;
+
+    private static final List<Space> SPACES = List.of(Space.values());
 
     private KeyCodecV1() {}
 
@@ -30,12 +33,6 @@ final class KeyCodecV1 {
     }
 
     static Space readSpace(ByteReader reader) {
-        int code = reader.u8();
-        for (Space space : Space.values()) {
-            if (space.code() == code) {
-                return space;
-            }
-        }
-        throw reader.unknown("space", code);
+        return reader.constant("space", 1, SPACES);
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.core.wire;
 
 import io.quorate.api.Consistency;
 import io.quorate.api.ReadOutcome;
+import java.util.List;
 
 /**
  * Encodes the outcome of a read. This is on the hot path, so it is written by hand.
@@ -15,9 +16,9 @@ final class ReadOutcomeCodecV1 {
     private static final int MISSING = 2;
     private static final int NOT_SERVED = 3;
 
-    private static final int LINEARIZABLE = 1;
-    private static final int LOCAL = 2;
-    private static final int BOUNDED = 3;
+    /** In the order of their codes, from 1. */
+    private static final List<Consistency> CONSISTENCIES =
+            List.of(Consistency.LINEARIZABLE, Consistency.LOCAL, Consistency.BOUNDED);
 
     private ReadOutcomeCodecV1() {}
 
@@ -54,29 +55,14 @@ final class ReadOutcomeCodecV1 {
     static void writeServed(ByteWriter writer, ReadOutcome.Served served) {
         writer.text(served.worker(), WireLimits.MAX_NAME_BYTES);
         writer.text(served.role(), WireLimits.MAX_NAME_BYTES);
-        writer.u8(
-                switch (served.consistency()) {
-                    case LINEARIZABLE -> LINEARIZABLE;
-                    case LOCAL -> LOCAL;
-                    case BOUNDED -> BOUNDED;
-                });
+        writer.u8(CONSISTENCIES.indexOf(served.consistency()) + 1);
         OutcomeCodecV1.writeRevision(writer, served.applied());
     }
 
     static ReadOutcome.Served readServed(ByteReader reader) {
         String worker = reader.text(WireLimits.MAX_NAME_BYTES);
         String role = reader.text(WireLimits.MAX_NAME_BYTES);
-        Consistency consistency = readConsistency(reader);
+        Consistency consistency = reader.constant("consistency", 1, CONSISTENCIES);
         return new ReadOutcome.Served(worker, role, consistency, OutcomeCodecV1.readRevision(reader));
-    }
-
-    private static Consistency readConsistency(ByteReader reader) {
-        int code = reader.u8();
-        return switch (code) {
-            case LINEARIZABLE -> Consistency.LINEARIZABLE;
-            case LOCAL -> Consistency.LOCAL;
-            case BOUNDED -> Consistency.BOUNDED;
-            default -> throw reader.unknown("consistency", code);
-        };
     }
 }
