@@ -222,14 +222,8 @@ public final class EntryCodecV1 {
                 KeyCodecV1.writeSpace(writer, expire.space());
                 KeyCodecV1.write(writer, expire.key());
             }
-            case Change.RecordOutcome recorded -> {
-                writer.u8(RECORD_OUTCOME);
-                writeIdempotencyRecord(writer, entry, recorded.id(), recorded.record());
-            }
-            case Change.PutSystem renew -> {
-                writer.u8(RENEW_SESSION);
-                writeIdempotencyRecord(writer, entry, renew.id(), renew.record());
-            }
+            case Change.RecordOutcome put -> writeSystem(writer, RECORD_OUTCOME, entry, put.id(), put.record());
+            case Change.PutSystem put -> writeSystem(writer, RENEW_SESSION, entry, put.id(), put.record());
             case Change.Publish publish -> {
                 writer.u8(PUBLISH);
                 RedisCodecV1.writePublication(writer, publish.publication());
@@ -256,8 +250,7 @@ public final class EntryCodecV1 {
             writer.u8(CLEAR);
         } else {
             writer.u8(CLEAR_RANGES);
-            writer.count(keys.bounds().size(), MAX_BOUNDS);
-            keys.bounds().forEach(bound -> writer.bytes(bound, Limits.MAX_KEY_BYTES));
+            writer.list(keys.bounds(), MAX_BOUNDS, (out, bound) -> out.bytes(bound, Limits.MAX_KEY_BYTES));
         }
     }
 
@@ -273,7 +266,8 @@ public final class EntryCodecV1 {
         return new KeyRanges(bounds);
     }
 
-    private static void writeIdempotencyRecord(ByteWriter writer, Entry entry, Bytes id, Record record) {
+    private static void writeSystem(ByteWriter writer, int kind, Entry entry, Bytes id, Record record) {
+        writer.u8(kind);
         writer.bytes(id, SystemKeys.MAX_BYTES);
         requireRevision(entry, record);
         RecordCodecV1.writeBody(writer, record, entry.logTimeMillis());
