@@ -17,6 +17,7 @@ import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.log.ClockOffset;
+import io.quorate.core.message.KeyCounts;
 import io.quorate.core.redis.Databases;
 import java.util.List;
 import java.util.UUID;
@@ -71,6 +72,15 @@ public final class Codecs {
             f.field(FLAG, RedisConfig::redeliver),
             f.field(FLAG, RedisConfig::allowFlush),
             f.field(Codec.list(Databases.COUNT, SIZE_LIMIT), RedisConfig::limits)));
+
+    public static final Codec<List<KeyCounts>> KEY_COUNTS = list(
+            Databases.COUNT,
+            record(f -> new KeyCounts(
+                    f.field(INT, KeyCounts::database),
+                    f.field(LONG, KeyCounts::keys),
+                    f.field(LONG, KeyCounts::expiring),
+                    f.field(LONG, KeyCounts::bytes),
+                    f.field(FLAG, KeyCounts::isMarked))));
 
     private Codecs() {}
 

@@ -23,8 +23,6 @@ import io.quorate.api.ScanOutcome.NotServed;
 import io.quorate.api.ScanOutcome.Page;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.message.ClientReply.Counted;
-import io.quorate.core.message.KeyCounts;
-import io.quorate.core.redis.Databases;
 import java.util.List;
 
 /** The layouts of scans, key counts and their outcomes. */
@@ -52,16 +50,8 @@ final class ScanCodecV1 {
                     NotServed.class,
                     f -> new NotServed(f.field(PROBLEM, NotServed::problem), f.field(TEXT, NotServed::detail))));
 
-    private static final Codec<KeyCounts> KEY_COUNTS = record(f -> new KeyCounts(
-            f.field(INT, KeyCounts::database),
-            f.field(Codecs.LONG, KeyCounts::keys),
-            f.field(Codecs.LONG, KeyCounts::expiring),
-            f.field(Codecs.LONG, KeyCounts::bytes),
-            f.field(Codecs.FLAG, KeyCounts::isMarked)));
-
     static final Codec<Counted> COUNTED = record(f -> new Counted(
-            f.field(optional(list(Databases.COUNT, KEY_COUNTS)), Counted::counts),
-            f.field(Codecs.REVISION, Counted::applied)));
+            f.field(optional(Codecs.KEY_COUNTS), Counted::counts), f.field(Codecs.REVISION, Counted::applied)));
 
     private ScanCodecV1() {}
 

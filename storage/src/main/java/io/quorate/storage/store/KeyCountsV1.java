@@ -1,17 +1,10 @@
 package io.quorate.storage.store;
 
-import static io.quorate.core.wire.Codec.list;
-import static io.quorate.core.wire.Codec.record;
-import static io.quorate.core.wire.Codecs.FLAG;
-import static io.quorate.core.wire.Codecs.INT;
-import static io.quorate.core.wire.Codecs.LONG;
-
 import io.quorate.api.Bytes;
 import io.quorate.core.message.KeyCounts;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.wire.ByteReader;
 import io.quorate.core.wire.ByteWriter;
-import io.quorate.core.wire.Codec;
+import io.quorate.core.wire.Codecs;
 import io.quorate.core.wire.MalformedException;
 import java.util.List;
 import java.util.Optional;
@@ -26,14 +19,6 @@ import java.util.Optional;
 public final class KeyCountsV1 {
     private static final int VERSION = 1;
     private static final int COMPACT_VERSION = 2;
-    private static final Codec<List<KeyCounts>> COUNTS = list(
-            Databases.COUNT,
-            record(f -> new KeyCounts(
-                    f.field(INT, KeyCounts::database),
-                    f.field(LONG, KeyCounts::keys),
-                    f.field(LONG, KeyCounts::expiring),
-                    f.field(LONG, KeyCounts::bytes),
-                    f.field(FLAG, KeyCounts::isMarked))));
 
     private KeyCountsV1() {}
 
@@ -43,7 +28,7 @@ public final class KeyCountsV1 {
         writer.nonNegative(state.keyGeneration());
         writer.nonNegative(state.meta().applied().term());
         writer.nonNegative(state.meta().applied().index());
-        COUNTS.write(writer, counts);
+        Codecs.KEY_COUNTS.write(writer, counts);
         return Checksum.append(writer);
     }
 
@@ -60,6 +45,6 @@ public final class KeyCountsV1 {
         boolean isCurrent = reader.nonNegative() == state.keyGeneration()
                 && reader.nonNegative() == state.meta().applied().term()
                 && reader.nonNegative() == state.meta().applied().index();
-        return isCurrent ? Optional.of(COUNTS.read(reader)) : Optional.empty();
+        return isCurrent ? Optional.of(Codecs.KEY_COUNTS.read(reader)) : Optional.empty();
     }
 }
