@@ -1,45 +1,35 @@
 package io.quorate.node.peer.frame;
 
 import io.quorate.api.Bytes;
+import java.util.List;
 import java.util.Optional;
 
 /** The unit of transmission on a peer connection. */
 public record Frame(Kind kind, Bytes payload) {
 
-    /** The frame type. The codes are part of the wire format. */
+    /** The frame type. The order is part of the wire format. */
     public enum Kind {
         /** Opens the handshake. */
-        HELLO(1),
+        HELLO,
         /** Accepts the handshake. */
-        WELCOME(2),
+        WELCOME,
         /** Rejects the handshake. */
-        REJECTION(3),
+        REJECTION,
         /** A keepalive without a payload. */
-        PING(4),
+        PING,
         /** A message from the initiator. */
-        REQUEST(5),
+        REQUEST,
         /** A message from the acceptor. */
-        REPLY(6);
+        REPLY;
 
-        private static final Kind[] ALL = values();
-
-        private final int code;
-
-        Kind(int code) {
-            this.code = code;
-        }
+        private static final List<Kind> ALL = List.of(values());
 
         public int code() {
-            return code;
+            return ALL.indexOf(this) + 1;
         }
 
         static Optional<Kind> ofCode(int code) {
-            for (Kind kind : ALL) {
-                if (kind.code == code) {
-                    return Optional.of(kind);
-                }
-            }
-            return Optional.empty();
+            return code >= 1 && code <= ALL.size() ? Optional.of(ALL.get(code - 1)) : Optional.empty();
         }
     }
 }

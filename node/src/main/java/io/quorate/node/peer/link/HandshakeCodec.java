@@ -14,6 +14,7 @@ import io.quorate.node.peer.link.Handshake.Hello;
 import io.quorate.node.peer.link.Handshake.Rejection;
 import io.quorate.node.peer.link.Handshake.Welcome;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -34,6 +35,12 @@ final class HandshakeCodec {
     /** "QRTM" in ASCII. */
     static final int MAGIC = 0x5152_544D;
 
+    /** Their codes count from 1. */
+    private static final List<PeerRole> ROLES = List.of(PeerRole.values());
+
+    /** Their codes count from 0. */
+    private static final List<RejectReason> REASONS = List.of(RejectReason.values());
+
     private HandshakeCodec() {}
 
     static Frame encode(Handshake handshake) {
@@ -53,7 +60,7 @@ final class HandshakeCodec {
                 yield Frame.Kind.WELCOME;
             }
             case Rejection(RejectReason reason, String detail) -> {
-                out.u8(reason.code());
+                out.u8(REASONS.indexOf(reason));
                 writeText(out, truncate(detail));
                 yield Frame.Kind.REJECTION;
             }
@@ -76,7 +83,11 @@ final class HandshakeCodec {
         return switch (kind) {
             case HELLO -> new Hello(new ProtocolVersions(in.u8(), in.u8()), readIdentity(in), readId(in));
             case WELCOME -> new Welcome(in.u8(), readIdentity(in));
-            case REJECTION -> new Rejection(RejectReason.ofCode(in.u8()), printable(readText(in)));
+            case REJECTION -> {
+                int code = in.u8();
+                RejectReason reason = code < REASONS.size() ? REASONS.get(code) : RejectReason.OTHER;
+                yield new Rejection(reason, printable(readText(in)));
+            }
             case PING, REQUEST, REPLY -> throw in.malformed("not a handshake frame");
         };
     }
@@ -84,7 +95,7 @@ final class HandshakeCodec {
     private static void writeIdentity(ByteWriter out, PeerIdentity identity) {
         out.flag(identity.clusterUuid().isPresent());
         out.uuid(identity.clusterUuid().orElse(new UUID(0, 0)));
-        out.u8(identity.role().code());
+        out.u8(ROLES.indexOf(identity.role()) + 1);
         out.uuid(identity.diskUuid());
         out.fixed64(identity.incarnation());
         writeText(out, identity.id());
@@ -93,7 +104,7 @@ final class HandshakeCodec {
     private static PeerIdentity readIdentity(ByteReader in) {
         boolean hasCluster = in.flag();
         UUID cluster = in.uuid();
-        PeerRole role = PeerRole.ofCode(in.u8()).orElseThrow(() -> in.malformed("unknown role"));
+        PeerRole role = in.constant("role", 1, ROLES);
         UUID disk = in.uuid();
         long incarnation = in.fixed64();
         return new PeerIdentity(

@@ -47,7 +47,10 @@ class HandshakeCodecTest {
                 .isEqualTo("5152544d" + "02" + "00" + "00000000000000000000000000000000" + "02"
                         + "ffeeddccbbaa99887766554433221100" + "ffffffffffffffff" + "0007" + "7ac3bc72696368");
         assertThat(hex(new Rejection(RejectReason.DUPLICATE, "no"))).isEqualTo("5152544d" + "04" + "0002" + "6e6f");
-        assertThat(RejectReason.values()).extracting(RejectReason::code).containsExactly(0, 1, 2, 3, 4);
+        assertThat(RejectReason.values())
+                .extracting(reason -> hex(new Rejection(reason, "")).substring(8, 10) + " " + reason)
+                .containsExactly(
+                        "00 OTHER", "01 OTHER_CLUSTER", "02 INCOMPATIBLE_VERSION", "03 WRONG_TARGET", "04 DUPLICATE");
     }
 
     @Test
