@@ -35,9 +35,13 @@ final class OutgoingLink {
 
         record Connecting(long attempt) implements State {}
 
-        record Handshaking(PeerConnection connection, Hello sent) implements State {}
+        sealed interface Open extends State {
+            PeerConnection connection();
+        }
 
-        record Up(PeerConnection connection, PeerIdentity peer) implements State {}
+        record Handshaking(PeerConnection connection, Hello sent) implements Open {}
+
+        record Up(PeerConnection connection, PeerIdentity peer) implements Open {}
 
         record Closed() implements State {}
     }
@@ -65,7 +69,7 @@ final class OutgoingLink {
         this.address = address;
         PeerSettings settings = environment.settings();
         this.backoff = new Backoff(settings.minBackoffMillis(), settings.maxBackoffMillis(), random);
-        dialAfterBackoff();
+        dialAfter(backoff.nextMillis());
     }
 
     HostPort address() {
@@ -95,16 +99,11 @@ final class OutgoingLink {
     }
 
     void tick() {
-        switch (state) {
-            case State.Handshaking handshake -> handshake.connection().tick();
-            case State.Up up -> {
-                ticksUp++;
-                if (ticksUp == STABLE_AFTER_TICKS) {
-                    backoff.reset();
-                }
-                up.connection().tick();
-            }
-            case State.Waiting _, State.Connecting _, State.Closed _ -> {}
+        if (state instanceof State.Up && ++ticksUp == STABLE_AFTER_TICKS) {
+            backoff.reset();
+        }
+        if (state instanceof State.Open open) {
+            open.connection().tick();
         }
     }
 
@@ -112,13 +111,11 @@ final class OutgoingLink {
     void drop(String reason) {
         State before = state;
         state = new State.Closed();
-        switch (before) {
-            case State.Handshaking handshake -> handshake.connection().close(reason);
-            case State.Up up -> {
-                up.connection().close(reason);
-                report(new LinkState.Disconnected(reason));
-            }
-            case State.Waiting _, State.Connecting _, State.Closed _ -> {}
+        if (before instanceof State.Open open) {
+            open.connection().close(reason);
+        }
+        if (before instanceof State.Up) {
+            report(new LinkState.Disconnected(reason));
         }
         queue.clear();
     }
@@ -127,11 +124,7 @@ final class OutgoingLink {
     Future<Void> closeGracefully() {
         State before = state;
         state = new State.Closed();
-        return switch (before) {
-            case State.Handshaking handshake -> handshake.connection().closeGracefully();
-            case State.Up up -> up.connection().closeGracefully();
-            case State.Waiting _, State.Connecting _, State.Closed _ -> Future.succeededFuture();
-        };
+        return before instanceof State.Open open ? open.connection().closeGracefully() : Future.succeededFuture();
     }
 
     /** The peer has connected to this node, so skip the backoff, or drop a link to its previous incarnation. */
@@ -145,10 +138,6 @@ final class OutgoingLink {
             }
             case State.Connecting _, State.Handshaking _, State.Closed _ -> {}
         }
-    }
-
-    private void dialAfterBackoff() {
-        dialAfter(backoff.nextMillis());
     }
 
     private void dialAfter(long delayMillis) {
@@ -190,16 +179,13 @@ final class OutgoingLink {
         if (!state.equals(connecting)) {
             return;
         }
+        String reason = PeerConnection.reason(failure);
         if (isConnectionRefused(failure)) {
-            logOnce("connection refused");
-            retry(new LinkState.Refused());
+            failed("connection refused", new LinkState.Refused());
         } else if (failure instanceof SSLException) {
-            logOnce(PeerConnection.reason(failure));
-            retry(new LinkState.Rejected(RejectReason.WRONG_TARGET, PeerConnection.reason(failure)));
+            failed(reason, new LinkState.Rejected(RejectReason.WRONG_TARGET, reason));
         } else {
-            String reason = PeerConnection.reason(failure);
-            logOnce(reason);
-            retry(new LinkState.Disconnected(reason));
+            failed(reason, new LinkState.Disconnected(reason));
         }
     }
 
@@ -208,10 +194,12 @@ final class OutgoingLink {
         return failure instanceof ConnectException && !(failure instanceof ConnectTimeoutException);
     }
 
-    private void logOnce(String reason) {
+    /** Logs a failed attempt, unless it repeats a recent one, and retries. */
+    private void failed(String reason, LinkState after) {
         if (environment.logThrottle().isNew(peerId + " " + address + " " + reason)) {
             LOG.info("{} cannot connect to {} at {}: {}; retrying", self(), peerId, address, reason);
         }
+        retry(after);
     }
 
     /** Identifies this node in log lines, because several nodes may share one log. */
@@ -220,7 +208,7 @@ final class OutgoingLink {
     }
 
     private void retry(LinkState after) {
-        dialAfterBackoff();
+        dialAfter(backoff.nextMillis());
         report(after);
     }
 
@@ -251,8 +239,8 @@ final class OutgoingLink {
     private void rejected(State.Handshaking handshake, Rejection rejection) {
         state = new State.Waiting(attempts);
         handshake.connection().close(rejection.detail());
-        logOnce(rejection.reason() + ", " + rejection.detail());
-        retry(new LinkState.Rejected(rejection.reason(), rejection.detail()));
+        String reason = rejection.reason() + ", " + rejection.detail();
+        failed(reason, new LinkState.Rejected(rejection.reason(), rejection.detail()));
     }
 
     private final class ConnectionListener implements PeerConnection.Listener {
@@ -274,10 +262,7 @@ final class OutgoingLink {
         @Override
         public void lost(String reason) {
             switch (state) {
-                case State.Handshaking _ -> {
-                    logOnce(reason);
-                    retry(new LinkState.Disconnected(reason));
-                }
+                case State.Handshaking _ -> failed(reason, new LinkState.Disconnected(reason));
                 case State.Up up -> {
                     LOG.info("{} lost its connection to {} at {}: {}", self(), peerId, address, reason);
                     retry(up.connection().isSilent() ? new LinkState.TimedOut() : new LinkState.Disconnected(reason));
