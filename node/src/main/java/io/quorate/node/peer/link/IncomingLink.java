@@ -19,6 +19,7 @@ final class IncomingLink implements PeerConnection.Listener {
 
     private final LinkEnvironment environment;
     private final IncomingLinks all;
+    private final Transport transport;
     private final FrameQueue queue = new FrameQueue();
     private final PeerConnection connection;
     private Optional<PeerIdentity> peer = Optional.empty();
@@ -27,6 +28,7 @@ final class IncomingLink implements PeerConnection.Listener {
     IncomingLink(LinkEnvironment environment, IncomingLinks all, Transport transport) {
         this.environment = environment;
         this.all = all;
+        this.transport = transport;
         this.connection = new PeerConnection(environment, transport, queue, this);
     }
 
@@ -78,7 +80,7 @@ final class IncomingLink implements PeerConnection.Listener {
             connection.close("the first frame is not a valid handshake");
             return;
         }
-        Optional<String> identityError = connection.verifyIdentity(hello.self());
+        Optional<String> identityError = transport.verifyIdentity(hello.self());
         if (identityError.isPresent()) {
             connection.reject(new Rejection(RejectReason.OTHER, identityError.get()));
             return;
@@ -98,7 +100,7 @@ final class IncomingLink implements PeerConnection.Listener {
         LOG.debug(
                 "Peer {} connected from {}, incarnation {}",
                 initiator.id(),
-                connection.remote(),
+                transport.remote(),
                 initiator.incarnation());
     }
 
@@ -111,7 +113,7 @@ final class IncomingLink implements PeerConnection.Listener {
             return;
         }
         if (environment.logThrottle().isNew("from " + peerName + " " + reason)) {
-            LOG.info("Closed the connection of {} from {}: {}", peerName, connection.remote(), reason);
+            LOG.info("Closed the connection of {} from {}: {}", peerName, transport.remote(), reason);
         }
     }
 }

@@ -2,7 +2,6 @@ package io.quorate.node.peer.link;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.worker.health.PeerProbes.Segments;
-import io.quorate.node.peer.PeerIdentity;
 import io.quorate.node.peer.PeerLimits;
 import io.quorate.node.peer.PeerSettings;
 import io.quorate.node.peer.frame.Frame;
@@ -12,7 +11,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.nio.channels.ClosedChannelException;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -85,14 +83,6 @@ final class PeerConnection implements Transport.Receiver {
 
     Segments segments() {
         return transport.segments();
-    }
-
-    String remote() {
-        return transport.remote();
-    }
-
-    Optional<String> verifyIdentity(PeerIdentity claimed) {
-        return transport.verifyIdentity(claimed);
     }
 
     /** Sends a handshake frame immediately, bypassing the queue. */
