@@ -178,9 +178,7 @@ public final class LargeMessageTransfers {
             return ENVELOPE_BYTES
                     + messages.entries().stream()
                             .flatMap(entry -> entry.publications().stream())
-                            .mapToLong(each -> 2L * Reply.ELEMENT_BYTES
-                                    + each.channel().length()
-                                    + each.message().length())
+                            .mapToLong(each -> 2L * Reply.ELEMENT_BYTES + each.bytes())
                             .sum();
         }
         return reply instanceof ClientReply.Executed(RedisOutcome.Done done)

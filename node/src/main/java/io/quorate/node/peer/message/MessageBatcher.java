@@ -152,38 +152,30 @@ public final class MessageBatcher {
                 && !messages.entries().isEmpty()
                 && !links.replyWritable(worker)) {
             FeedOutcome congested = new FeedOutcome.NotServed(Problem.OVERLOADED, CONGESTED);
-            links.reply(worker, encoded(new ForwardedReply.Replied(requestId, new ClientReply.Polled(congested))));
+            links.reply(worker, encoded(requestId, new ClientReply.Polled(congested)));
         } else if (large == null || !large.reply(worker, reply)) {
-            links.reply(worker, encoded(reply));
+            links.reply(worker, encode(new Message.ForwardReply(reply)));
         }
     }
 
     private void sendWatched(String worker, Watched reply) {
         boolean isSmall = !(reply.content().outcome() instanceof WatchOutcome.Changes(var changes, var _, var _))
                 || changes.isEmpty();
-        Bytes encoded = isSmall || links.replyWritable(worker)
-                ? encoded(reply)
-                : encoded(notServed(reply, Problem.OVERLOADED, CONGESTED));
-        links.reply(
-                worker,
-                encoded.length() <= PeerLimits.MAX_FRAME_BYTES
-                        ? encoded
-                        : encoded(notServed(
-                                reply,
-                                Problem.INTERNAL,
-                                "the changes of one log entry exceed the message size limit")));
+        boolean fits = isSmall || links.replyWritable(worker);
+        Bytes encoded = encoded(reply.requestId(), fits ? reply.content() : notServed(Problem.OVERLOADED, CONGESTED));
+        if (encoded.length() > PeerLimits.MAX_FRAME_BYTES) {
+            String detail = "the changes of one log entry exceed the message size limit";
+            encoded = encoded(reply.requestId(), notServed(Problem.INTERNAL, detail));
+        }
+        links.reply(worker, encoded);
     }
 
-    private static Watched notServed(Watched reply, Problem problem, String detail) {
-        return new Watched(reply.requestId(), new ClientReply.Watched(new WatchOutcome.NotServed(problem, detail)));
+    private static ClientReply notServed(Problem problem, String detail) {
+        return new ClientReply.Watched(new WatchOutcome.NotServed(problem, detail));
     }
 
-    private Bytes encoded(Watched reply) {
-        return encoded(new ForwardedReply.Replied(reply.requestId(), reply.content()));
-    }
-
-    private Bytes encoded(ForwardedReply reply) {
-        return encode(new Message.ForwardReply(reply));
+    private Bytes encoded(long requestId, ClientReply reply) {
+        return encode(new Message.ForwardReply(new ForwardedReply.Replied(requestId, reply)));
     }
 
     public void flush() {
