@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
 import io.quorate.api.Value;
 import io.quorate.core.access.Permissions;
+import io.quorate.core.log.PageKeys;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -82,9 +83,7 @@ public final class Databases {
 
     /** Returns the least stored key after those of a database other than 0. */
     public static Bytes end(int database) {
-        byte[] end = prefix(database).toArray();
-        end[end.length - 1]++;
-        return Bytes.wrap(end);
+        return PageKeys.end(prefix(database));
     }
 
     /** Whether the permissions allow FLUSHDB. */

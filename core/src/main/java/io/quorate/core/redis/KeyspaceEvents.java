@@ -69,13 +69,10 @@ public record KeyspaceEvents(String flags, long version) {
 
     /** Returns the keyspace notifications for the expiry of a stored key. */
     public List<Publication> expired(Bytes storedKey) {
-        for (int database = has(EXPIRED) ? Databases.COUNT - 1 : -1; database >= 0; database--) {
-            Bytes prefix = Databases.prefix(database);
-            if (storedKey.startsWith(prefix)) {
-                return messages(EXPIRED, "expired", database, storedKey.slice(prefix.length(), storedKey.length()));
-            }
-        }
-        return List.of();
+        int database = Databases.of(storedKey);
+        return has(EXPIRED)
+                ? messages(EXPIRED, "expired", database, Databases.clientKey(database, storedKey))
+                : List.of();
     }
 
     public boolean has(char flag) {

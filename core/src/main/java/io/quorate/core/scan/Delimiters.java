@@ -1,6 +1,7 @@
 package io.quorate.core.scan;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.log.PageKeys;
 import java.util.Optional;
 
 /**
@@ -23,12 +24,6 @@ public record Delimiters(String characters) {
 
     /** Returns the least key after this one that is not in its group. */
     Bytes after(Bytes prefix, Bytes key) {
-        return group(prefix, key)
-                .map(group -> {
-                    byte[] end = group.toArray();
-                    end[end.length - 1]++;
-                    return Bytes.wrap(end);
-                })
-                .orElseGet(key::successor);
+        return group(prefix, key).map(PageKeys::end).orElseGet(key::successor);
     }
 }
