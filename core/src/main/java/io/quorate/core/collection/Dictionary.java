@@ -110,7 +110,7 @@ public final class Dictionary {
     private void admit(Bytes field) {
         if (field.length() > Overflow.MAX_PAGE_BYTES) {
             // A pop makes three more copies of a member than a put. A member that it could not take is refused.
-            tree.admitCopy(field.length() / 2 * 3 + Overflow.CHUNK_BYTES);
+            tree.pages().admitCopy(field.length() / 2 * 3 + Overflow.CHUNK_BYTES);
         }
     }
 
@@ -207,7 +207,7 @@ public final class Dictionary {
     }
 
     private int indexOf(Bytes field) {
-        tree.admitCopy(field.length());
+        tree.pages().admitCopy(field.length());
         return tree.root().indexOf(field);
     }
 

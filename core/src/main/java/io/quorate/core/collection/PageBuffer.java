@@ -120,10 +120,7 @@ final class PageBuffer {
 
     /** Like {@link #read}, but does not keep an unchanged page. The caller counts its memory. */
     Page take(long number) {
-        Page page = tryReadOnce(number);
-        if (page == null) {
-            throw unavailable();
-        }
+        Page page = require(tryReadOnce(number));
         Slot slot = slots().get(number);
         if (slot != null && !slot.isChanged) {
             forget(number);
@@ -199,19 +196,19 @@ final class PageBuffer {
     }
 
     Page read(long number) {
-        Page page = tryRead(number);
-        if (page == null) {
+        return require(tryRead(number));
+    }
+
+    private <T> T require(@Nullable T supplied) {
+        if (supplied == null) {
             throw unavailable();
         }
-        return page;
+        return supplied;
     }
 
     /** The size of a saved page, by a measure for its content. It reads none of its chunks. */
     long contentBytes(long number, ToLongFunction<Bytes> measure) {
-        Bytes content = record(number);
-        if (content == null) {
-            throw unavailable();
-        }
+        Bytes content = require(record(number));
         Overflow overflow = Overflow.of(content);
         return overflow == null ? measure.applyAsLong(content) : overflow.bytes();
     }

@@ -120,11 +120,6 @@ public final class Tree {
         return size;
     }
 
-    /** Counts a copy that the caller makes in order to search the root. */
-    void admitCopy(int bytes) {
-        pages.admitCopy(bytes);
-    }
-
     public Item get(long position) {
         long rest = Objects.checkIndex(position, size());
         Page page = root;
