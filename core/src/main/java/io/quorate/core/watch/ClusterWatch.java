@@ -8,6 +8,7 @@ import io.quorate.api.WatchRequest;
 import io.quorate.core.message.ClientReply;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -34,13 +35,15 @@ public final class ClusterWatch {
     private final Bytes prefix;
     private final int waitMillis;
     private final int requestBytes;
-    private final boolean[] started;
+
+    /** By the partition's offset in the scope. */
+    private final BitSet notStarted = new BitSet();
+
     private final Deque<Integer> pending = new ArrayDeque<>();
     private final List<Integer> notServed = new ArrayList<>();
     private final Deque<Reply> buffered = new ArrayDeque<>();
     private WatchPosition position;
     private Optional<WatchOutcome.NotServed> failure = Optional.empty();
-    private int notStarted;
     private int delivered;
     private boolean closed;
     private long bufferedBytes;
@@ -55,8 +58,7 @@ public final class ClusterWatch {
         this.waitMillis = waitMillis;
         this.requestBytes = Math.clamp(MAX_BUFFERED_BYTES / scope.count(), MIN_REQUEST_BYTES, MAX_REQUEST_BYTES);
         this.position = from.orElseGet(() -> WatchPosition.unknown(scope));
-        this.started = new boolean[scope.count()];
-        this.notStarted = scope.count();
+        notStarted.set(0, scope.count());
         for (int i = 0; i < scope.count(); i++) {
             pending.add(scope.first() + i);
         }
@@ -73,13 +75,9 @@ public final class ClusterWatch {
                     position.after(partition),
                     position.items(partition),
                     requestBytes,
-                    hasStarted(partition) ? waitMillis : 0));
+                    notStarted.get(partition - scope.first()) ? 0 : waitMillis));
         }
         return requests;
-    }
-
-    private boolean hasStarted(int partition) {
-        return started[partition - scope.first()];
     }
 
     /** @param mayBuffer whether memory is available for the changes; otherwise they are requested again later */
@@ -95,14 +93,14 @@ public final class ClusterWatch {
                     failure = failure.or(() -> Optional.of(rejection));
                 } else {
                     notServed.add(partition);
-                    markStarted(partition);
+                    notStarted.clear(partition - scope.first());
                 }
             }
         }
     }
 
     private void add(int partition, WatchOutcome.Changes changes, List<Revision> entries, boolean mayBuffer) {
-        markStarted(partition);
+        notStarted.clear(partition - scope.first());
         if (changes.changes().isEmpty()) {
             boolean isAhead = position.after(partition)
                     .filter(after -> after.index() > changes.upTo().index())
@@ -119,13 +117,6 @@ public final class ClusterWatch {
             long bytes = changes.changes().stream().mapToLong(KeyChange::bytes).sum();
             bufferedBytes += bytes;
             buffered.addLast(new Reply(partition, changes, entries, bytes));
-        }
-    }
-
-    private void markStarted(int partition) {
-        if (!hasStarted(partition)) {
-            started[partition - scope.first()] = true;
-            notStarted--;
         }
     }
 
@@ -159,7 +150,7 @@ public final class ClusterWatch {
 
     /** Whether every partition's start position is known, so that all later writes will be delivered. */
     public boolean hasStarted() {
-        return notStarted == 0;
+        return notStarted.isEmpty();
     }
 
     public WatchPosition position() {
