@@ -57,11 +57,8 @@ public final class TransactionPlan {
                         case Command.Get _ -> new KeyUse(command.key(), Access.READ, Need.VALUE);
                         case Command.Retime _ -> new KeyUse(command.key(), Access.DELETE, Need.VALUE);
                         case Command.Delete _ -> new KeyUse(command.key(), Access.DELETE, Need.VERSION);
-                        default ->
-                            new KeyUse(
-                                    command.key(),
-                                    Access.WRITE,
-                                    command instanceof Command.Put ? Need.VERSION : Need.VALUE);
+                        case Command.Put _ -> new KeyUse(command.key(), Access.WRITE, Need.VERSION);
+                        default -> new KeyUse(command.key(), Access.WRITE, Need.VALUE);
                     });
         }
         return plan;
@@ -146,17 +143,12 @@ public final class TransactionPlan {
     /** Returns the limit that the transaction exceeds. */
     public Optional<String> excess() {
         int keys = partitionOfKey.size();
-        return fits(keys, uses.size(), Math.max(requestBytes, keyBytes))
+        long bytes = Math.max(requestBytes, keyBytes);
+        return fits(keys, uses.size(), bytes)
                 ? Optional.empty()
                 : Optional.of(
                         "a transaction across partitions has at most %d keys, %d partitions and %d bytes, and this one has %d, %d and %d: divide it, give its keys the same hash tag, or use one of the Redis databases 1 to 255"
-                                .formatted(
-                                        MAX_KEYS,
-                                        MAX_PARTITIONS,
-                                        MAX_BYTES,
-                                        keys,
-                                        uses.size(),
-                                        Math.max(requestBytes, keyBytes)));
+                                .formatted(MAX_KEYS, MAX_PARTITIONS, MAX_BYTES, keys, uses.size(), bytes));
     }
 
     /** Whether the transaction may write, or read pages of collections. */
