@@ -116,7 +116,7 @@ final class Claim {
         }
         claim.finish(stream, group);
         StreamId cursor = next.orElse(StreamId.MIN);
-        return Replies.array(cursor.reply(), new Reply.Array(claim.claimed), new Reply.Array(claim.deleted));
+        return Reply.array(cursor.reply(), new Reply.Array(claim.claimed), new Reply.Array(claim.deleted));
     }
 
     private boolean wantsMore(long count) {

@@ -118,7 +118,7 @@ final class InfoCommands {
     private static Reply full(StoredStream stream, long limit) {
         List<StoredStream.Entry> entries = stream.range(StreamId.MIN, StreamId.MAX, limit);
         return counters(stream)
-                .with("entries", Replies.array(entries, StoredStream.Entry::reply))
+                .with("entries", Reply.array(entries, StoredStream.Entry::reply))
                 .with("groups", describe(ConsumerGroup.all(stream), group -> fullGroup(group, limit)))
                 .reply();
     }
@@ -154,12 +154,12 @@ final class InfoCommands {
     }
 
     private static Fields withPending(Fields fields, ConsumerGroup group, @Nullable Bytes consumer, long limit) {
-        Reply entries = Replies.array(group.pending(consumer, StreamId.MIN, StreamId.MAX, limit), pending -> {
+        Reply entries = Reply.array(group.pending(consumer, StreamId.MIN, StreamId.MAX, limit), pending -> {
             Reply delivered = new Reply.Int(pending.deliveredMillis());
             Reply deliveries = new Reply.Int(pending.deliveries());
             return consumer == null
-                    ? Replies.array(pending.id().reply(), new Reply.Bulk(pending.consumer()), delivered, deliveries)
-                    : Replies.array(pending.id().reply(), delivered, deliveries);
+                    ? Reply.array(pending.id().reply(), new Reply.Bulk(pending.consumer()), delivered, deliveries)
+                    : Reply.array(pending.id().reply(), delivered, deliveries);
         });
         return fields.with("pel-count", group.pendingCount(consumer)).with("pending", entries);
     }

@@ -119,7 +119,7 @@ final class PendingCommands {
             batch.stream()
                     .filter(pending -> pending.isIdleFor(minIdleMillis, keyspace.nowMillis()))
                     .limit(limit - replies.size())
-                    .forEach(pending -> replies.add(Replies.array(
+                    .forEach(pending -> replies.add(Reply.array(
                             pending.id().reply(),
                             new Reply.Bulk(pending.consumer()),
                             new Reply.Int(pending.isReleased() ? -1 : pending.idleMillis(keyspace.nowMillis())),
@@ -134,18 +134,18 @@ final class PendingCommands {
     private static Reply summary(ConsumerGroup group) {
         long count = group.pendingCount(null);
         if (count == 0) {
-            return Replies.array(Reply.ZERO, Reply.NULL, Reply.NULL, new Reply.NullArray());
+            return Reply.array(Reply.ZERO, Reply.NULL, Reply.NULL, new Reply.NullArray());
         }
         List<Reply> owners = new ArrayList<>();
         PageUnavailable.forEach(group.consumers(), consumer -> {
             long owned = group.pendingCount(consumer.name());
             if (owned > 0) {
-                owners.add(Replies.array(new Reply.Bulk(consumer.name()), Reply.bulk(Long.toString(owned))));
+                owners.add(Reply.array(new Reply.Bulk(consumer.name()), Reply.bulk(Long.toString(owned))));
             }
         });
         StreamId first =
                 group.pending(null, StreamId.MIN, StreamId.MAX, 1).getFirst().id();
-        return Replies.array(
+        return Reply.array(
                 new Reply.Int(count), first.reply(), group.lastPendingId().reply(), new Reply.Array(owners));
     }
 }

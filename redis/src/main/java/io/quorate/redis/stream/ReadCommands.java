@@ -148,7 +148,7 @@ final class ReadCommands {
                 group.assign(new ConsumerGroup.Pending(pending.id(), consumer, now, pending.nextDeliveries()));
             }
             replies.add(entry.map(StoredStream.Entry::reply)
-                    .orElseGet(() -> Replies.array(pending.id().reply(), new Reply.NullArray())));
+                    .orElseGet(() -> Reply.array(pending.id().reply(), new Reply.NullArray())));
         });
         group.touch(consumer, false);
         return new Reply.Array(replies);

@@ -5,27 +5,13 @@ import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Function;
 
 /** Replies and errors that several stream commands share. */
 final class Replies {
-
     private Replies() {}
 
-    static Reply array(Reply... items) {
-        return new Reply.Array(List.of(items));
-    }
-
-    static <T> Reply array(List<T> items, Function<T, Reply> reply) {
-        List<Reply> replies = new ArrayList<>(items.size());
-        items.forEach(item -> replies.add(reply.apply(item)));
-        return new Reply.Array(replies);
-    }
-
     static Reply help(String lines) {
-        return array(lines.lines().toList(), Reply.Simple::new);
+        return Reply.array(lines.lines().toList(), Reply.Simple::new);
     }
 
     /** @param arity as in {@link CommandSpec} */

@@ -8,8 +8,8 @@ import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.PageUnavailable;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.collection.Tree;
-import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.Budget.Usage;
+import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.Reply;
@@ -44,12 +44,12 @@ final class StoredStream {
     record Entry(StreamId id, Bytes fields, Budget budget) {
 
         Reply reply() {
-            return Replies.array(id.reply(), fieldsReply());
+            return Reply.array(id.reply(), fieldsReply());
         }
 
         /** The form of XREADGROUP with CLAIM, which describes the entry's earlier deliveries. */
         Reply reply(long idleMillis, long deliveries) {
-            return Replies.array(id.reply(), fieldsReply(), new Reply.Int(idleMillis), new Reply.Int(deliveries));
+            return Reply.array(id.reply(), fieldsReply(), new Reply.Int(idleMillis), new Reply.Int(deliveries));
         }
 
         private Reply fieldsReply() {

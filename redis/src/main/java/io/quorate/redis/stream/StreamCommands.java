@@ -165,7 +165,7 @@ public final class StreamCommands {
             if (limit == 0 && stream.exists()) {
                 return new Reply.NullArray();
             }
-            return Replies.array(
+            return Reply.array(
                     isReverse ? stream.reverseRange(start, end, limit) : stream.range(start, end, limit),
                     StoredStream.Entry::reply);
         };
