@@ -6,10 +6,10 @@ import io.quorate.core.collection.ByteUnpacker;
 import io.quorate.core.collection.Item;
 import io.quorate.core.collection.PageUnavailable;
 import io.quorate.core.collection.Tree;
-import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.Budget.Usage;
+import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
-import java.util.ArrayList;
+import io.quorate.redis.collection.Elements;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -254,14 +254,11 @@ final class ConsumerGroup {
      * @param consumer null for the whole group
      */
     List<Pending> pending(@Nullable Bytes consumer, StreamId start, StreamId end, long limit) {
-        List<Pending> found = new ArrayList<>();
-        PageUnavailable.forEach(
+        return Elements.map(
                 items(consumer, start, end, limit),
-                item -> found.add(
-                        consumer == null
-                                ? decodePending(StreamId.of(item), item.value())
-                                : pending(StreamId.of(item)).orElseThrow()));
-        return found;
+                item -> consumer == null
+                        ? decodePending(StreamId.of(item), item.value())
+                        : pending(StreamId.of(item)).orElseThrow());
     }
 
     /** Returns the IDs of the pending entries in an inclusive range. */

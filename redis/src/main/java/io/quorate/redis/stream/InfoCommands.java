@@ -1,12 +1,12 @@
 package io.quorate.redis.stream;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.collection.PageUnavailable;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.Reply;
+import io.quorate.redis.collection.Elements;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -85,9 +85,7 @@ final class InfoCommands {
     }
 
     private static <T> Reply describe(List<T> items, Function<T, Fields> fields) {
-        List<Reply> replies = new ArrayList<>();
-        PageUnavailable.forEach(items, item -> replies.add(fields.apply(item).reply()));
-        return new Reply.Array(replies);
+        return new Reply.Array(Elements.map(items, item -> fields.apply(item).reply()));
     }
 
     /** There is no radix tree; its fields are estimates for clients that require them. */

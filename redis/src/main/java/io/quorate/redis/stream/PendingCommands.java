@@ -7,6 +7,7 @@ import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.Reply;
+import io.quorate.redis.collection.Elements;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,31 +33,26 @@ final class PendingCommands {
         if (group.isEmpty()) {
             return Reply.ZERO;
         }
-        List<StreamId> acknowledged = new ArrayList<>();
-        PageUnavailable.forEach(StreamId.parseAll(arguments.from(3)), id -> {
-            if (group.get().acknowledge(id)) {
-                acknowledged.add(id);
-            }
-        });
+        long acknowledged = Elements.countIf(StreamId.parseAll(arguments.from(3)), group.get()::acknowledge);
         stream.save();
-        return new Reply.Int(acknowledged.size());
+        return new Reply.Int(acknowledged);
     }
 
     static Reply release(Arguments arguments, Keyspace keyspace) throws CommandException {
         StoredStream stream = StoredStream.open(keyspace, arguments.at(1));
         ConsumerGroup group = group(arguments, stream);
         Release release = parseRelease(arguments);
-        List<StreamId> released = new ArrayList<>();
-        PageUnavailable.forEach(release.ids(), id -> {
+        long released = Elements.countIf(release.ids(), id -> {
             Optional<ConsumerGroup.Pending> before = group.pending(id);
-            if (before.isPresent() || (release.isForced() && stream.find(id).isPresent())) {
+            boolean applies = before.isPresent() || (release.isForced() && stream.find(id).isPresent());
+            if (applies) {
                 long deliveries = before.map(ConsumerGroup.Pending::deliveries).orElse(0L);
                 group.release(id, release.deliveries().applyAsLong(deliveries));
-                released.add(id);
             }
+            return applies;
         });
         stream.save();
-        return new Reply.Int(released.size());
+        return new Reply.Int(released);
     }
 
     private static Release parseRelease(Arguments arguments) throws CommandException {

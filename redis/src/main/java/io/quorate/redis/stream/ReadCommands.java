@@ -6,6 +6,7 @@ import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.Reply;
+import io.quorate.redis.collection.Elements;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -87,9 +88,7 @@ final class ReadCommands {
         }
         List<Reply> replies = group != null
                 ? deliver(request, source.stream(), group)
-                : source.stream().after(source.after(), request.limit()).stream()
-                        .map(StoredStream.Entry::reply)
-                        .toList();
+                : Elements.map(source.stream().after(source.after(), request.limit()), StoredStream.Entry::reply);
         return replies.isEmpty() ? Optional.empty() : Optional.of(new Reply.Array(replies));
     }
 
@@ -141,14 +140,13 @@ final class ReadCommands {
         Bytes consumer = request.reader().orElseThrow().consumer();
         long now = source.stream().keyspace().nowMillis();
         StreamId start = source.after().next().orElseThrow();
-        List<Reply> replies = new ArrayList<>();
-        PageUnavailable.forEach(group.pending(consumer, start, StreamId.MAX, request.limit()), pending -> {
+        List<Reply> replies = Elements.map(group.pending(consumer, start, StreamId.MAX, request.limit()), pending -> {
             Optional<StoredStream.Entry> entry = source.stream().find(pending.id());
             if (entry.isPresent()) {
                 group.assign(new ConsumerGroup.Pending(pending.id(), consumer, now, pending.nextDeliveries()));
             }
-            replies.add(entry.map(StoredStream.Entry::reply)
-                    .orElseGet(() -> Reply.array(pending.id().reply(), new Reply.NullArray())));
+            return entry.map(StoredStream.Entry::reply)
+                    .orElseGet(() -> Reply.array(pending.id().reply(), new Reply.NullArray()));
         });
         group.touch(consumer, false);
         return new Reply.Array(replies);

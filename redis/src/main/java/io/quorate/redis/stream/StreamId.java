@@ -7,6 +7,7 @@ import io.quorate.core.collection.Item;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Reply;
+import io.quorate.redis.collection.Elements;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -81,9 +82,7 @@ public record StreamId(long millis, long sequence) implements Comparable<StreamI
     /** Returns the IDs that follow their number, unparsed. */
     static List<Bytes> counted(Arguments arguments, int index, String notPositive, String tooFew)
             throws CommandException {
-        long count = Arguments.number(arguments.at(index))
-                .filter(number -> number > 0)
-                .orElseThrow(() -> new CommandException("ERR " + notPositive));
+        long count = Elements.atLeast(1, arguments.at(index), notPositive);
         if (count >= arguments.count() - index) {
             throw new CommandException("ERR " + tooFew);
         }
