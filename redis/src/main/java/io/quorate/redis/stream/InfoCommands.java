@@ -3,7 +3,6 @@ package io.quorate.redis.stream;
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.Reply;
 import io.quorate.redis.collection.Elements;
@@ -18,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class InfoCommands {
 
     private static final int DEFAULT_COUNT = 10;
+
+    private static final Map<String, Integer> ARITIES = Map.of("STREAM", -3, "GROUPS", 3, "CONSUMERS", 4, "HELP", 2);
 
     private static final String HELP = """
         XINFO <subcommand> [<arg> ...]. Subcommands are:
@@ -52,15 +53,7 @@ final class InfoCommands {
     private InfoCommands() {}
 
     static Reply run(Arguments arguments, Keyspace keyspace) throws CommandException {
-        String subcommand = arguments.keyword(1);
-        int arity = switch (subcommand) {
-            case "STREAM" -> -3;
-            case "GROUPS" -> 3;
-            case "CONSUMERS" -> 4;
-            case "HELP" -> 2;
-            default -> throw Errors.subcommand("XINFO", arguments.at(1));
-        };
-        Replies.checkSubcommandArity(arguments, arity);
+        String subcommand = Replies.subcommand(arguments, ARITIES);
         if (subcommand.equals("HELP")) {
             return Replies.help(HELP);
         }
