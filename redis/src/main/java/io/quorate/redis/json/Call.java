@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,8 +18,13 @@ record Call(Arguments arguments, Keyspace keyspace, Meter meter, Dialect dialect
 
     static final String NO_PATH = "ERR Path does not exist";
 
-    interface Command {
+    interface Command extends LeaderCommand {
         Reply run(Call call) throws CommandException;
+
+        @Override
+        default Reply run(Arguments arguments, Keyspace keyspace) throws CommandException {
+            return run(new Call(arguments, keyspace, new Meter(keyspace.budget()), Dialect.OWN));
+        }
     }
 
     interface Query {

@@ -1,7 +1,5 @@
 package io.quorate.redis.json;
 
-import static java.util.Map.entry;
-
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
@@ -11,16 +9,16 @@ import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.SpaceUse;
 import io.quorate.redis.command.CommandFamily;
-import io.quorate.redis.command.CommandSpec;
 import io.quorate.redis.command.CommandSpec.Span;
+import io.quorate.redis.command.CommandSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The table of the JSON commands, and what HTTP does with a document. */
 public final class JsonCommands {
-
     /** What TYPE returns for a document, and the name of its module type in RDB. */
     public static final String TYPE = "ReJSON-RL";
 
@@ -33,23 +31,10 @@ public final class JsonCommands {
     public static final CommandSpec<LeaderCommand> REPLAY =
             CommandFamily.JSON.writes("QUORATE.JSON", -4, "", JsonCommands::replay);
 
-    /** The commands of {@link #REPLAY}. */
-    private static final Map<String, Call.Command> REPLAYED = Map.ofEntries(
-            entry("JSON.SET", Assignments::set),
-            entry("JSON.MERGE", Assignments::merge),
-            entry("JSON.DEL", Assignments::delete),
-            entry("JSON.FORGET", Assignments::delete),
-            entry("JSON.CLEAR", Assignments::clear),
-            entry("JSON.NUMINCRBY", ScalarCommands::add),
-            entry("JSON.NUMMULTBY", ScalarCommands::multiply),
-            entry("JSON.TOGGLE", ScalarCommands::toggle),
-            entry("JSON.STRAPPEND", ScalarCommands::append),
-            entry("JSON.ARRAPPEND", ArrayCommands::append),
-            entry("JSON.ARRINSERT", ArrayCommands::insert),
-            entry("JSON.ARRPOP", ArrayCommands::pop),
-            entry("JSON.ARRTRIM", ArrayCommands::trim));
-
-    private static final List<CommandSpec<LeaderCommand>> ALL = all();
+    /** The commands of {@link #REPLAY}: all that write, except two that run as a client's do. */
+    private static final Map<String, CommandSpec<LeaderCommand>> REPLAYED = all().stream()
+            .filter(spec -> spec.mayWrite() && !List.of("JSON.MSET", "JSON.NUMPOWBY").contains(spec.name()))
+            .collect(Collectors.toUnmodifiableMap(CommandSpec::name, spec -> spec));
 
     private JsonCommands() {}
 
@@ -84,16 +69,15 @@ public final class JsonCommands {
 
     private static Reply replay(Arguments arguments, Keyspace keyspace) throws CommandException {
         Arguments logged = logged(arguments);
-        Call.Command command = REPLAYED.get(logged.keyword(0));
-        if (command == null || !keyspace.context().environment().isLoading()) {
+        CommandSpec<LeaderCommand> spec = REPLAYED.get(logged.keyword(0));
+        if (spec == null || !keyspace.context().environment().isLoading()) {
             throw Errors.unknownCommand(arguments);
         }
-        if (ALL.stream()
-                .noneMatch(spec -> spec.name().equals(logged.keyword(0)) && spec.acceptsArity(logged.count()))) {
+        if (!spec.acceptsArity(logged.count())) {
             throw Errors.arity(logged.name());
         }
-        return command.run(
-                new Call(logged, keyspace, new Meter(keyspace.budget()), Dialect.valueOf(arguments.keyword(2))));
+        Call call = new Call(logged, keyspace, new Meter(keyspace.budget()), Dialect.valueOf(arguments.keyword(2)));
+        return ((Call.Command) spec.handler()).run(call);
     }
 
     public static List<CommandSpec<LeaderCommand>> all() {
@@ -129,11 +113,11 @@ public final class JsonCommands {
     }
 
     private static CommandSpec<LeaderCommand> reads(String name, int arity, String summary, Call.Command command) {
-        return CommandFamily.JSON.reads("JSON." + name, arity, summary, handler(command));
+        return CommandFamily.JSON.reads("JSON." + name, arity, summary, command);
     }
 
     private static CommandSpec<LeaderCommand> writes(String name, int arity, String summary, Call.Command command) {
-        return CommandFamily.JSON.writes("JSON." + name, arity, summary, handler(command));
+        return CommandFamily.JSON.writes("JSON." + name, arity, summary, command);
     }
 
     /** As in Redis, such a command also runs in a database at its size limit. */
@@ -143,11 +127,6 @@ public final class JsonCommands {
 
     private static CommandSpec<LeaderCommand> removes(String name, int arity, String summary, Call.Command command) {
         return writes(name, arity, summary, command).with(SpaceUse.REMOVES);
-    }
-
-    private static LeaderCommand handler(Call.Command command) {
-        return (arguments, keyspace) ->
-                command.run(new Call(arguments, keyspace, new Meter(keyspace.budget()), Dialect.OWN));
     }
 
     /** Returns what JSON.GET does for a path in a document that exists. */
