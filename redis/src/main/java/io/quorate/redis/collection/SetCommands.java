@@ -17,7 +17,6 @@ import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.PackedReplies;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.SpaceUse;
 import io.quorate.redis.command.CommandSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -43,8 +42,7 @@ public final class SetCommands {
                 SET.writes("SADD", -3, "Adds members to a set.", SetCommands::add),
                 SET.removes("SREM", -3, "Removes members from a set.", Elements.remove(CollectionType.SET, "srem")),
                 SET.removes("SPOP", -2, "Removes and returns random members.", SetCommands::pop),
-                SET.writes("SMOVE", 4, "Moves a member to another set.", SetCommands::move)
-                        .with(SpaceUse.REARRANGES)
+                SET.rearranges("SMOVE", 4, "Moves a member to another set.", SetCommands::move)
                         .withKeys(1, 2, 1),
                 SET.reads("SCARD", 2, "Counts the members of a set.", Elements.length(CollectionType.SET)),
                 SET.reads(

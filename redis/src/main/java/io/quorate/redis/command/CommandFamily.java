@@ -62,6 +62,16 @@ public enum CommandFamily {
         return writes(name, arity, summary, command).with(SpaceUse.REMOVES);
     }
 
+    /** Like {@link #removes}, for a command that only deletes keys or changes TTLs. */
+    public CommandSpec<LeaderCommand> discards(String name, int arity, String summary, LeaderCommand command) {
+        return writes(name, arity, summary, command).with(SpaceUse.NONE);
+    }
+
+    /** Like {@link #writes}, for a command that moves or hands out data, and so runs at a database's size limit. */
+    public CommandSpec<LeaderCommand> rearranges(String name, int arity, String summary, LeaderCommand command) {
+        return writes(name, arity, summary, command).with(SpaceUse.REARRANGES);
+    }
+
     public <H> CommandSpec<H> keyless(String name, int arity, String summary, H handler) {
         return row(name, arity, List.of("fast", "loading", "stale"), 0, summary, handler);
     }

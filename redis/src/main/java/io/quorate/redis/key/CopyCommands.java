@@ -14,9 +14,8 @@ import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.SpaceUse;
-import io.quorate.redis.command.CommandSpec;
 import io.quorate.redis.command.CommandSpec.Span;
+import io.quorate.redis.command.CommandSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,11 +28,9 @@ public final class CopyCommands {
 
     public static List<CommandSpec<LeaderCommand>> all() {
         return List.of(
-                KEY.writes("RENAME", 3, "Renames a key.", CopyCommands::rename)
-                        .with(SpaceUse.REARRANGES)
+                KEY.rearranges("RENAME", 3, "Renames a key.", CopyCommands::rename)
                         .withKeys(1, 2, 1, Span.ATOMIC),
-                KEY.writes("RENAMENX", 3, "Renames a key unless the new name exists.", CopyCommands::renameIfAbsent)
-                        .with(SpaceUse.REARRANGES)
+                KEY.rearranges("RENAMENX", 3, "Renames a key unless the new name exists.", CopyCommands::renameIfAbsent)
                         .withKeys(1, 2, 1, Span.ATOMIC),
                 KEY.writes("COPY", -3, "Copies a value to another key.", CopyCommands::transfer)
                         .withKeys(1, 2, 1, Span.ATOMIC)

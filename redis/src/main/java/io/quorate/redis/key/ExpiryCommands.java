@@ -12,7 +12,6 @@ import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.SpaceUse;
 import io.quorate.redis.command.CommandSpec;
 import io.quorate.redis.command.ExpiryOption;
 import java.util.List;
@@ -48,16 +47,15 @@ public final class ExpiryCommands {
                 ttl("PTTL", 1, false, "Returns the remaining TTL of a key in milliseconds."),
                 ttl("EXPIRETIME", MILLIS, true, "Returns the expiry of a key as a Unix time in seconds."),
                 ttl("PEXPIRETIME", 1, true, "Returns the expiry of a key as a Unix time in milliseconds."),
-                EXPIRY.writes(
+                EXPIRY.discards(
                                 "PERSIST",
                                 2,
                                 "Removes the TTL of a key.",
-                                (arguments, keyspace) -> Reply.flag(persist(keyspace, arguments.at(1))))
-                        .with(SpaceUse.NONE));
+                                (arguments, keyspace) -> Reply.flag(persist(keyspace, arguments.at(1)))));
     }
 
     private static CommandSpec<LeaderCommand> expire(String name, ExpiryOption.Form form, String summary) {
-        return EXPIRY.writes(name, -3, summary, (arguments, keyspace) -> {
+        return EXPIRY.discards(name, -3, summary, (arguments, keyspace) -> {
                     Conditions conditions = conditions(arguments, arguments.count());
                     long now = keyspace.nowMillis();
                     Lifetime lifetime = ExpiryOption.lifetime(
@@ -70,8 +68,7 @@ public final class ExpiryCommands {
                         expire(keyspace, key, lifetime);
                     }
                     return Reply.flag(applies);
-                })
-                .with(SpaceUse.NONE);
+                });
     }
 
     static Conditions conditions(Arguments arguments, int end) throws CommandException {

@@ -12,12 +12,11 @@ import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.SpaceUse;
 import io.quorate.redis.collection.Elements;
 import io.quorate.redis.collection.StoredHash;
 import io.quorate.redis.command.CommandSpec;
-import io.quorate.redis.command.ExpiryOption;
 import io.quorate.redis.command.ExpiryOption.Form;
+import io.quorate.redis.command.ExpiryOption;
 import io.quorate.redis.command.WriteOptions;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -51,14 +50,12 @@ public final class FieldExpiryCommands {
                 ttl("HPTTL", 1, false, "Returns the remaining TTL of fields in milliseconds."),
                 ttl("HEXPIRETIME", 1_000, true, "Returns the expiry of fields as a Unix time in seconds."),
                 ttl("HPEXPIRETIME", 1, true, "Returns the expiry of fields as a Unix time in milliseconds."),
-                HASH.writes("HPERSIST", -5, "Removes the TTL of fields.", FieldExpiryCommands::persist)
-                        .with(SpaceUse.NONE),
-                HASH.writes(
+                HASH.discards("HPERSIST", -5, "Removes the TTL of fields.", FieldExpiryCommands::persist),
+                HASH.discards(
                                 "HGETEX",
                                 -5,
                                 "Returns fields and changes their TTL.",
-                                inAnyOrder(2, 1, FieldExpiryCommands::getAndExpire))
-                        .with(SpaceUse.NONE),
+                                inAnyOrder(2, 1, FieldExpiryCommands::getAndExpire)),
                 HASH.removes(
                         "HGETDEL", -5, "Deletes fields and returns their values.", FieldExpiryCommands::getAndDelete),
                 HASH.writes("HSETEX", -6, "Sets fields with a TTL.", inAnyOrder(2, 2, FieldExpiryCommands::set)));
@@ -158,7 +155,7 @@ public final class FieldExpiryCommands {
                 return conditions.hold(before, millis) ? retime(hash, field, millis, keyspace) : Reply.ZERO;
             }));
         };
-        return HASH.writes(name, -6, summary, inAnyOrder(3, 1, command)).with(SpaceUse.NONE);
+        return HASH.discards(name, -6, summary, inAnyOrder(3, 1, command));
     }
 
     private static CommandSpec<LeaderCommand> ttl(String name, long unitMillis, boolean isAbsolute, String summary) {

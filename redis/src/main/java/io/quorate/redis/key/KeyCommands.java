@@ -16,10 +16,9 @@ import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.SpaceUse;
 import io.quorate.redis.command.CommandFamily;
-import io.quorate.redis.command.CommandSpec;
 import io.quorate.redis.command.CommandSpec.Span;
+import io.quorate.redis.command.CommandSpec;
 import io.quorate.redis.json.JsonCommands;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,11 +35,9 @@ public final class KeyCommands {
 
     public static List<CommandSpec<LeaderCommand>> all() {
         return List.of(
-                KEY.writes("DEL", -2, "Deletes keys.", KeyCommands::delete)
-                        .with(SpaceUse.NONE)
+                KEY.discards("DEL", -2, "Deletes keys.", KeyCommands::delete)
                         .withKeys(1, -1, 1, Span.SPLITTABLE),
-                KEY.writes("UNLINK", -2, "Deletes keys.", KeyCommands::delete)
-                        .with(SpaceUse.NONE)
+                KEY.discards("UNLINK", -2, "Deletes keys.", KeyCommands::delete)
                         .withKeys(1, -1, 1, Span.SPLITTABLE),
                 KEY.reads("EXISTS", -2, "Counts the keys that exist.", KeyCommands::count)
                         .withKeys(1, -1, 1, Span.SPLITTABLE),

@@ -32,8 +32,7 @@ public final class StreamCommands {
                         .withKeys(0, 0, 0)
                         .withFlags(CommandSpec.READONLY, CommandSpec.BLOCKING)
                         .withMovableKeys(ReadRequest::keysOf),
-                STREAM.writes("XREADGROUP", -7, "Delivers entries to a consumer of a group.", ReadCommands::read)
-                        .with(SpaceUse.REARRANGES)
+                STREAM.rearranges("XREADGROUP", -7, "Delivers entries to a consumer of a group.", ReadCommands::read)
                         .withKeys(0, 0, 0)
                         .withFlags(CommandSpec.WRITE, CommandSpec.BLOCKING)
                         .withMovableKeys(ReadRequest::keysOf),
@@ -42,13 +41,10 @@ public final class StreamCommands {
                         .withKeys(2, 2, 1),
                 STREAM.removes("XACK", -4, "Acknowledges pending entries.", PendingCommands::acknowledge),
                 STREAM.removes("XACKDEL", -6, "Acknowledges and removes entries.", Deletion::acknowledgeAndDelete),
-                STREAM.writes("XNACK", -7, "Releases pending entries for other consumers.", PendingCommands::release)
-                        .with(SpaceUse.REARRANGES),
+                STREAM.rearranges("XNACK", -7, "Releases pending entries for other consumers.", PendingCommands::release),
                 STREAM.reads("XPENDING", -3, "Returns the pending entries of a group.", PendingCommands::pending),
-                STREAM.writes("XCLAIM", -6, "Assigns pending entries to a consumer.", Claim::claim)
-                        .with(SpaceUse.REARRANGES),
-                STREAM.writes("XAUTOCLAIM", -6, "Assigns idle pending entries to a consumer.", Claim::autoClaim)
-                        .with(SpaceUse.REARRANGES),
+                STREAM.rearranges("XCLAIM", -6, "Assigns pending entries to a consumer.", Claim::claim),
+                STREAM.rearranges("XAUTOCLAIM", -6, "Assigns idle pending entries to a consumer.", Claim::autoClaim),
                 STREAM.reads("XINFO", -2, "Describes a stream, its groups or their consumers.", InfoCommands::run)
                         .withKeys(2, 2, 1));
     }
