@@ -34,7 +34,6 @@ public final class ListCommands {
                 LIST.removes("LPOP", -2, "Removes and returns the first elements.", pop(true)),
                 LIST.removes("RPOP", -2, "Removes and returns the last elements.", pop(false)),
                 LIST.removes("LMPOP", -4, "Pops from the first list that exists.", multiPop(false))
-                        .withKeys(0, 0, 0)
                         .withCountedKeys(1),
                 LIST.writes("LMOVE", 5, "Moves an element to another list.", move(true, false))
                         .with(SpaceUse.CONSUMES)
@@ -50,7 +49,6 @@ public final class ListCommands {
                         .withKeys(1, -2, 1),
                 blocking("BLMPOP", -5, "LMPOP", multiPop(true))
                         .with(SpaceUse.REMOVES)
-                        .withKeys(0, 0, 0)
                         .withCountedKeys(2),
                 blocking("BLMOVE", 6, "LMOVE", move(true, true))
                         .with(SpaceUse.CONSUMES)

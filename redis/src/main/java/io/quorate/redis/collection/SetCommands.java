@@ -73,7 +73,6 @@ public final class SetCommands {
                 SET.reads("SDIFF", -2, "Returns the difference of sets.", combine(SetOperations::difference))
                         .withKeys(1, -1, 1),
                 SET.reads("SINTERCARD", -3, "Counts the members of an intersection.", SetCommands::countCommon)
-                        .withKeys(0, 0, 0)
                         .withCountedKeys(1),
                 store("SUNIONSTORE", "Stores the union of sets.", SetOperations::union),
                 store("SINTERSTORE", "Stores the intersection of sets.", SetOperations::intersection),

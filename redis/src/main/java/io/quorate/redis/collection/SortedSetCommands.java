@@ -76,7 +76,6 @@ public final class SortedSetCommands {
                                 -4,
                                 "Pops from the first sorted set that exists.",
                                 (arguments, keyspace) -> multiPop(MultiPop.of(arguments, 1, "MIN", "MAX"), keyspace))
-                        .withKeys(0, 0, 0)
                         .withCountedKeys(1),
                 ZSET.removes("BZPOPMIN", -3, "Waits for a member, and pops the lowest.", blockingPop(true))
                         .withKeys(1, -2, 1)
@@ -89,7 +88,6 @@ public final class SortedSetCommands {
                             Timeout.millis(arguments.at(1), keyspace.nowMillis());
                             return multiPop(pop, keyspace);
                         })
-                        .withKeys(0, 0, 0)
                         .withFlags(CommandSpec.WRITE, CommandSpec.BLOCKING)
                         .withCountedKeys(2));
     }

@@ -96,8 +96,8 @@ final class SortedSetOperations {
         LeaderCommand command =
                 (arguments, keyspace) -> new SortedSetOperations(operation, output, keyspace).run(arguments);
         return output == Output.STORE
-                ? ZSET.writes(name, -4, summary, command).withDestination(1).withCountedKeys(2)
-                : ZSET.reads(name, -3, summary, command).withKeys(0, 0, 0).withCountedKeys(1);
+                ? ZSET.writes(name, -4, summary, command).withDestination(1).withMovableKeys(new CommandSpec.CountedKeys(2, 1))
+                : ZSET.reads(name, -3, summary, command).withCountedKeys(1);
     }
 
     private Reply run(Arguments arguments) throws CommandException {

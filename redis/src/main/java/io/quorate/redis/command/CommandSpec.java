@@ -113,8 +113,9 @@ public record CommandSpec<H>(
         }
     }
 
+    /** Declares no other keys than those that follow their number at this index. */
     public CommandSpec<H> withCountedKeys(int index) {
-        return withMovableKeys(new CountedKeys(index, 1));
+        return withKeys(0, 0, 0).withMovableKeys(new CountedKeys(index, 1));
     }
 
     /** The use of one call. XGROUP is the only command that writes and has subcommands. */
