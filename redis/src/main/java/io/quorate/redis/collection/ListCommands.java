@@ -128,21 +128,12 @@ public final class ListCommands {
     }
 
     private static LeaderCommand popAny(boolean isLeft) {
-        return (arguments, keyspace) -> {
-            Timeout.millis(arguments.argv().getLast(), keyspace.nowMillis());
-            MultiPop pop = new MultiPop(arguments.argv().subList(1, arguments.count() - 1), isLeft, 1);
-            return popFirst(pop, List::getFirst, keyspace);
-        };
+        return (arguments, keyspace) -> popFirst(MultiPop.ofOne(arguments, isLeft, keyspace), List::getFirst, keyspace);
     }
 
     private static LeaderCommand multiPop(boolean hasTimeout) {
-        return (arguments, keyspace) -> {
-            MultiPop pop = MultiPop.of(arguments, hasTimeout ? 2 : 1, "LEFT", "RIGHT");
-            if (hasTimeout) {
-                Timeout.millis(arguments.at(1), keyspace.nowMillis());
-            }
-            return popFirst(pop, Reply.Array::new, keyspace);
-        };
+        return (arguments, keyspace) ->
+                popFirst(MultiPop.of(arguments, hasTimeout, "LEFT", "RIGHT", keyspace), Reply.Array::new, keyspace);
     }
 
     private static Reply popFirst(MultiPop pop, Function<List<Reply>, Reply> format, Keyspace keyspace)

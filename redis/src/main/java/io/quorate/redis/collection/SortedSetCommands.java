@@ -75,7 +75,7 @@ public final class SortedSetCommands {
                                 "ZMPOP",
                                 -4,
                                 "Pops from the first sorted set that exists.",
-                                (arguments, keyspace) -> multiPop(MultiPop.of(arguments, 1, "MIN", "MAX"), keyspace))
+                                multiPop(false))
                         .withCountedKeys(1),
                 ZSET.removes("BZPOPMIN", -3, "Waits for a member, and pops the lowest.", blockingPop(true))
                         .withKeys(1, -2, 1)
@@ -83,11 +83,7 @@ public final class SortedSetCommands {
                 ZSET.removes("BZPOPMAX", -3, "Waits for a member, and pops the highest.", blockingPop(false))
                         .withKeys(1, -2, 1)
                         .withFlags(CommandSpec.WRITE, CommandSpec.BLOCKING),
-                ZSET.removes("BZMPOP", -5, "Waits for a sorted set, and pops from it.", (arguments, keyspace) -> {
-                            MultiPop pop = MultiPop.of(arguments, 2, "MIN", "MAX");
-                            Timeout.millis(arguments.at(1), keyspace.nowMillis());
-                            return multiPop(pop, keyspace);
-                        })
+                ZSET.removes("BZMPOP", -5, "Waits for a sorted set, and pops from it.", multiPop(true))
                         .withFlags(CommandSpec.WRITE, CommandSpec.BLOCKING)
                         .withCountedKeys(2));
     }
@@ -145,21 +141,20 @@ public final class SortedSetCommands {
     }
 
     private static LeaderCommand blockingPop(boolean isLowest) {
-        return (arguments, keyspace) -> {
-            Timeout.millis(arguments.argv().getLast(), keyspace.nowMillis());
-            return popFirst(
-                    new MultiPop(arguments.argv().subList(1, arguments.count() - 1), isLowest, 1),
-                    keyspace,
-                    (key, popped) -> List.of(
-                            key,
-                            new Reply.Bulk(popped.getFirst().member()),
-                            Scores.reply(popped.getFirst().score())));
-        };
+        return (arguments, keyspace) -> popFirst(
+                MultiPop.ofOne(arguments, isLowest, keyspace),
+                keyspace,
+                (key, popped) -> List.of(
+                        key,
+                        new Reply.Bulk(popped.getFirst().member()),
+                        Scores.reply(popped.getFirst().score())));
     }
 
-    private static Reply multiPop(MultiPop pop, Keyspace keyspace) throws CommandException {
-        return popFirst(
-                pop, keyspace, (key, popped) -> List.of(key, new Reply.Array(Reply.nested(Entry.pairs(popped)))));
+    private static LeaderCommand multiPop(boolean hasTimeout) {
+        return (arguments, keyspace) -> popFirst(
+                MultiPop.of(arguments, hasTimeout, "MIN", "MAX", keyspace),
+                keyspace,
+                (key, popped) -> List.of(key, new Reply.Array(Reply.nested(Entry.pairs(popped)))));
     }
 
     private static Reply popFirst(MultiPop pop, Keyspace keyspace, BiFunction<Reply, List<Entry>, List<Reply>> format)
