@@ -8,12 +8,13 @@ import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import java.util.Optional;
 
-/** Converts Redis expiry arguments to TTLs. */
+/** Converts between TTLs and the times in Redis arguments and replies. */
 public final class ExpiryOption {
     /** The latest expiry time. {@code Long.MAX_VALUE} is clamped to it, because it would otherwise mean no expiry. */
     public static final long MAX_TIMESTAMP = Record.NEVER - 1;
 
     private static final long MILLIS = 1_000;
+    private static final long NO_EXPIRY = -1;
 
     public enum Form {
         EX(MILLIS, false),
@@ -42,26 +43,29 @@ public final class ExpiryOption {
 
     private ExpiryOption() {}
 
-    /** Converts the number to milliseconds, rejecting overflow. */
-    public static long millis(Arguments command, Form form, long number, long nowMillis) throws CommandException {
+    /** Converts a duration or a Unix time, depending on the form, and rejects overflow. */
+    public static Lifetime lifetime(Arguments command, Form form, long number, long nowMillis) throws CommandException {
         try {
             long millis = Math.multiplyExact(number, form.unitMillis);
-            if (!form.isAbsolute) {
-                Math.addExact(millis, nowMillis);
-            }
-            return millis;
+            long timestamp = form.isAbsolute ? millis : Math.addExact(millis, nowMillis);
+            return !form.isAbsolute && millis > 0 && millis <= Lifetime.MAX_MILLIS
+                    ? new Lifetime.For(millis)
+                    : new Lifetime.Until(Math.clamp(timestamp, 0, MAX_TIMESTAMP));
         } catch (ArithmeticException tooLong) {
             throw Errors.expireTime(command.name());
         }
     }
 
-    /** @param millis a duration or a Unix time, depending on the form */
-    public static Lifetime lifetime(Form form, long millis, long nowMillis) {
-        if (!form.isAbsolute && millis > 0 && millis <= Lifetime.MAX_MILLIS) {
-            return new Lifetime.For(millis);
+    /** Returns an expiry time as TTL and its relatives reply with it. */
+    public static long ttl(Form form, long expiresMillis, long nowMillis) {
+        if (expiresMillis == Record.NEVER) {
+            return NO_EXPIRY;
         }
-        long timestamp = form.isAbsolute ? millis : nowMillis + millis;
-        return new Lifetime.Until(Math.clamp(timestamp, 0, MAX_TIMESTAMP));
+        if (form == Form.PXAT && expiresMillis == MAX_TIMESTAMP) {
+            return Long.MAX_VALUE;
+        }
+        long millis = form.isAbsolute ? expiresMillis : Math.max(0, expiresMillis - nowMillis);
+        return millis / form.unitMillis + millis % form.unitMillis * 2 / form.unitMillis;
     }
 
     /** Converts a command option, rejecting zero and negative numbers. */
@@ -71,6 +75,6 @@ public final class ExpiryOption {
         if (number <= 0) {
             throw Errors.expireTime(arguments.name());
         }
-        return lifetime(form, millis(arguments, form, number, keyspace.nowMillis()), keyspace.nowMillis());
+        return lifetime(arguments, form, number, keyspace.nowMillis());
     }
 }

@@ -13,20 +13,18 @@ import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import io.quorate.redis.command.CommandSpec;
+import io.quorate.redis.command.ExpiryOption.Form;
 import io.quorate.redis.command.ExpiryOption;
 import java.util.List;
 import java.util.Optional;
 
 /** Commands that read or change TTLs. */
 public final class ExpiryCommands {
-    private static final long MILLIS = 1_000;
     private static final long NO_KEY = -2;
-    private static final long NO_EXPIRY = -1;
 
     private ExpiryCommands() {}
 
     record Conditions(boolean nx, boolean xx, boolean gt, boolean lt) {
-
         /** Whether the expiry may be changed. A key without a TTL counts as expiring last. */
         boolean hold(long currentMillis, long wantedMillis) {
             boolean expires = currentMillis != Record.NEVER;
@@ -39,14 +37,14 @@ public final class ExpiryCommands {
 
     public static List<CommandSpec<LeaderCommand>> all() {
         return List.of(
-                expire("EXPIRE", ExpiryOption.Form.EX, "Sets the TTL of a key in seconds."),
-                expire("PEXPIRE", ExpiryOption.Form.PX, "Sets the TTL of a key in milliseconds."),
-                expire("EXPIREAT", ExpiryOption.Form.EXAT, "Sets the expiry of a key as a Unix time in seconds."),
-                expire("PEXPIREAT", ExpiryOption.Form.PXAT, "Sets the expiry of a key as a Unix time in milliseconds."),
-                ttl("TTL", MILLIS, false, "Returns the remaining TTL of a key in seconds."),
-                ttl("PTTL", 1, false, "Returns the remaining TTL of a key in milliseconds."),
-                ttl("EXPIRETIME", MILLIS, true, "Returns the expiry of a key as a Unix time in seconds."),
-                ttl("PEXPIRETIME", 1, true, "Returns the expiry of a key as a Unix time in milliseconds."),
+                expire("EXPIRE", Form.EX, "Sets the TTL of a key in seconds."),
+                expire("PEXPIRE", Form.PX, "Sets the TTL of a key in milliseconds."),
+                expire("EXPIREAT", Form.EXAT, "Sets the expiry of a key as a Unix time in seconds."),
+                expire("PEXPIREAT", Form.PXAT, "Sets the expiry of a key as a Unix time in milliseconds."),
+                ttl("TTL", Form.EX, "Returns the remaining TTL of a key in seconds."),
+                ttl("PTTL", Form.PX, "Returns the remaining TTL of a key in milliseconds."),
+                ttl("EXPIRETIME", Form.EXAT, "Returns the expiry of a key as a Unix time in seconds."),
+                ttl("PEXPIRETIME", Form.PXAT, "Returns the expiry of a key as a Unix time in milliseconds."),
                 EXPIRY.discards(
                                 "PERSIST",
                                 2,
@@ -54,12 +52,11 @@ public final class ExpiryCommands {
                                 (arguments, keyspace) -> Reply.flag(persist(keyspace, arguments.at(1)))));
     }
 
-    private static CommandSpec<LeaderCommand> expire(String name, ExpiryOption.Form form, String summary) {
+    private static CommandSpec<LeaderCommand> expire(String name, Form form, String summary) {
         return EXPIRY.discards(name, -3, summary, (arguments, keyspace) -> {
                     Conditions conditions = conditions(arguments, arguments.count());
                     long now = keyspace.nowMillis();
-                    Lifetime lifetime = ExpiryOption.lifetime(
-                            form, ExpiryOption.millis(arguments, form, arguments.integer(2), now), now);
+                    Lifetime lifetime = ExpiryOption.lifetime(arguments, form, arguments.integer(2), now);
                     Bytes key = arguments.at(1);
                     boolean applies = keyspace.exists(key)
                             && conditions.hold(
@@ -101,30 +98,12 @@ public final class ExpiryCommands {
         keyspace.notifyKeyspaceEvent(KeyspaceEvents.GENERIC, keyspace.exists(key) ? "expire" : "del", key);
     }
 
-    private static CommandSpec<LeaderCommand> ttl(String name, long unitMillis, boolean isAbsolute, String summary) {
-        return EXPIRY.reads(
-                name,
-                2,
-                summary,
-                (arguments, keyspace) -> new Reply.Int(ttl(keyspace, arguments.at(1), unitMillis, isAbsolute)));
-    }
-
-    private static long ttl(Keyspace keyspace, Bytes key, long unitMillis, boolean isAbsolute) {
-        if (!keyspace.exists(key)) {
-            return NO_KEY;
-        }
-        return ttl(keyspace.expiresMillis(key), keyspace.nowMillis(), unitMillis, isAbsolute);
-    }
-
-    static long ttl(long expires, long nowMillis, long unitMillis, boolean isAbsolute) {
-        if (expires == Record.NEVER) {
-            return NO_EXPIRY;
-        }
-        if (isAbsolute && unitMillis == 1 && expires == ExpiryOption.MAX_TIMESTAMP) {
-            return Long.MAX_VALUE;
-        }
-        long millis = isAbsolute ? expires : Math.max(0, expires - nowMillis);
-        return millis / unitMillis + millis % unitMillis * 2 / unitMillis;
+    private static CommandSpec<LeaderCommand> ttl(String name, Form form, String summary) {
+        return EXPIRY.reads(name, 2, summary, (arguments, keyspace) -> {
+            Bytes key = arguments.at(1);
+            return new Reply.Int(
+                    keyspace.exists(key) ? ExpiryOption.ttl(form, keyspace.expiresMillis(key), keyspace.nowMillis()) : NO_KEY);
+        });
     }
 
     /** Removes a key's TTL; returns whether it had one. */

@@ -46,10 +46,10 @@ public final class FieldExpiryCommands {
                 expire("HPEXPIRE", Form.PX, "Sets the TTL of fields in milliseconds."),
                 expire("HEXPIREAT", Form.EXAT, "Sets the expiry of fields as a Unix time in seconds."),
                 expire("HPEXPIREAT", Form.PXAT, "Sets the expiry of fields as a Unix time in milliseconds."),
-                ttl("HTTL", 1_000, false, "Returns the remaining TTL of fields in seconds."),
-                ttl("HPTTL", 1, false, "Returns the remaining TTL of fields in milliseconds."),
-                ttl("HEXPIRETIME", 1_000, true, "Returns the expiry of fields as a Unix time in seconds."),
-                ttl("HPEXPIRETIME", 1, true, "Returns the expiry of fields as a Unix time in milliseconds."),
+                ttl("HTTL", Form.EX, "Returns the remaining TTL of fields in seconds."),
+                ttl("HPTTL", Form.PX, "Returns the remaining TTL of fields in milliseconds."),
+                ttl("HEXPIRETIME", Form.EXAT, "Returns the expiry of fields as a Unix time in seconds."),
+                ttl("HPEXPIRETIME", Form.PXAT, "Returns the expiry of fields as a Unix time in milliseconds."),
                 HASH.discards("HPERSIST", -5, "Removes the TTL of fields.", FieldExpiryCommands::persist),
                 HASH.discards(
                                 "HGETEX",
@@ -106,8 +106,7 @@ public final class FieldExpiryCommands {
             throw Errors.expireTime(arguments.name());
         }
         long now = keyspace.nowMillis();
-        return ExpiryOption.lifetime(form, ExpiryOption.millis(arguments, form, number, now), now)
-                .expiresMillis(now, Optional.empty());
+        return ExpiryOption.lifetime(arguments, form, number, now).expiresMillis(now, Optional.empty());
     }
 
     private static long time(Arguments arguments, WriteOptions options, Keyspace keyspace) throws CommandException {
@@ -158,7 +157,7 @@ public final class FieldExpiryCommands {
         return HASH.discards(name, -6, summary, inAnyOrder(3, 1, command));
     }
 
-    private static CommandSpec<LeaderCommand> ttl(String name, long unitMillis, boolean isAbsolute, String summary) {
+    private static CommandSpec<LeaderCommand> ttl(String name, Form form, String summary) {
         return HASH.reads(name, -5, summary, (arguments, keyspace) -> {
             if (arguments.integer(3) != arguments.count() - 4L) {
                 throw Errors.syntax();
@@ -168,7 +167,7 @@ public final class FieldExpiryCommands {
                 long millis = hash.expiresMillis(field);
                 return hash.lacks(field, millis)
                         ? NO_FIELD
-                        : new Reply.Int(ExpiryCommands.ttl(millis, hash.nowMillis(), unitMillis, isAbsolute));
+                        : new Reply.Int(ExpiryOption.ttl(form, millis, hash.nowMillis()));
             }));
         });
     }
