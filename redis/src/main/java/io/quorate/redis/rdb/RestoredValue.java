@@ -13,7 +13,6 @@ import io.quorate.core.redis.Budget.Usage;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
-import io.quorate.redis.collection.Scores;
 import io.quorate.redis.collection.StoredSortedSet;
 import io.quorate.redis.command.StoredString;
 import io.quorate.redis.json.Meter;
@@ -121,21 +120,13 @@ final class RestoredValue {
         keyspace.budget().borrow(ELEMENT_HEAP_BYTES + element.bytes() - decodedBytes);
         Bytes first = element.parts().getFirst();
         if (target.type() == CollectionType.ZSET) {
-            scored.add(new StoredSortedSet.Entry(first, score(element.parts().getLast())));
+            scored.add(new StoredSortedSet.Entry(first, ValueReader.score(element.parts().getLast())));
         } else {
             items.add(new Item(first, target.type() == CollectionType.HASH ? element.part("value") : Bytes.EMPTY));
         }
         if (element.kind() == Element.Kind.EXPIRING_FIELD) {
             keyspace.budget().borrow(ELEMENT_HEAP_BYTES);
             expiring.add(element);
-        }
-    }
-
-    private static double score(Bytes text) {
-        try {
-            return Scores.parse(text, Errors.NOT_A_FLOAT);
-        } catch (CommandException rejected) {
-            throw RdbException.corrupt(rejected.reply().text());
         }
     }
 
