@@ -7,29 +7,22 @@ import static io.quorate.lua.Values.isNil;
 import java.util.Arrays;
 
 /** A function that is implemented in Java. */
-final class Builtin {
-
+final class Builtin extends HeapObject {
     /** Returns a result as {@link Values} describes it, and charges for any work that is not constant. */
     interface Body {
         Object apply(Call call);
     }
 
     final Body body;
-    private final int address;
 
     Builtin(Meter meter, Body body) {
+        super(meter, Meter.OBJECT_BYTES);
         this.body = body;
-        this.address = meter.allocate(Meter.OBJECT_BYTES);
-    }
-
-    int address() {
-        return address;
     }
 
     /** The arguments of one call. They are counted from 1, and converted and checked as Lua's C functions do.
      * They stay in the caller's registers, and its next call reuses this object, so a function must not keep it. */
     static final class Call {
-
         final Machine machine;
         final Meter meter;
         private Object[] values = NONE;

@@ -1,8 +1,7 @@
 package io.quorate.lua;
 
 /** A function that a script has defined, with the variables that it has captured. */
-final class Closure {
-
+final class Closure extends HeapObject {
     /** A captured variable. It refers to a register until the variable's block ends. */
     static final class Upvalue {
         private Object[] values;
@@ -29,20 +28,15 @@ final class Closure {
 
     final Bytecode bytecode;
     final Upvalue[] upvalues;
-    private final int address;
 
     Closure(Bytecode bytecode, Upvalue[] upvalues, Meter meter) {
+        super(meter, Meter.OBJECT_BYTES * (1L + upvalues.length));
         this.bytecode = bytecode;
         this.upvalues = upvalues;
-        this.address = meter.allocate(Meter.OBJECT_BYTES * (1L + upvalues.length));
     }
 
     /** Returns the function that runs a whole chunk. */
     static Closure ofChunk(Bytecode bytecode, Machine machine) {
         return new Closure(bytecode, new Upvalue[] {new Upvalue(new Object[] {machine.globals}, 0)}, machine.meter);
-    }
-
-    int address() {
-        return address;
     }
 }

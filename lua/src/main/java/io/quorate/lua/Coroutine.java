@@ -9,8 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** A Lua thread, and the table {@code coroutine}. It needs no Java thread: the {@link Machine} moves its frames. */
-final class Coroutine {
-
+final class Coroutine extends HeapObject {
     private static final int FRAME_WORK = 2;
 
     final Closure body;
@@ -21,14 +20,13 @@ final class Coroutine {
     /** The nested calls of the machine when it was last resumed. */
     int reentries;
 
-    private final int address;
     private boolean isActive;
     private boolean isDead;
     private long chargedBytes;
 
     private Coroutine(Closure body, Meter meter) {
+        super(meter, 2L * Meter.OBJECT_BYTES);
         this.body = body;
-        this.address = meter.allocate(2L * Meter.OBJECT_BYTES);
     }
 
     static Table library(Meter meter) {
@@ -45,10 +43,6 @@ final class Coroutine {
             return new Machine.Yield(call.from(1));
         });
         return library;
-    }
-
-    int address() {
-        return address;
     }
 
     /** Takes its frames off the machine's stack, whose limited depth then no longer bounds their memory. */

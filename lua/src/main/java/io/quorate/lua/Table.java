@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Sizes and hash functions are those of Lua 5.1, because scripts can observe them: in the order of {@code pairs} and
  * {@code cjson.encode}, and in the length of an array with holes. Collisions and rehashing are charged.
  */
-final class Table {
-
+final class Table extends HeapObject {
     /**
      * What a serializer needs to choose between an array and a map.
      *
@@ -44,7 +43,6 @@ final class Table {
     /** Null once the table is read-only. Such a table may be shared between threads. */
     private @Nullable Meter meter;
 
-    private final int address;
     private Object metatable = NIL;
     private Object[] array = NONE;
 
@@ -64,8 +62,8 @@ final class Table {
     }
 
     Table(Meter meter, int arraySize, int entries) {
+        super(meter, TABLE_BYTES);
         this.meter = meter;
-        this.address = meter.allocate(TABLE_BYTES);
         growArray(arraySize);
         allocateNodes(entries);
     }
@@ -74,10 +72,6 @@ final class Table {
         Table table = new Table(meter, 0, 1);
         table.put(key, value);
         return table;
-    }
-
-    int address() {
-        return address;
     }
 
     /** A table or nil. */

@@ -57,13 +57,7 @@ final class Values {
     }
 
     static int address(Object value) {
-        return switch (value) {
-            case Table table -> table.address();
-            case Closure closure -> closure.address();
-            case Builtin builtin -> builtin.address();
-            case Coroutine coroutine -> coroutine.address();
-            default -> 0;
-        };
+        return value instanceof HeapObject object ? object.address : 0;
     }
 
     /** Converts a value as {@code tostring} does in the absence of a metamethod. */
