@@ -186,16 +186,11 @@ final class Numbers {
         BigDecimal rounded = exact.round(new MathContext(digits, RoundingMode.HALF_EVEN));
         int exponent = number == 0 ? 0 : rounded.precision() - rounded.scale() - 1;
         boolean isScientific = conversion == 'e' || exponent < -4 || exponent >= digits;
-        String text = isScientific
-                ? fixed(rounded.scaleByPowerOfTen(-exponent), digits - 1, isAlternate)
-                : fixed(rounded, digits - 1 - exponent, isAlternate);
-        if (conversion == 'g' && !isAlternate && text.contains(".")) {
-            int end = text.length();
-            while (text.charAt(end - 1) == '0') {
-                end--;
-            }
-            text = text.substring(0, text.charAt(end - 1) == '.' ? end - 1 : end);
-        }
+        int shift = isScientific ? exponent : 0;
+        BigDecimal shown = rounded.scaleByPowerOfTen(-shift);
+        String text = conversion == 'g' && !isAlternate
+                ? shown.stripTrailingZeros().toPlainString()
+                : fixed(shown, digits - 1 - (exponent - shift), isAlternate);
         if (!isScientific) {
             return text;
         }
