@@ -34,7 +34,7 @@ public final class DocumentCommands {
 
     /** Returns an atomic command whose reply is a {@link TransferCommands#record} with what a path selects. */
     public static AtomicCommand select(Bytes key, Bytes path) {
-        return new Arguments(List.of(Bytes.utf8(SELECT.name()), key, path));
+        return TransferCommands.command(SELECT, key, path);
     }
 
     private static Reply runSelect(Arguments arguments, Keyspace keyspace) throws CommandException {
@@ -56,9 +56,7 @@ public final class DocumentCommands {
         Bytes condition = mustExist
                 ? ANY_REVISION
                 : Bytes.utf8(expected.map(Revision::toString).orElse(""));
-        return List.of(
-                new Arguments(List.of(Bytes.utf8(PATCH.name()), key, condition, patch)),
-                new Arguments(List.of(Bytes.utf8(SELECT.name()), key)));
+        return List.of(TransferCommands.command(PATCH, key, condition, patch), TransferCommands.command(SELECT, key));
     }
 
     private static Reply runPatch(Arguments arguments, Keyspace keyspace) throws CommandException {

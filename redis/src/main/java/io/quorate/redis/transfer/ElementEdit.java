@@ -40,8 +40,7 @@ public final class ElementEdit {
      * @param elements the element, and its replacement unless it is removed
      */
     public static AtomicCommand of(Bytes key, long index, List<Element> elements) {
-        return new Arguments(
-                List.of(Bytes.utf8(SPEC.name()), key, Bytes.utf8(Long.toString(index)), Elements.pack(elements)));
+        return TransferCommands.command(SPEC, key, index, Elements.pack(elements));
     }
 
     private static Reply run(Arguments arguments, Keyspace keyspace) throws CommandException {

@@ -78,7 +78,7 @@ public final class TransferCommands {
 
     /** Returns an atomic command whose reply is a {@link #page}, an error, or null if the key does not exist. */
     public static Arguments read(Bytes key, long cursor, int limit) {
-        return new Arguments(List.of(text(READ.name()), key, text(cursor), text(limit)));
+        return command(READ, key, cursor, limit);
     }
 
     private static Reply runRead(Arguments arguments, Keyspace keyspace) throws CommandException {
@@ -90,15 +90,13 @@ public final class TransferCommands {
         Elements.Slice slice = Elements.read(
                 found.get(), arguments.integer(2), Math.clamp(arguments.integer(3), 0, Elements.MAX_LIMIT));
         keyspace.hold(slice.elements().stream().mapToLong(Element::bytes).sum());
-        Reply page = new Reply.Array(Stream.of(
-                        text(found.get().type().label()),
-                        text(found.get().length()),
-                        text(keyspace.revision(key)),
-                        text(keyspace.expiresMillis(key)),
-                        Elements.pack(slice.elements()),
-                        text(slice.next()))
-                .<Reply>map(Reply.Bulk::new)
-                .toList());
+        Reply page = bulks(
+                found.get().type().label(),
+                found.get().length(),
+                keyspace.revision(key),
+                keyspace.expiresMillis(key),
+                Elements.pack(slice.elements()),
+                slice.next());
         return keyspace.budget().endCommand(page);
     }
 
@@ -129,15 +127,10 @@ public final class TransferCommands {
             Optional<Revision> expected,
             Lifetime lifetime,
             List<Element> elements) {
-        return new Arguments(List.of(
-                text(WRITE.name()),
-                key,
-                source,
-                target,
-                expected.map(TransferCommands::text).orElse(Bytes.EMPTY),
-                text(lifetime instanceof Lifetime.For(long millis) ? millis : 0),
-                text(lifetime instanceof Lifetime.Until(long unixMillis) ? unixMillis : Record.NEVER),
-                Elements.pack(elements)));
+        long ttlMillis = lifetime instanceof Lifetime.For(long millis) ? millis : 0;
+        long expiresMillis = lifetime instanceof Lifetime.Until(long unixMillis) ? unixMillis : Record.NEVER;
+        Bytes revision = expected.map(TransferCommands::text).orElse(Bytes.EMPTY);
+        return command(WRITE, key, source, target, revision, ttlMillis, expiresMillis, Elements.pack(elements));
     }
 
     private static Reply runWrite(Arguments arguments, Keyspace keyspace) throws CommandException {
@@ -218,7 +211,7 @@ public final class TransferCommands {
 
     /** Returns an atomic command whose reply is the {@link #record} of a key, with its whole string or its summary. */
     public static AtomicCommand load(Bytes key) {
-        return new Arguments(List.of(text(LOAD.name()), key));
+        return command(LOAD, key);
     }
 
     private static Reply runLoad(Arguments arguments, Keyspace keyspace) throws CommandException {
@@ -236,7 +229,7 @@ public final class TransferCommands {
 
     /** Returns an atomic command that stores a chunked string under one of the key's {@link StagingKeys}. */
     public static AtomicCommand stage(Bytes key, Bytes staging, Value value) {
-        return new Arguments(List.of(text(STAGE.name()), key, staging, text(value.contentType()), value.bytes()));
+        return command(STAGE, key, staging, value.contentType(), value.bytes());
     }
 
     private static Reply runStage(Arguments arguments, Keyspace keyspace) throws CommandException {
@@ -254,19 +247,12 @@ public final class TransferCommands {
 
     /** Returns an atomic command whose reply is the {@link #record} of a staging key, as it is stored. */
     public static AtomicCommand root(Bytes key, Bytes staging) {
-        return new Arguments(List.of(text(ROOT.name()), key, staging));
+        return command(ROOT, key, staging);
     }
 
     static Reply reply(Keyspace keyspace, Bytes key, Optional<Value> value) {
-        return value.isEmpty()
-                ? Reply.NULL
-                : new Reply.Array(Stream.of(
-                                value.get().bytes(),
-                                text(value.get().contentType()),
-                                text(keyspace.revision(key)),
-                                text(keyspace.expiresMillis(key)))
-                        .<Reply>map(Reply.Bulk::new)
-                        .toList());
+        return value.map(found -> bulks(found.bytes(), found.contentType(), keyspace.revision(key), keyspace.expiresMillis(key)))
+                .orElse(Reply.NULL);
     }
 
     /** Decodes the reply to a {@link #load} or {@link #root}; empty if the key does not exist. */
@@ -293,7 +279,15 @@ public final class TransferCommands {
                 : keyspace.collection(key, CollectionType.of(stored.get()).orElseThrow(Errors::wrongType));
     }
 
+    static Arguments command(CommandSpec<?> spec, Object... parts) {
+        return new Arguments(Stream.concat(Stream.of(spec.name()), Stream.of(parts)).map(TransferCommands::text).toList());
+    }
+
+    private static Reply bulks(Object... parts) {
+        return Reply.array(List.of(parts), part -> new Reply.Bulk(text(part)));
+    }
+
     private static Bytes text(Object value) {
-        return Bytes.utf8(value.toString());
+        return value instanceof Bytes bytes ? bytes : Bytes.utf8(value.toString());
     }
 }
