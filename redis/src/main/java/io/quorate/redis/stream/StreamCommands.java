@@ -102,7 +102,7 @@ public final class StreamCommands {
         return new Reply.Int(removed);
     }
 
-    private static Reply delete(Arguments arguments, Keyspace keyspace) throws CommandException {
+    public static Reply delete(Arguments arguments, Keyspace keyspace) throws CommandException {
         StoredStream stream = StoredStream.open(keyspace, arguments.at(1));
         long removed = stream.exists() ? stream.delete(StreamId.parseAll(arguments.from(2))) : 0;
         stream.save();
