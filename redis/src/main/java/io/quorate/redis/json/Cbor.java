@@ -140,12 +140,8 @@ public final class Cbor {
     }
 
     private long number(int bytes, boolean isLittleEndian) throws CommandException {
-        Bytes taken = take(bytes);
-        long number = 0;
-        for (int index = 0; index < bytes; index++) {
-            number = number << Byte.SIZE | (taken.at(isLittleEndian ? bytes - 1 - index : index) & 0xFF);
-        }
-        return number;
+        long word = take(bytes).wordAt(0, bytes);
+        return isLittleEndian ? Long.reverseBytes(word) : word >>> (Long.SIZE - bytes * Byte.SIZE);
     }
 
     private Bytes take(long length) throws CommandException {

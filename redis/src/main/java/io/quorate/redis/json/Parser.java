@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * place that has to change.
  */
 public final class Parser {
-
     /** The most arrays and objects that may enclose each other. */
     static final int MAX_NESTING = 127;
 
@@ -27,6 +26,9 @@ public final class Parser {
     private static final int MAX_NUMBER_BYTES = 4_096;
     private static final Bytes MAX_UNSIGNED = Bytes.utf8(Long.toUnsignedString(-1));
     private static final Bytes MIN_SIGNED = Bytes.utf8(Long.toString(Long.MIN_VALUE));
+
+    /** A fraction that starts so is printed with an exponent. */
+    private static final Bytes FIVE_ZEROS = Bytes.utf8("00000");
 
     /** The least code point that needs so many continuation bytes in UTF-8. */
     private static final int[] MIN_CODE_POINTS = {0, 0x80, 0x800, 0x10000};
@@ -249,7 +251,7 @@ public final class Parser {
                 ? isInteger(start, isNegative ? MIN_SIGNED : MAX_UNSIGNED) && !(isNegative && isFraction)
                 : digits + decimals <= EXACT_DIGITS
                         && (decimals == 1 || in.at(at - 1) != '0')
-                        && !(isFraction && hasFiveZeros(at - decimals));
+                        && !(isFraction && in.hasAt(at - decimals, FIVE_ZEROS));
         if (accept('e') || accept('E')) {
             isCanonical = false;
             at += peek() == '+' || peek() == '-' ? 1 : 0;
@@ -263,15 +265,6 @@ public final class Parser {
     private boolean isInteger(int start, Bytes extreme) {
         return at - start < extreme.length()
                 || (at - start == extreme.length() && in.view(start, at).compareTo(extreme) <= 0);
-    }
-
-    /** A fraction that starts so is printed with an exponent. */
-    private boolean hasFiveZeros(int from) {
-        int end = from;
-        while (end < at && in.at(end) == '0') {
-            end++;
-        }
-        return end - from >= 5;
     }
 
     private void rewriteNumber(int start, Precision rounding) throws CommandException {

@@ -3,6 +3,7 @@ package io.quorate.redis.key;
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
 import io.quorate.api.ScanRequest;
+import io.quorate.core.collection.BytePacker;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
@@ -15,9 +16,7 @@ import io.quorate.core.redis.Reply;
 import io.quorate.redis.command.CommandFamily;
 import io.quorate.redis.command.CommandSpec;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -136,14 +135,12 @@ public final class ListingCalls {
     }
 
     private static String cursor(Bytes key) {
-        byte[] bytes = Arrays.copyOf(CURSOR_PREFIX.toArray(), CURSOR_PREFIX.length() + key.length());
-        key.copyTo(bytes, CURSOR_PREFIX.length());
-        return new BigInteger(bytes).toString();
+        return new BigInteger(BytePacker.join(List.of(CURSOR_PREFIX, key)).toArray()).toString();
     }
 
     /** Returns the key that a cursor spells out, if it does. */
     public static Optional<Bytes> position(Bytes cursor) {
-        String text = new String(cursor.toArray(), StandardCharsets.ISO_8859_1);
+        String text = Arguments.keyword(cursor);
         if (text.equals("0")) {
             return Optional.of(Bytes.EMPTY);
         }

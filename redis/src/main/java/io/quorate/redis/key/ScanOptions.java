@@ -6,7 +6,6 @@ import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Glob;
-import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -37,8 +36,7 @@ public record ScanOptions(Glob glob, int count, Optional<String> type) {
      */
     public static long cursor(Bytes given) throws CommandException {
         String text = given.length() > ListingCalls.MAX_CURSOR_DIGITS
-                ? ""
-                : new String(given.toArray(), StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT);
+                ? "" : Arguments.keyword(given);
         if (INTEGER.matcher(text).matches() && text.length() <= MAX_EXACT_DIGITS) {
             return Math.max(FOREIGN_CURSOR, Long.parseLong(text));
         }
@@ -53,10 +51,7 @@ public record ScanOptions(Glob glob, int count, Optional<String> type) {
         long count = DEFAULT_COUNT;
         Optional<String> type = Optional.empty();
         for (int index = 2; index < arguments.count(); index += 2) {
-            if (index + 1 == arguments.count()) {
-                throw Errors.syntax();
-            }
-            switch (arguments.keyword(index)) {
+            switch (index + 1 < arguments.count() ? arguments.keyword(index) : "") {
                 case "MATCH" -> glob = new Glob(arguments.at(index + 1));
                 case "COUNT" -> count = arguments.integer(index + 1);
                 case "TYPE" -> type = Optional.of(arguments.keyword(index + 1).toLowerCase(Locale.ROOT));
