@@ -25,9 +25,6 @@ import java.util.function.Predicate;
 
 /** Arguments, replies and steps that the commands of several collection types have in common. */
 public final class Elements {
-
-    static final Reply NONE = new Reply.Array(List.of());
-
     /** The heap memory of a position that a command has found or picked, with its part of the reply. */
     static final long POSITION_BYTES = 96;
 
@@ -124,20 +121,6 @@ public final class Elements {
         return (arguments, keyspace) -> new Reply.Int(keyspace.collection(arguments.at(1), type)
                 .map(StoredCollection::length)
                 .orElse(0L));
-    }
-
-    /** The command that removes members from a set. */
-    static LeaderCommand remove(CollectionType type, String event) {
-        return (arguments, keyspace) -> {
-            StoredCollection collection = keyspace.collectionOrEmpty(arguments.at(1), type);
-            long removed = countIf(
-                    arguments.from(2),
-                    field -> collection.dictionary().remove(field).isPresent());
-            if (removed > 0) {
-                keyspace.save(arguments.at(1), collection, event);
-            }
-            return new Reply.Int(removed);
-        };
     }
 
     /** Replaces a key of any type, and its TTL, with a new collection. Replies with the length. */

@@ -40,7 +40,7 @@ public final class SetCommands {
     public static List<CommandSpec<LeaderCommand>> all() {
         return List.of(
                 SET.writes("SADD", -3, "Adds members to a set.", SetCommands::add),
-                SET.removes("SREM", -3, "Removes members from a set.", Elements.remove(CollectionType.SET, "srem")),
+                SET.removes("SREM", -3, "Removes members from a set.", SetCommands::remove),
                 SET.removes("SPOP", -2, "Removes and returns random members.", SetCommands::pop),
                 SET.rearranges("SMOVE", 4, "Moves a member to another set.", SetCommands::move)
                         .withKeys(1, 2, 1),
@@ -127,6 +127,15 @@ public final class SetCommands {
             keyspace.save(arguments.at(1), set, "sadd");
         }
         return new Reply.Int(added);
+    }
+
+    private static Reply remove(Arguments arguments, Keyspace keyspace) throws CommandException {
+        StoredCollection set = open(arguments.at(1), keyspace);
+        long removed = Elements.countIf(arguments.from(2), member -> set.dictionary().remove(member).isPresent());
+        if (removed > 0) {
+            keyspace.save(arguments.at(1), set, "srem");
+        }
+        return new Reply.Int(removed);
     }
 
     private static List<Reply> contains(Arguments arguments, Keyspace keyspace) throws CommandException {
