@@ -57,7 +57,7 @@ public final class SetCommands {
                         "SMISMEMBER",
                         -3,
                         "Returns whether a set has each of several members.",
-                        (arguments, keyspace) -> new Reply.Array(contains(arguments, keyspace))),
+                        SetCommands::contains),
                 SET.reads("SMEMBERS", 2, "Returns all members.", SetCommands::members),
                 SET.reads(
                         "SRANDMEMBER",
@@ -138,12 +138,10 @@ public final class SetCommands {
         return new Reply.Int(removed);
     }
 
-    private static List<Reply> contains(Arguments arguments, Keyspace keyspace) throws CommandException {
-        return Elements.lookUp(
-                open(arguments.at(1), keyspace).dictionary()::get,
-                arguments.from(2),
-                keyspace,
-                found -> Reply.flag(found.isPresent()));
+    private static Reply contains(Arguments arguments, Keyspace keyspace) throws CommandException {
+        Dictionary set = open(arguments.at(1), keyspace).dictionary();
+        return new Reply.Array(
+                Elements.lookUp(set::get, arguments.from(2), keyspace, found -> Reply.flag(found.isPresent())));
     }
 
     private static Reply pop(Arguments arguments, Keyspace keyspace) throws CommandException {

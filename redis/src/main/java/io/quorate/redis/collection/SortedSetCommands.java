@@ -49,7 +49,7 @@ public final class SortedSetCommands {
                         "ZMSCORE",
                         -3,
                         "Returns the scores of members.",
-                        (arguments, keyspace) -> new Reply.Array(scores(arguments, keyspace))),
+                        SortedSetCommands::scores),
                 ZSET.reads("ZRANK", -3, "Returns a member's position from the lowest score.", rank(false)),
                 ZSET.reads("ZREVRANK", -3, "Returns a member's position from the highest score.", rank(true)),
                 ZSET.reads(
@@ -97,9 +97,9 @@ public final class SortedSetCommands {
         return new Reply.Int(removed);
     }
 
-    private static List<Reply> scores(Arguments arguments, Keyspace keyspace) throws CommandException {
+    private static Reply scores(Arguments arguments, Keyspace keyspace) throws CommandException {
         StoredSortedSet set = StoredSortedSet.open(keyspace, arguments.at(1));
-        return Elements.map(arguments.from(2), member -> score(set, member));
+        return new Reply.Array(Elements.map(arguments.from(2), member -> score(set, member)));
     }
 
     private static Reply score(StoredSortedSet set, Bytes member) {

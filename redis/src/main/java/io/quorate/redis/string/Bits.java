@@ -8,7 +8,6 @@ import java.nio.ByteBuffer;
 
 /** Reads and writes the bits of a value. Bit 0 is the most significant bit of the first byte; bits past the end are clear. */
 final class Bits {
-
     /** The bits of Redis's largest value. A read may name any of them. */
     private static final long MAX_BITS = 1L << 32;
 
@@ -50,16 +49,13 @@ final class Bits {
     /** Writes the low bits of a number, within the length of the string. */
     static void write(StoredString string, long offset, int width, long number) {
         byte[] bits = covering(string, offset, width).toArray();
-        write(bits, offset % Byte.SIZE, width, number);
-        string.write(offset / Byte.SIZE, Bytes.wrap(bits));
-    }
-
-    private static void write(byte[] bits, long offset, int width, long number) {
-        for (long bit = offset; bit < offset + width; bit++) {
-            int index = (int) (bit / Byte.SIZE);
-            boolean isSet = ((number >>> (offset + width - 1 - bit)) & 1) != 0;
+        for (int done = 0; done < width; done++) {
+            int bit = (int) (offset % Byte.SIZE) + done;
+            int index = bit / Byte.SIZE;
+            boolean isSet = ((number >>> (width - 1 - done)) & 1) != 0;
             bits[index] = (byte) (isSet ? bits[index] | mask(bit) : bits[index] & ~mask(bit));
         }
+        string.write(offset / Byte.SIZE, Bytes.wrap(bits));
     }
 
     private static int mask(long bit) {
