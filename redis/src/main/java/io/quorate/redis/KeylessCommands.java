@@ -57,8 +57,8 @@ public final class KeylessCommands {
     }
 
     private static Reply time(long millis) {
-        return new Reply.Array(List.of(
-                Reply.bulk(Long.toString(millis / MILLIS)), Reply.bulk(Long.toString(millis % MILLIS * MILLIS))));
+        return Reply.array(
+                Reply.bulk(Long.toString(millis / MILLIS)), Reply.bulk(Long.toString(millis % MILLIS * MILLIS)));
     }
 
     private static CommandSpec<LeaderCommand> publish(String name, boolean isShard, String summary) {

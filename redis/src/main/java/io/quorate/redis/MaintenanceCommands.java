@@ -110,9 +110,9 @@ final class MaintenanceCommands {
         Bytes key = ReservedKeys.FUNCTIONS;
         Bytes revision = Bytes.utf8(keyspace.revision(key).toString());
         if (!revision.equals(arguments.at(1))) {
-            return new Reply.Array(List.of(
+            return Reply.array(
                     new Reply.Bulk(revision),
-                    new Reply.Bulk(keyspace.stored(key).map(Value::bytes).orElse(Bytes.EMPTY))));
+                    new Reply.Bulk(keyspace.stored(key).map(Value::bytes).orElse(Bytes.EMPTY)));
         }
         if (arguments.count() > 2) {
             keyspace.guard().admit(key, true);

@@ -6,7 +6,6 @@ import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.util.List;
 import java.util.Locale;
 
 /**
@@ -77,7 +76,7 @@ public record GeoPoint(double longitude, double latitude) {
     }
 
     Reply reply() {
-        return new Reply.Array(List.of(coordinate(longitude), coordinate(latitude)));
+        return Reply.array(coordinate(longitude), coordinate(latitude));
     }
 
     private static Reply coordinate(double degrees) {

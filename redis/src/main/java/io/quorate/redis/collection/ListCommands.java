@@ -140,8 +140,7 @@ public final class ListCommands {
             throws CommandException {
         for (Bytes key : pop.keys()) {
             if (keyspace.exists(key)) {
-                return new Reply.Array(
-                        List.of(new Reply.Bulk(key), format.apply(pop(key, pop.isStart(), pop.count(), keyspace))));
+                return Reply.array(new Reply.Bulk(key), format.apply(pop(key, pop.isStart(), pop.count(), keyspace)));
             }
         }
         return new Reply.NullArray();

@@ -54,10 +54,7 @@ public final class SetCommands {
                                 .get(arguments.at(2))
                                 .isPresent())),
                 SET.reads(
-                        "SMISMEMBER",
-                        -3,
-                        "Returns whether a set has each of several members.",
-                        SetCommands::contains),
+                        "SMISMEMBER", -3, "Returns whether a set has each of several members.", SetCommands::contains),
                 SET.reads("SMEMBERS", 2, "Returns all members.", SetCommands::members),
                 SET.reads(
                         "SRANDMEMBER",
@@ -131,7 +128,8 @@ public final class SetCommands {
 
     private static Reply remove(Arguments arguments, Keyspace keyspace) throws CommandException {
         StoredCollection set = open(arguments.at(1), keyspace);
-        long removed = Elements.countIf(arguments.from(2), member -> set.dictionary().remove(member).isPresent());
+        long removed = Elements.countIf(
+                arguments.from(2), member -> set.dictionary().remove(member).isPresent());
         if (removed > 0) {
             keyspace.save(arguments.at(1), set, "srem");
         }

@@ -45,11 +45,7 @@ public final class SortedSetCommands {
                         "Returns the score of a member.",
                         (arguments, keyspace) ->
                                 score(StoredSortedSet.open(keyspace, arguments.at(1)), arguments.at(2))),
-                ZSET.reads(
-                        "ZMSCORE",
-                        -3,
-                        "Returns the scores of members.",
-                        SortedSetCommands::scores),
+                ZSET.reads("ZMSCORE", -3, "Returns the scores of members.", SortedSetCommands::scores),
                 ZSET.reads("ZRANK", -3, "Returns a member's position from the lowest score.", rank(false)),
                 ZSET.reads("ZREVRANK", -3, "Returns a member's position from the highest score.", rank(true)),
                 ZSET.reads(
@@ -71,11 +67,7 @@ public final class SortedSetCommands {
         return List.of(
                 ZSET.removes("ZPOPMIN", -2, "Removes the members with the lowest scores.", pop(true)),
                 ZSET.removes("ZPOPMAX", -2, "Removes the members with the highest scores.", pop(false)),
-                ZSET.removes(
-                                "ZMPOP",
-                                -4,
-                                "Pops from the first sorted set that exists.",
-                                multiPop(false))
+                ZSET.removes("ZMPOP", -4, "Pops from the first sorted set that exists.", multiPop(false))
                         .withCountedKeys(1),
                 ZSET.removes("BZPOPMIN", -3, "Waits for a member, and pops the lowest.", blockingPop(true))
                         .withKeys(1, -2, 1)

@@ -96,7 +96,9 @@ final class SortedSetOperations {
         LeaderCommand command =
                 (arguments, keyspace) -> new SortedSetOperations(operation, output, keyspace).run(arguments);
         return output == Output.STORE
-                ? ZSET.writes(name, -4, summary, command).withDestination(1).withMovableKeys(new CommandSpec.CountedKeys(2, 1))
+                ? ZSET.writes(name, -4, summary, command)
+                        .withDestination(1)
+                        .withMovableKeys(new CommandSpec.CountedKeys(2, 1))
                 : ZSET.reads(name, -3, summary, command).withCountedKeys(1);
     }
 

@@ -9,8 +9,8 @@ import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.SpaceUse;
 import io.quorate.redis.command.CommandFamily;
-import io.quorate.redis.command.CommandSpec.Span;
 import io.quorate.redis.command.CommandSpec;
+import io.quorate.redis.command.CommandSpec.Span;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,8 @@ public final class JsonCommands {
 
     /** The commands of {@link #REPLAY}: all that write, except two that run as a client's do. */
     private static final Map<String, CommandSpec<LeaderCommand>> REPLAYED = all().stream()
-            .filter(spec -> spec.mayWrite() && !List.of("JSON.MSET", "JSON.NUMPOWBY").contains(spec.name()))
+            .filter(spec ->
+                    spec.mayWrite() && !List.of("JSON.MSET", "JSON.NUMPOWBY").contains(spec.name()))
             .collect(Collectors.toUnmodifiableMap(CommandSpec::name, spec -> spec));
 
     private JsonCommands() {}

@@ -13,8 +13,8 @@ import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import io.quorate.redis.command.CommandSpec;
-import io.quorate.redis.command.ExpiryOption.Form;
 import io.quorate.redis.command.ExpiryOption;
+import io.quorate.redis.command.ExpiryOption.Form;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,26 +46,25 @@ public final class ExpiryCommands {
                 ttl("EXPIRETIME", Form.EXAT, "Returns the expiry of a key as a Unix time in seconds."),
                 ttl("PEXPIRETIME", Form.PXAT, "Returns the expiry of a key as a Unix time in milliseconds."),
                 EXPIRY.discards(
-                                "PERSIST",
-                                2,
-                                "Removes the TTL of a key.",
-                                (arguments, keyspace) -> Reply.flag(persist(keyspace, arguments.at(1)))));
+                        "PERSIST",
+                        2,
+                        "Removes the TTL of a key.",
+                        (arguments, keyspace) -> Reply.flag(persist(keyspace, arguments.at(1)))));
     }
 
     private static CommandSpec<LeaderCommand> expire(String name, Form form, String summary) {
         return EXPIRY.discards(name, -3, summary, (arguments, keyspace) -> {
-                    Conditions conditions = conditions(arguments, arguments.count());
-                    long now = keyspace.nowMillis();
-                    Lifetime lifetime = ExpiryOption.lifetime(arguments, form, arguments.integer(2), now);
-                    Bytes key = arguments.at(1);
-                    boolean applies = keyspace.exists(key)
-                            && conditions.hold(
-                                    keyspace.expiresMillis(key), lifetime.expiresMillis(now, Optional.empty()));
-                    if (applies) {
-                        expire(keyspace, key, lifetime);
-                    }
-                    return Reply.flag(applies);
-                });
+            Conditions conditions = conditions(arguments, arguments.count());
+            long now = keyspace.nowMillis();
+            Lifetime lifetime = ExpiryOption.lifetime(arguments, form, arguments.integer(2), now);
+            Bytes key = arguments.at(1);
+            boolean applies = keyspace.exists(key)
+                    && conditions.hold(keyspace.expiresMillis(key), lifetime.expiresMillis(now, Optional.empty()));
+            if (applies) {
+                expire(keyspace, key, lifetime);
+            }
+            return Reply.flag(applies);
+        });
     }
 
     static Conditions conditions(Arguments arguments, int end) throws CommandException {
@@ -102,7 +101,9 @@ public final class ExpiryCommands {
         return EXPIRY.reads(name, 2, summary, (arguments, keyspace) -> {
             Bytes key = arguments.at(1);
             return new Reply.Int(
-                    keyspace.exists(key) ? ExpiryOption.ttl(form, keyspace.expiresMillis(key), keyspace.nowMillis()) : NO_KEY);
+                    keyspace.exists(key)
+                            ? ExpiryOption.ttl(form, keyspace.expiresMillis(key), keyspace.nowMillis())
+                            : NO_KEY);
         });
     }
 

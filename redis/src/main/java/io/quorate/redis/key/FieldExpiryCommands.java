@@ -15,8 +15,8 @@ import io.quorate.core.redis.Reply;
 import io.quorate.redis.collection.Elements;
 import io.quorate.redis.collection.StoredHash;
 import io.quorate.redis.command.CommandSpec;
-import io.quorate.redis.command.ExpiryOption.Form;
 import io.quorate.redis.command.ExpiryOption;
+import io.quorate.redis.command.ExpiryOption.Form;
 import io.quorate.redis.command.WriteOptions;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -52,10 +52,10 @@ public final class FieldExpiryCommands {
                 ttl("HPEXPIRETIME", Form.PXAT, "Returns the expiry of fields as a Unix time in milliseconds."),
                 HASH.discards("HPERSIST", -5, "Removes the TTL of fields.", FieldExpiryCommands::persist),
                 HASH.discards(
-                                "HGETEX",
-                                -5,
-                                "Returns fields and changes their TTL.",
-                                inAnyOrder(2, 1, FieldExpiryCommands::getAndExpire)),
+                        "HGETEX",
+                        -5,
+                        "Returns fields and changes their TTL.",
+                        inAnyOrder(2, 1, FieldExpiryCommands::getAndExpire)),
                 HASH.removes(
                         "HGETDEL", -5, "Deletes fields and returns their values.", FieldExpiryCommands::getAndDelete),
                 HASH.writes("HSETEX", -6, "Sets fields with a TTL.", inAnyOrder(2, 2, FieldExpiryCommands::set)));

@@ -17,8 +17,8 @@ import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import io.quorate.redis.command.CommandFamily;
-import io.quorate.redis.command.CommandSpec.Span;
 import io.quorate.redis.command.CommandSpec;
+import io.quorate.redis.command.CommandSpec.Span;
 import io.quorate.redis.json.JsonCommands;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,10 +35,8 @@ public final class KeyCommands {
 
     public static List<CommandSpec<LeaderCommand>> all() {
         return List.of(
-                KEY.discards("DEL", -2, "Deletes keys.", KeyCommands::delete)
-                        .withKeys(1, -1, 1, Span.SPLITTABLE),
-                KEY.discards("UNLINK", -2, "Deletes keys.", KeyCommands::delete)
-                        .withKeys(1, -1, 1, Span.SPLITTABLE),
+                KEY.discards("DEL", -2, "Deletes keys.", KeyCommands::delete).withKeys(1, -1, 1, Span.SPLITTABLE),
+                KEY.discards("UNLINK", -2, "Deletes keys.", KeyCommands::delete).withKeys(1, -1, 1, Span.SPLITTABLE),
                 KEY.reads("EXISTS", -2, "Counts the keys that exist.", KeyCommands::count)
                         .withKeys(1, -1, 1, Span.SPLITTABLE),
                 KEY.reads("TOUCH", -2, "Counts the keys that exist.", KeyCommands::count)

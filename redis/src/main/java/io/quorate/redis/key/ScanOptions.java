@@ -35,8 +35,7 @@ public record ScanOptions(Glob glob, int count, Optional<String> type) {
      * Parses the cursor of SCAN. A program may have stored one of Redis or of an earlier release, and may have rounded it.
      */
     public static long cursor(Bytes given) throws CommandException {
-        String text = given.length() > ListingCalls.MAX_CURSOR_DIGITS
-                ? "" : Arguments.keyword(given);
+        String text = given.length() > ListingCalls.MAX_CURSOR_DIGITS ? "" : Arguments.keyword(given);
         if (INTEGER.matcher(text).matches() && text.length() <= MAX_EXACT_DIGITS) {
             return Math.max(FOREIGN_CURSOR, Long.parseLong(text));
         }

@@ -120,7 +120,8 @@ final class RestoredValue {
         keyspace.budget().borrow(ELEMENT_HEAP_BYTES + element.bytes() - decodedBytes);
         Bytes first = element.parts().getFirst();
         if (target.type() == CollectionType.ZSET) {
-            scored.add(new StoredSortedSet.Entry(first, ValueReader.score(element.parts().getLast())));
+            scored.add(new StoredSortedSet.Entry(
+                    first, ValueReader.score(element.parts().getLast())));
         } else {
             items.add(new Item(first, target.type() == CollectionType.HASH ? element.part("value") : Bytes.EMPTY));
         }

@@ -44,7 +44,8 @@ final class PendingCommands {
         Release release = parseRelease(arguments);
         long released = Elements.countIf(release.ids(), id -> {
             Optional<ConsumerGroup.Pending> before = group.pending(id);
-            boolean applies = before.isPresent() || (release.isForced() && stream.find(id).isPresent());
+            boolean applies =
+                    before.isPresent() || (release.isForced() && stream.find(id).isPresent());
             if (applies) {
                 long deliveries = before.map(ConsumerGroup.Pending::deliveries).orElse(0L);
                 group.release(id, release.deliveries().applyAsLong(deliveries));

@@ -41,7 +41,8 @@ public final class StreamCommands {
                         .withKeys(2, 2, 1),
                 STREAM.removes("XACK", -4, "Acknowledges pending entries.", PendingCommands::acknowledge),
                 STREAM.removes("XACKDEL", -6, "Acknowledges and removes entries.", Deletion::acknowledgeAndDelete),
-                STREAM.rearranges("XNACK", -7, "Releases pending entries for other consumers.", PendingCommands::release),
+                STREAM.rearranges(
+                        "XNACK", -7, "Releases pending entries for other consumers.", PendingCommands::release),
                 STREAM.reads("XPENDING", -3, "Returns the pending entries of a group.", PendingCommands::pending),
                 STREAM.rearranges("XCLAIM", -6, "Assigns pending entries to a consumer.", Claim::claim),
                 STREAM.rearranges("XAUTOCLAIM", -6, "Assigns idle pending entries to a consumer.", Claim::autoClaim),

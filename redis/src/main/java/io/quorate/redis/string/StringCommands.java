@@ -12,8 +12,8 @@ import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
-import io.quorate.redis.command.CommandSpec.Span;
 import io.quorate.redis.command.CommandSpec;
+import io.quorate.redis.command.CommandSpec.Span;
 import io.quorate.redis.command.StoredString;
 import io.quorate.redis.command.ValueCondition;
 import io.quorate.redis.command.Values;
@@ -41,12 +41,12 @@ public final class StringCommands {
                 STRING.discards("GETDEL", 2, "Deletes a key and returns its value.", StringCommands::getDel),
                 STRING.discards("GETEX", -2, "Returns a value and changes its TTL.", StringCommands::getEx),
                 STRING.discards(
-                                "DELIFEQ",
-                                3,
-                                "Deletes a key if it has a value.",
-                                (arguments, keyspace) ->
-                                        Reply.flag(ValueCondition.IFEQ.holds(keyspace, arguments.at(1), arguments.at(2))
-                                                && KeyCommands.delete(keyspace, arguments.at(1)))),
+                        "DELIFEQ",
+                        3,
+                        "Deletes a key if it has a value.",
+                        (arguments, keyspace) ->
+                                Reply.flag(ValueCondition.IFEQ.holds(keyspace, arguments.at(1), arguments.at(2))
+                                        && KeyCommands.delete(keyspace, arguments.at(1)))),
                 STRING.discards("DELEX", -2, "Deletes a key if its value meets a condition.", StringCommands::deleteIf),
                 STRING.reads("DIGEST", 2, "Returns the hash of a value.", StringCommands::digest),
                 STRING.reads("LCS", -3, "Finds the longest common subsequence of two values.", CommonSubsequence::run)

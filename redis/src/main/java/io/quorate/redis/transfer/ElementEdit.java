@@ -25,8 +25,6 @@ import java.util.Optional;
 public final class ElementEdit {
     static final CommandSpec<LeaderCommand> SPEC = CommandFamily.KEY.writes("QUORATE.EDIT", 4, "", ElementEdit::run);
 
-    
-
     private ElementEdit() {}
 
     /**
@@ -52,7 +50,8 @@ public final class ElementEdit {
             return TransferCommands.CONDITION_FAILED;
         }
         if (old.kind() == Element.Kind.ENTRY && added.isEmpty()) {
-            Reply removed = StreamCommands.delete(new Arguments(List.of(arguments.at(0), key, old.part("id"))), keyspace);
+            Reply removed =
+                    StreamCommands.delete(new Arguments(List.of(arguments.at(0), key, old.part("id"))), keyspace);
             return removed.equals(Reply.ONE) ? Reply.OK : TransferCommands.CONDITION_FAILED;
         }
         StoredCollection collection = keyspace.collectionOrEmpty(key, type);

@@ -251,7 +251,8 @@ public final class TransferCommands {
     }
 
     static Reply reply(Keyspace keyspace, Bytes key, Optional<Value> value) {
-        return value.map(found -> bulks(found.bytes(), found.contentType(), keyspace.revision(key), keyspace.expiresMillis(key)))
+        return value.map(found ->
+                        bulks(found.bytes(), found.contentType(), keyspace.revision(key), keyspace.expiresMillis(key)))
                 .orElse(Reply.NULL);
     }
 
@@ -280,7 +281,9 @@ public final class TransferCommands {
     }
 
     static Arguments command(CommandSpec<?> spec, Object... parts) {
-        return new Arguments(Stream.concat(Stream.of(spec.name()), Stream.of(parts)).map(TransferCommands::text).toList());
+        return new Arguments(Stream.concat(Stream.of(spec.name()), Stream.of(parts))
+                .map(TransferCommands::text)
+                .toList());
     }
 
     private static Reply bulks(Object... parts) {
