@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.redis.collection.Scores;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -115,6 +116,16 @@ public sealed interface FieldType {
                     algorithm, element, (int) dimensions, metric, (int) connections, (int) efConstruction, (int)
                             efRuntime);
         }
+
+        /** The inverse of {@link #read}. */
+        private List<Bytes> arguments() {
+            List<Bytes> all = new ArrayList<>(words("TYPE", element, "DIM", dimensions, "DISTANCE_METRIC", metric));
+            if (algorithm == Algorithm.HNSW) {
+                all.addAll(words("M", connections, "EF_CONSTRUCTION", efConstruction, "EF_RUNTIME", efRuntime));
+            }
+            all.addAll(0, words(algorithm, all.size()));
+            return all;
+        }
     }
 
     default String keyword() {
@@ -133,31 +144,7 @@ public sealed interface FieldType {
             case Text(double weight) -> words("WEIGHT", Scores.format(weight));
             case Tag(Bytes separator) -> separator.isEmpty() ? List.of() : List.of(Bytes.utf8("SEPARATOR"), separator);
             case Numeric _, Geo _ -> List.of();
-            case Vector(
-                    var algorithm,
-                    var element,
-                    int dimensions,
-                    var metric,
-                    int connections,
-                    int construction,
-                    int runtime) ->
-                algorithm == Vector.Algorithm.FLAT
-                        ? words(algorithm, 6, "TYPE", element, "DIM", dimensions, "DISTANCE_METRIC", metric)
-                        : words(
-                                algorithm,
-                                12,
-                                "TYPE",
-                                element,
-                                "DIM",
-                                dimensions,
-                                "DISTANCE_METRIC",
-                                metric,
-                                "M",
-                                connections,
-                                "EF_CONSTRUCTION",
-                                construction,
-                                "EF_RUNTIME",
-                                runtime);
+            case Vector vector -> vector.arguments();
         };
     }
 
