@@ -2,6 +2,7 @@ package io.quorate.redis.search;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Value;
+import io.quorate.core.Checksums;
 import io.quorate.core.collection.BytePacker;
 import io.quorate.core.collection.ByteUnpacker;
 import io.quorate.core.redis.Arguments;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
 
 /**
  * The indexes of a database, as the key {@link ReservedKeys#INDEXES} stores them.
@@ -98,9 +98,7 @@ public record IndexCatalog(SequencedMap<Bytes, Arguments> definitions, Sequenced
     }
 
     private static long checksum(Bytes bytes) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes.asBuffer());
-        return crc.getValue();
+        return Integer.toUnsignedLong(Checksums.crc32c(bytes.asBuffer()));
     }
 
     /** Returns the commands that create these indexes and aliases, here or in Redis. */

@@ -1,6 +1,7 @@
 package io.quorate.search.query;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.collection.BytePacker;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
@@ -12,7 +13,6 @@ import io.quorate.redis.search.SchemaField;
 import io.quorate.search.index.Column;
 import io.quorate.search.index.Corpus;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -203,11 +203,7 @@ public final class SearchCommand {
     private static Reply sortKey(Value key, boolean isText) {
         return switch (key) {
             case Value.Numeric(double number) -> Reply.bulk((isText ? "$" : "#") + Scores.format(number));
-            case Value.Text(Bytes text) ->
-                new Reply.Bulk(Bytes.wrap(ByteBuffer.allocate(1 + text.length())
-                        .put((byte) '$')
-                        .put(text.asBuffer())
-                        .array()));
+            case Value.Text(Bytes text) -> new Reply.Bulk(BytePacker.join(List.of(Bytes.utf8("$"), text)));
             case Value.Null _, Value.Array _ -> Reply.NULL;
         };
     }

@@ -1,9 +1,8 @@
 package io.quorate.search.text;
 
 import io.quorate.api.Bytes;
-import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.quorate.core.Checksums;
+import io.quorate.core.collection.BytePacker;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -130,15 +129,6 @@ public final class Words {
         if (term.length() <= MAX_TERM_BYTES) {
             return term;
         }
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            term.addTo(digest);
-            return Bytes.wrap(ByteBuffer.allocate(MAX_TERM_BYTES + digest.getDigestLength())
-                    .put(term.view(0, MAX_TERM_BYTES).asBuffer())
-                    .put(digest.digest())
-                    .array());
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException(missing);
-        }
+        return BytePacker.join(List.of(term.view(0, MAX_TERM_BYTES), Bytes.wrap(Checksums.sha256(term))));
     }
 }

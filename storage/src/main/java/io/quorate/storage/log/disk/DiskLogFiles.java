@@ -56,9 +56,7 @@ public final class DiskLogFiles implements LogFiles {
 
     @Override
     public List<String> names() throws IOException {
-        return DurableFiles.list(directory).stream()
-                .map(entry -> entry.getFileName().toString())
-                .toList();
+        return DurableFiles.names(directory);
     }
 
     @Override
