@@ -24,8 +24,6 @@ import org.apache.lucene.codecs.KnnVectorsFormat;
 import org.apache.lucene.index.FieldInvertState;
 import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.index.LogByteSizeMergePolicy;
-import org.apache.lucene.search.CollectionStatistics;
-import org.apache.lucene.search.TermStatistics;
 import org.apache.lucene.search.similarities.BM25Similarity;
 import org.apache.lucene.search.similarities.Similarity;
 
@@ -71,17 +69,12 @@ public final class Layout {
     /** A selective query costs about as much in each segment, so fewer than by default are worth more merging. */
     private static final int MERGE_FACTOR = 7;
 
-    private static final Similarity SIMILARITY = new Similarity() {
+    /** Only its norms matter, because queries compute their own scores. */
+    private static final Similarity SIMILARITY = new BM25Similarity() {
         @Override
         public long computeNorm(FieldInvertState state) {
             return (long) state.getLength() << FREQUENCY_BITS
                     | Math.min(state.getMaxTermFrequency(), (1 << FREQUENCY_BITS) - 1);
-        }
-
-        // Queries compute their own scores.
-        @Override
-        public SimScorer scorer(float boost, CollectionStatistics collection, TermStatistics... terms) {
-            return new BM25Similarity().scorer(boost, collection, terms);
         }
     };
 

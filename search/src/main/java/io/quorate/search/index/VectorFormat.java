@@ -5,8 +5,8 @@ import java.io.IOException;
 import org.apache.lucene.codecs.KnnVectorsFormat;
 import org.apache.lucene.codecs.KnnVectorsReader;
 import org.apache.lucene.codecs.KnnVectorsWriter;
+import org.apache.lucene.codecs.hnsw.DefaultFlatVectorScorer;
 import org.apache.lucene.codecs.hnsw.FlatVectorsFormat;
-import org.apache.lucene.codecs.hnsw.FlatVectorsScorer;
 import org.apache.lucene.codecs.lucene99.Lucene99FlatVectorsFormat;
 import org.apache.lucene.codecs.lucene99.Lucene99HnswVectorsFormat;
 import org.apache.lucene.codecs.lucene99.Lucene99HnswVectorsWriter;
@@ -16,7 +16,6 @@ import org.apache.lucene.index.SegmentReadState;
 import org.apache.lucene.index.SegmentWriteState;
 import org.apache.lucene.index.VectorSimilarityFunction;
 import org.apache.lucene.store.IOContext;
-import org.apache.lucene.util.hnsw.RandomVectorScorer;
 import org.apache.lucene.util.hnsw.RandomVectorScorerSupplier;
 import org.apache.lucene.util.hnsw.UpdateableRandomVectorScorer;
 
@@ -69,23 +68,11 @@ final class VectorFormat extends KnnVectorsFormat {
     }
 
     /** Serves only the building of graphs. A search passes its own scorer to Lucene. */
-    private final class Scorers implements FlatVectorsScorer {
+    private final class Scorers extends DefaultFlatVectorScorer {
         @Override
         public RandomVectorScorerSupplier getRandomVectorScorerSupplier(
                 VectorSimilarityFunction unused, KnnVectorValues values) {
             return new Supplier(type, (FloatVectorValues) values);
-        }
-
-        @Override
-        public RandomVectorScorer getRandomVectorScorer(
-                VectorSimilarityFunction unused, KnnVectorValues values, float[] target) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public RandomVectorScorer getRandomVectorScorer(
-                VectorSimilarityFunction unused, KnnVectorValues values, byte[] target) {
-            throw new UnsupportedOperationException();
         }
     }
 
