@@ -268,8 +268,16 @@ final class DerivedIndex {
         }
     }
 
+    /** Reads what the index needs of a key; empty if the key is absent, or has another type. */
+    Optional<StoredContent> load(Snapshot snapshot, Bytes key) throws CommandException {
+        Optional<Record> record = find(snapshot, key);
+        return record.isEmpty()
+                ? Optional.empty()
+                : StoredContent.forIndex(snapshot, record.get(), layout, settings.maxKeyBytes());
+    }
+
     /** Returns a key's record, unless no listing shows it. */
-    Optional<Record> find(Snapshot snapshot, Bytes key) {
+    private Optional<Record> find(Snapshot snapshot, Bytes key) {
         if (!Databases.canHold(database, key)) {
             return Optional.empty();
         }

@@ -1,7 +1,6 @@
 package io.quorate.search;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Record;
 import io.quorate.core.port.SearchEngine.Snapshot;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
@@ -47,7 +46,6 @@ final class IndexOverlay {
     private final DerivedIndex index;
     private final List<LeafReader> segments;
     private final Snapshot snapshot;
-    private final long maxKeyBytes;
     private final Budget budget;
     private final IndexWriter writer;
 
@@ -59,12 +57,7 @@ final class IndexOverlay {
     private int readKeys;
 
     /** @param committed null if the request itself has defined the index, which then gets all its keys here */
-    IndexOverlay(
-            DerivedIndex index,
-            @Nullable IndexReader committed,
-            Snapshot snapshot,
-            LuceneSearch.Settings settings,
-            Budget budget)
+    IndexOverlay(DerivedIndex index, @Nullable IndexReader committed, Snapshot snapshot, Budget budget)
             throws IOException {
         this.index = index;
         this.segments = committed == null
@@ -72,7 +65,6 @@ final class IndexOverlay {
                 : committed.leaves().stream().map(LeafReaderContext::reader).toList();
         this.isBuilt = committed != null;
         this.snapshot = snapshot;
-        this.maxKeyBytes = settings.maxKeyBytes();
         this.budget = budget;
         this.writer = new IndexWriter(
                 new ByteBuffersDirectory(),
@@ -112,10 +104,7 @@ final class IndexOverlay {
             hide(segment, term);
         }
         writer.deleteDocuments(term);
-        Optional<Record> record = index.find(snapshot, key);
-        Optional<StoredContent> stored = record.isEmpty()
-                ? Optional.empty()
-                : StoredContent.forIndex(snapshot, record.get(), index.layout, maxKeyBytes);
+        Optional<StoredContent> stored = index.load(snapshot, key);
         hold(stored.map(found -> DOCUMENT_BYTES + CONTENT_FACTOR * found.bytes())
                 .orElse(0L));
         if (stored.isPresent() && index.layout.extract(key, stored.get().content()) instanceof Indexed.Fields fields) {

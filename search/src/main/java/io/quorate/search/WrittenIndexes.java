@@ -1,7 +1,6 @@
 package io.quorate.search;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Record;
 import io.quorate.core.port.SearchEngine.Snapshot;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
@@ -94,15 +93,8 @@ final class WrittenIndexes {
         if (!budget.retain(KEY_BYTES + (long) key.length()) || !budget.charge(0)) {
             throw new CommandException(budget.failure().text());
         }
-        Optional<Record> record = index.find(snapshot, key);
         try {
-            Optional<StoredContent> content = record.isEmpty()
-                    ? Optional.empty()
-                    : StoredContent.forIndex(
-                            snapshot,
-                            record.get(),
-                            index.layout,
-                            view.settings().maxKeyBytes());
+            Optional<StoredContent> content = index.load(snapshot, key);
             if (content.isPresent() && index.layout.extract(key, content.get().content()) instanceof Indexed.Fields) {
                 members.add(key);
             }
@@ -118,7 +110,7 @@ final class WrittenIndexes {
         }
         IndexOverlay overlay = overlays.get(index);
         if (overlay == null) {
-            overlay = new IndexOverlay(index, state == null ? null : state.reader(), snapshot, view.settings(), budget);
+            overlay = new IndexOverlay(index, state == null ? null : state.reader(), snapshot, budget);
             overlays.put(index, overlay);
         }
         return (state == null ? DerivedIndex.State.empty(index) : state).with(overlay.read(written));
