@@ -12,6 +12,7 @@ import io.quorate.search.query.QueryOptions;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -102,12 +103,7 @@ public final class AggregateCommand {
         Pipeline pipeline = new Pipeline(documents, plan.steps(), countsAll, budget);
         matches.forEach(addsScores, match -> {
             Row row = documents.newRow();
-            distanceSlots.forEach((name, slot) -> {
-                Double distance = match.distances().get(name);
-                if (distance != null) {
-                    row.put(slot, new Value.Numeric(distance));
-                }
-            });
+            match.distances().forEach((name, value) -> row.put(Objects.requireNonNull(distanceSlots.get(name)), value));
             scoreSlot.ifPresent(slot -> row.put(slot, new Value.Numeric(match.score())));
             loader.fill(row, match.key());
             return pipeline.accept(row);

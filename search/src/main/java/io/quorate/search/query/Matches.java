@@ -3,6 +3,7 @@ package io.quorate.search.query;
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
+import io.quorate.redis.expression.Value;
 import io.quorate.search.index.Corpus;
 import io.quorate.search.index.Layout;
 import java.io.IOException;
@@ -29,7 +30,7 @@ import org.apache.lucene.util.FixedBitSet;
 public final class Matches {
 
     /** @param distances by their {@linkplain #distanceNames names}. A key outside a vector range has none for it */
-    public record Match(Bytes key, double score, SequencedMap<Bytes, Double> distances) {}
+    public record Match(Bytes key, double score, SequencedMap<Bytes, Value> distances) {}
 
     public interface Visitor {
         /** Returns whether to visit further matches. */
@@ -45,7 +46,7 @@ public final class Matches {
     private final Scoring scoring;
     private final Query query;
     private final PerDocument<Bytes> keys;
-    private final SequencedMap<Bytes, PerDocument<Double>> distances = new LinkedHashMap<>();
+    private final SequencedMap<Bytes, PerDocument<Value>> distances = new LinkedHashMap<>();
 
     /** The result of a {@code KNN} clause, nearest first. */
     private final Optional<List<VectorSearch.Neighbor>> neighbors;
@@ -176,7 +177,7 @@ public final class Matches {
         return new PerDocument<>(searcher.getIndexReader(), opener);
     }
 
-    Optional<PerDocument<Double>> distance(Bytes name) {
+    Optional<PerDocument<Value>> distance(Bytes name) {
         return Optional.ofNullable(distances.get(name));
     }
 
@@ -185,9 +186,9 @@ public final class Matches {
     }
 
     Match match(int doc, double score) throws IOException, CommandException {
-        SequencedMap<Bytes, Double> found = new LinkedHashMap<>();
-        for (Map.Entry<Bytes, PerDocument<Double>> named : distances.entrySet()) {
-            Double distance = named.getValue().of(doc);
+        SequencedMap<Bytes, Value> found = new LinkedHashMap<>();
+        for (Map.Entry<Bytes, PerDocument<Value>> named : distances.entrySet()) {
+            Value distance = named.getValue().of(doc);
             if (distance != null) {
                 found.put(named.getKey(), distance);
             }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads one value of each document. It is fastest if the documents come in the order of their numbers. */
 final class PerDocument<T> {
 
-    /** Reads the documents of a segment, in ascending order. */
+    /** Reads the value of a document, if it has one. That of a segment needs its documents in ascending order. */
     interface Reader<T> {
         @Nullable T read(int doc) throws IOException, CommandException;
     }

@@ -83,7 +83,7 @@ final class Projection {
             if (output.reader.isPresent()) {
                 value = content == null ? null : read(output.reader.get(), content);
             } else if (match.distances().containsKey(output.source)) {
-                value = new Value.Numeric(match.distances().get(output.source)).toReply();
+                value = match.distances().get(output.source).toReply();
             } else if (output.source.equals(KEY)) {
                 value = new Reply.Bulk(match.key());
             }

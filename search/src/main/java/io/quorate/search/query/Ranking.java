@@ -19,7 +19,6 @@ import java.util.PriorityQueue;
 import org.apache.lucene.index.DocValues;
 import org.apache.lucene.index.SortedNumericDocValues;
 import org.apache.lucene.util.NumericUtils;
-import org.jspecify.annotations.Nullable;
 
 /** Finds the first matches in the order that a search asks for, and counts all. */
 final class Ranking {
@@ -31,10 +30,6 @@ final class Ranking {
     record Hit(int doc, long arrival, double score, Value sortKey) {}
 
     record Top(long total, List<Hit> hits) {}
-
-    private interface SortKeys {
-        @Nullable Value of(int doc) throws IOException, CommandException;
-    }
 
     private static final Comparator<Hit> BY_SCORE =
             Comparator.comparingDouble(Hit::score).reversed().thenComparingLong(Hit::arrival);
@@ -66,7 +61,7 @@ final class Ranking {
 
     /** As in Redis, a match that lacks the field comes last in both directions, and ties follow the direction. */
     Top byField(Bytes name, boolean isDescending, boolean needsScores) throws IOException, CommandException {
-        SortKeys keys = sortKeys(name);
+        PerDocument.Reader<Value> keys = sortKeys(name);
         return count == 0
                 ? byScore(false)
                 : top(needsScores, keys, (first, second) -> {
@@ -84,12 +79,13 @@ final class Ranking {
         return order != 0 ? order : Long.compare(first.arrival, second.arrival);
     }
 
-    private Top top(boolean needsScores, SortKeys keys, Comparator<Hit> order) throws IOException, CommandException {
+    private Top top(boolean needsScores, PerDocument.Reader<Value> keys, Comparator<Hit> order)
+            throws IOException, CommandException {
         PriorityQueue<Hit> kept = new PriorityQueue<>(order.reversed());
         // What the kept hits take now, and what has been accounted for.
         long[] bytes = new long[2];
         long total = matches.scan(needsScores, true, (doc, score) -> {
-            Hit hit = new Hit(doc, arrivals++, score, Objects.requireNonNullElse(keys.of(doc), Value.NULL));
+            Hit hit = new Hit(doc, arrivals++, score, Objects.requireNonNullElse(keys.read(doc), Value.NULL));
             if (kept.size() == count && order.compare(hit, kept.element()) < 0) {
                 bytes[0] -= Limits.ITEM_BYTES + kept.remove().sortKey.memoryBytes();
             }
@@ -106,13 +102,10 @@ final class Ranking {
         return new Top(total, kept.stream().sorted(order).toList());
     }
 
-    private SortKeys sortKeys(Bytes name) throws CommandException {
-        Optional<PerDocument<Double>> distance = matches.distance(name);
+    private PerDocument.Reader<Value> sortKeys(Bytes name) throws CommandException {
+        Optional<PerDocument<Value>> distance = matches.distance(name);
         if (distance.isPresent()) {
-            return doc -> {
-                Double found = distance.get().of(doc);
-                return found == null ? null : new Value.Numeric(found);
-            };
+            return distance.get()::of;
         }
         Column column = matches.layout
                 .column(name)

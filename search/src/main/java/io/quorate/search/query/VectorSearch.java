@@ -1,5 +1,6 @@
 package io.quorate.search.query;
 
+import io.quorate.redis.expression.Value;
 import io.quorate.redis.search.FieldType;
 import java.io.IOException;
 import java.util.Comparator;
@@ -71,7 +72,7 @@ final class VectorSearch {
     }
 
     /** Reads the distance of each document that has a vector within the radius. */
-    static PerDocument.Reader<Double> distances(LeafReader segment, Clause.Target target, double radius, Limits limits)
+    static PerDocument.Reader<Value> distances(LeafReader segment, Clause.Target target, double radius, Limits limits)
             throws IOException {
         Distances distances = Distances.open(segment, target, limits);
         if (distances == null) {
@@ -83,7 +84,7 @@ final class VectorSearch {
                 return null;
             }
             double distance = target.probe.distanceOf(distances.current());
-            return distance <= radius * RADIUS_FACTOR ? Double.valueOf(distance) : null;
+            return distance <= radius * RADIUS_FACTOR ? new Value.Numeric(distance) : null;
         };
     }
 
