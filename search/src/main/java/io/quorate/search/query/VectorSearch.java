@@ -100,17 +100,7 @@ final class VectorSearch {
         VectorSearch search = new VectorSearch(nearest, limits);
         for (LeafReaderContext segment : index.leaves()) {
             limits.checkDeadline();
-            if (matches == null) {
-                search.search(
-                        segment,
-                        segment.reader().getLiveDocs(),
-                        segment.reader().numDocs());
-            } else {
-                search.search(
-                        segment,
-                        matches.get(segment.ord),
-                        matches.get(segment.ord).cardinality());
-            }
+            search.search(segment, matches == null ? null : matches.get(segment.ord));
         }
         return search.best.stream().sorted(NEAREST_FIRST).toList();
     }
@@ -130,8 +120,10 @@ final class VectorSearch {
         return matches;
     }
 
-    /** @param accepted null for all documents */
-    private void search(LeafReaderContext segment, @Nullable Bits accepted, int acceptedCount) throws IOException {
+    /** @param matches null for all live documents */
+    private void search(LeafReaderContext segment, @Nullable FixedBitSet matches) throws IOException {
+        Bits accepted = matches == null ? segment.reader().getLiveDocs() : matches;
+        int acceptedCount = matches == null ? segment.reader().numDocs() : matches.cardinality();
         Distances distances = Distances.open(segment.reader(), target, limits);
         if (distances == null || acceptedCount == 0) {
             return;
