@@ -60,7 +60,7 @@ public final class Matches {
         limits = new Limits(corpus, options.timeoutMillis);
         compiler = new Compiler(searcher, layout, options, limits);
         keys = perDocument(segment -> PerDocument.bytes(segment, Layout.KEY));
-        QueryParser.Parsed parsed = QueryParser.parse(text, options, layout, corpus);
+        QueryParser.Parsed parsed = QueryParser.parse(text, options, corpus);
         Query compiled = compiler.compile(parsed.clause());
         query = corpus.readable()
                 .map(readable -> Compiler.filter(compiled, onlyKeys(readable)))

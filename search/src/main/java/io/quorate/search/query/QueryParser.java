@@ -5,7 +5,6 @@ import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.redis.search.OptionReader;
 import io.quorate.search.index.Corpus;
-import io.quorate.search.index.Layout;
 import io.quorate.search.query.Token.Kind;
 import io.quorate.search.text.Words;
 import java.nio.charset.StandardCharsets;
@@ -42,8 +41,8 @@ final class QueryParser {
         this.words = words;
     }
 
-    static Parsed parse(Bytes query, QueryOptions options, Layout layout, Corpus corpus) throws CommandException {
-        Tokens tokens = new Tokens(query, options, layout, corpus);
+    static Parsed parse(Bytes query, QueryOptions options, Corpus corpus) throws CommandException {
+        Tokens tokens = new Tokens(query, options, corpus);
         QueryParser parser = new QueryParser(tokens, new WordClauses(corpus, options.keepsStopWords));
         Clause clause =
                 tokens.isNext(Kind.END) ? Clause.NONE : parser.acceptStar() ? new Clause.All() : parser.expression(0);

@@ -8,7 +8,6 @@ import io.quorate.redis.search.OptionReader;
 import io.quorate.redis.search.SchemaField;
 import io.quorate.search.index.Column;
 import io.quorate.search.index.Corpus;
-import io.quorate.search.index.Layout;
 import io.quorate.search.query.Token.Kind;
 import io.quorate.search.text.Words;
 import java.util.LinkedHashMap;
@@ -23,15 +22,13 @@ final class Tokens {
 
     private final List<Token> tokens;
     private final QueryOptions options;
-    private final Layout layout;
     private final Corpus corpus;
     private int position;
 
-    Tokens(Bytes query, QueryOptions options, Layout layout, Corpus corpus) throws CommandException {
+    Tokens(Bytes query, QueryOptions options, Corpus corpus) throws CommandException {
         this.isFirstDialect = options.dialect() == 1;
         this.tokens = Lexer.split(query, isFirstDialect);
         this.options = options;
-        this.layout = layout;
         this.corpus = corpus;
         corpus.hold(2L * Limits.ITEM_BYTES * tokens.size());
     }
@@ -128,7 +125,7 @@ final class Tokens {
      * @param type a keyword of {@code FT.CREATE}; empty for any type
      */
     Optional<Column> column(Token name, String type) throws CommandException {
-        Optional<Column> column = layout.column(Lexer.unescape(name.text()));
+        Optional<Column> column = corpus.layout().column(Lexer.unescape(name.text()));
         Optional<Column> typed =
                 column.filter(found -> type.isEmpty() || found.type().keyword().equals(type));
         if (typed.isEmpty() && !isFirstDialect) {
