@@ -5,7 +5,6 @@ import io.quorate.storage.log.block.BlockFormatV1;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +17,6 @@ final class PendingRecords {
 
     private final LogSettings settings;
     private final Runnable wakeWriter;
-    private final ReentrantLock lock = new ReentrantLock();
     private final ArrayDeque<BlockBuffer> full = new ArrayDeque<>();
     private final ArrayDeque<BlockBuffer> spare = new ArrayDeque<>();
     private final AtomicLong pendingBytes = new AtomicLong();
@@ -36,79 +34,53 @@ final class PendingRecords {
     }
 
     /** Buffers a record and returns its sequence number. */
-    long append(ByteBuffer record) {
+    synchronized long append(ByteBuffer record) {
         if (!record.hasRemaining() || record.remaining() > settings.maxRecordBytes()) {
             throw new IllegalArgumentException(
                     "Record has " + record.remaining() + " bytes, must be 1 to " + settings.maxRecordBytes());
         }
-        long sequence;
-        lock.lock();
-        try {
-            if (rejection != null) {
-                throw new IllegalStateException(rejection);
-            }
-            if (!filling.fits(record.remaining())) {
-                rotate(record.remaining());
-            }
-            filling.add(record);
-            sequence = nextSequence++;
-            pendingBytes.addAndGet(BlockFormatV1.FRAME_BYTES + record.remaining());
-        } finally {
-            lock.unlock();
+        if (rejection != null) {
+            throw new IllegalStateException(rejection);
         }
-        return sequence;
+        if (!filling.fits(record.remaining())) {
+            rotate(record.remaining());
+        }
+        filling.add(record);
+        pendingBytes.addAndGet(BlockFormatV1.FRAME_BYTES + record.remaining());
+        return nextSequence++;
     }
 
     /** Wakes the writer if it is idle and records are pending. */
     void wakeWriterIfIdle() {
-        boolean isDue;
-        lock.lock();
-        try {
-            isDue = writerIdle && !(filling.isEmpty() && full.isEmpty());
-            writerIdle &= !isDue;
-        } finally {
-            lock.unlock();
+        synchronized (this) {
+            if (!writerIdle || (filling.isEmpty() && full.isEmpty())) {
+                return;
+            }
+            writerIdle = false;
         }
-        if (isDue) {
-            wakeWriter.run();
-        }
+        wakeWriter.run();
     }
 
     /** Returns the next block to write, or returns null and marks the writer as idle. */
-    @Nullable BlockBuffer poll() {
-        lock.lock();
-        try {
-            BlockBuffer next = full.poll();
-            if (next == null && !filling.isEmpty()) {
-                next = filling;
-                filling = emptyBuffer(settings.blockBytes());
-            }
-            writerIdle = next == null;
-            return next;
-        } finally {
-            lock.unlock();
+    synchronized @Nullable BlockBuffer poll() {
+        BlockBuffer next = full.poll();
+        if (next == null && !filling.isEmpty()) {
+            next = filling;
+            filling = emptyBuffer(settings.blockBytes());
         }
+        writerIdle = next == null;
+        return next;
     }
 
     /** Returns a buffer to the pool once its block is durable. */
-    void written(BlockBuffer buffer) {
-        lock.lock();
-        try {
-            pendingBytes.addAndGet(-buffer.payloadBytes());
-            recycle(buffer);
-        } finally {
-            lock.unlock();
-        }
+    synchronized void written(BlockBuffer buffer) {
+        pendingBytes.addAndGet(-buffer.payloadBytes());
+        recycle(buffer);
     }
 
     /** Makes all further appends fail with this message. The first message wins. */
-    void rejectAppends(String message) {
-        lock.lock();
-        try {
-            rejection = rejection == null ? message : rejection;
-        } finally {
-            lock.unlock();
-        }
+    synchronized void rejectAppends(String message) {
+        rejection = rejection == null ? message : rejection;
     }
 
     boolean hasCapacity() {
