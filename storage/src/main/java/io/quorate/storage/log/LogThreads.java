@@ -8,37 +8,29 @@ final class LogThreads {
     private static final long RETRY_MILLIS = 500;
 
     private final SharedLog log;
-    private final LogFailure failure;
-    private final Wakeup writerWakeup;
-    private final Wakeup maintenanceWakeup;
     private final Thread writer;
     private final Thread maintainer;
     private volatile boolean closing;
     private volatile boolean writerStopped;
 
-    private LogThreads(SharedLog log, LogFailure failure, Wakeup writerWakeup, Wakeup maintenanceWakeup) {
+    LogThreads(SharedLog log) {
         this.log = log;
-        this.failure = failure;
-        this.writerWakeup = writerWakeup;
-        this.maintenanceWakeup = maintenanceWakeup;
         writer = Thread.ofPlatform().daemon().name("quorate-log-writer").unstarted(this::write);
         maintainer = Thread.ofPlatform().daemon().name("quorate-log-segments").unstarted(this::maintain);
     }
 
-    static LogThreads start(SharedLog log, LogFailure failure, Wakeup writerWakeup, Wakeup maintenanceWakeup) {
-        LogThreads threads = new LogThreads(log, failure, writerWakeup, maintenanceWakeup);
-        threads.writer.start();
-        threads.maintainer.start();
-        return threads;
+    void start() {
+        writer.start();
+        maintainer.start();
     }
 
     /** Waits until all pending records are written, or writing fails, and both threads have exited. */
     void stop() {
         closing = true;
-        writerWakeup.signal();
+        log.writerWakeup.signal();
         join(writer);
         writerStopped = true;
-        maintenanceWakeup.signal();
+        log.maintenanceWakeup.signal();
         join(maintainer);
     }
 
@@ -46,7 +38,7 @@ final class LogThreads {
         try {
             ForegroundThread scheduling = new ForegroundThread();
             boolean more = true;
-            while (more && !failure.isReported()) {
+            while (more && !log.hasFailed()) {
                 scheduling.adapt();
                 boolean stopping = closing; // read first, so that the step sees every record appended before close
                 more = switch (log.writeOnce()) {
@@ -55,16 +47,16 @@ final class LogThreads {
                     case STARVED -> awaitSegment(stopping);
                 };
             }
-            if (!failure.isReported()) {
+            if (!log.hasFailed()) {
                 log.writeEnd();
             }
         } catch (Throwable e) {
-            failure.report(e);
+            log.fail(e);
         }
     }
 
     private boolean awaitSignal() {
-        writerWakeup.await();
+        log.writerWakeup.await();
         return true;
     }
 
@@ -72,9 +64,9 @@ final class LogThreads {
         if (!stopping) {
             return awaitSignal();
         }
-        boolean signalled = writerWakeup.await(LogSettings.CLOSE_TIMEOUT_MILLIS);
+        boolean signalled = log.writerWakeup.await(LogSettings.CLOSE_TIMEOUT_MILLIS);
         if (!signalled) {
-            failure.report(new IOException(
+            log.fail(new IOException(
                     "The log was closed before its last records were written, because the disk is full"));
         }
         return signalled;
@@ -82,15 +74,15 @@ final class LogThreads {
 
     private void maintain() {
         try {
-            while (!writerStopped && !failure.isReported()) {
+            while (!writerStopped && !log.hasFailed()) {
                 switch (log.maintainOnce()) {
                     case PROGRESSED -> {}
-                    case IDLE -> maintenanceWakeup.await();
-                    case BLOCKED -> maintenanceWakeup.await(RETRY_MILLIS);
+                    case IDLE -> log.maintenanceWakeup.await();
+                    case BLOCKED -> log.maintenanceWakeup.await(RETRY_MILLIS);
                 }
             }
         } catch (Throwable e) {
-            failure.report(e);
+            log.fail(e);
         }
     }
 

@@ -5,6 +5,7 @@ import io.quorate.storage.log.disk.LogFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,18 +33,19 @@ public final class SharedLog implements AutoCloseable {
 
     private static final int MAX_SPARES = 1_024;
 
+    final Wakeup writerWakeup = new Wakeup();
+    final Wakeup maintenanceWakeup = new Wakeup();
+
     private final LogSettings settings;
     private final LogFiles files;
     private final LogListener listener;
     private final LogCounters counters;
     private final SegmentCatalog catalog;
     private final PendingRecords pending;
-    private final LogFailure failure;
     private final LogWriter writer;
     private final SegmentMaintenance maintenance;
     private final SegmentAllocator allocator;
-    private final Wakeup writerWakeup = new Wakeup();
-    private final Wakeup maintenanceWakeup = new Wakeup();
+    private final AtomicBoolean hasFailed = new AtomicBoolean();
     private @Nullable LogThreads threads;
 
     SharedLog(Start start, LogFiles files, LogSettings settings, LogListener listener) {
@@ -54,13 +56,25 @@ public final class SharedLog implements AutoCloseable {
         allocator = start.allocator();
         catalog = new SegmentCatalog(start.older(), start.info());
         pending = new PendingRecords(settings, start.info().lastSequence() + 1, writerWakeup::signal);
-        failure = new LogFailure(pending, listener);
         writer = new LogWriter(start, pending, catalog, maintenanceWakeup::signal);
         maintenance = new SegmentMaintenance(catalog, allocator, counters, writerWakeup::signal);
     }
 
     void start() {
-        threads = LogThreads.start(this, failure, writerWakeup, maintenanceWakeup);
+        threads = new LogThreads(this);
+        threads.start();
+    }
+
+    /** Rejects further appends and notifies the listener, for the first fatal error only. Thread-safe. */
+    void fail(Throwable cause) {
+        if (hasFailed.compareAndSet(false, true)) {
+            pending.rejectAppends("The log has failed and accepts no more records: " + cause.getMessage());
+            listener.failed(cause);
+        }
+    }
+
+    boolean hasFailed() {
+        return hasFailed.get();
     }
 
     /** One writer step: writes the next block, if any, and notifies the listener. */
@@ -90,7 +104,7 @@ public final class SharedLog implements AutoCloseable {
      */
     public long append(ByteBuffer record) {
         if (pending.pendingBytes() > settings.pendingLimitBytes()) {
-            failure.report(new IOException("The disk is not keeping up: " + pending.pendingBytes()
+            fail(new IOException("The disk is not keeping up: " + pending.pendingBytes()
                     + " bytes of log records are pending, above the limit of " + settings.pendingLimitBytes()));
         }
         return pending.append(record);
