@@ -48,7 +48,7 @@ final class ChainReader {
                 break;
             }
             if (header.firstSequence() != nextSequence) {
-                throw new IllegalStateException("Block " + nextNumber + " in " + SegmentNames.segment(segmentId)
+                throw new IllegalStateException("Block " + nextNumber + " in " + SegmentNames.SEGMENT.of(segmentId)
                         + " has valid checksums but starts at record " + header.firstSequence() + " instead of "
                         + nextSequence);
             }

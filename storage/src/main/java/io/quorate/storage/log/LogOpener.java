@@ -78,7 +78,7 @@ public final class LogOpener {
 
     private SharedLog.Start create(ScanResult.New created) throws IOException {
         for (long segmentId : created.unused()) {
-            files.delete(SegmentNames.segment(segmentId));
+            files.delete(SegmentNames.SEGMENT.of(segmentId));
         }
         BlockBuffer first = new BlockBuffer(SegmentFile.ALIGNMENT_BYTES);
         first.reset(1);
@@ -130,7 +130,7 @@ public final class LogOpener {
      */
     private void rewrite(BlockLocation only, BlockBuffer copy) throws IOException {
         BlockHeader header = only.header();
-        try (SegmentFile file = files.open(SegmentNames.segment(only.segmentId()))) {
+        try (SegmentFile file = files.open(SegmentNames.SEGMENT.of(only.segmentId()))) {
             file.write(copy.seal(only.segmentId(), header.logId(), header.number(), header.durableNumber()), 0);
             file.sync();
         }
@@ -138,12 +138,12 @@ public final class LogOpener {
 
     private SegmentAllocator allocator() throws IOException {
         List<String> names = files.names();
-        for (long segmentId : SegmentNames.fillings(names)) {
-            files.delete(SegmentNames.filling(segmentId));
+        for (long segmentId : SegmentNames.FILLING.ids(names)) {
+            files.delete(SegmentNames.FILLING.of(segmentId));
         }
         files.sync(); // make the previous process's renames durable before assigning new file names
         return new SegmentAllocator(
-                files, settings, counters, SegmentNames.nextSegmentId(names), SegmentNames.spares(names));
+                files, settings, counters, SegmentNames.nextSegmentId(names), SegmentNames.SPARE.ids(names));
     }
 
     private SharedLog.Start start(

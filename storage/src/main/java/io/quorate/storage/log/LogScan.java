@@ -37,7 +37,7 @@ final class LogScan {
         try {
             List<String> names = files.names();
             List<SegmentChain.Start> starts = new ArrayList<>();
-            for (long segmentId : SegmentNames.segments(names)) {
+            for (long segmentId : SegmentNames.SEGMENT.ids(names)) {
                 try (SegmentReader segment = new SegmentReader(files, segmentId, window)) {
                     ScanResult.Unusable unusable = check(segment, segmentId);
                     if (unusable != null) {
@@ -57,7 +57,7 @@ final class LogScan {
 
     private static ScanResult.@Nullable Unusable check(SegmentReader segment, long segmentId)
             throws UnreadableException {
-        String name = SegmentNames.segment(segmentId);
+        String name = SegmentNames.SEGMENT.of(segmentId);
         if (!segment.hasAlignedSize()) {
             return ScanResult.corrupt(name, segment.sizeBytes(), null, 0, "the file is truncated");
         }
@@ -69,10 +69,10 @@ final class LogScan {
     }
 
     private ScanResult withoutSegments(List<String> names) {
-        List<Long> spares = SegmentNames.spares(names);
+        List<Long> spares = SegmentNames.SPARE.ids(names);
         return spares.isEmpty()
                 ? new ScanResult.New(List.of())
-                : ScanResult.corrupt(SegmentNames.spare(spares.getLast()), 0, null, 0, "all segments are missing");
+                : ScanResult.corrupt(SegmentNames.SPARE.of(spares.getLast()), 0, null, 0, "all segments are missing");
     }
 
     private ScanResult withSegments(List<SegmentChain.Start> starts) throws IOException {

@@ -59,9 +59,9 @@ final class SegmentAllocator {
 
     /** Retains the file of a released segment for reuse, or deletes it if there are enough spares. */
     void recycle(long segmentId) throws IOException {
-        String name = SegmentNames.segment(segmentId);
+        String name = SegmentNames.SEGMENT.of(segmentId);
         if (spares.size() < maxSpares) {
-            files.rename(name, SegmentNames.spare(segmentId));
+            files.rename(name, SegmentNames.SPARE.of(segmentId));
             syncDirectory();
             spares.add(segmentId);
             counters.segmentsRecycled.incrementAndGet();
@@ -83,7 +83,7 @@ final class SegmentAllocator {
     }
 
     void deleteSpare() throws IOException {
-        files.delete(SegmentNames.spare(spares.getLast()));
+        files.delete(SegmentNames.SPARE.of(spares.getLast()));
         spares.removeLast();
         syncDirectory();
     }
@@ -91,7 +91,7 @@ final class SegmentAllocator {
     private @Nullable OpenSegment reuse() throws IOException {
         while (!spares.isEmpty()) {
             long spare = spares.element();
-            String name = SegmentNames.spare(spare);
+            String name = SegmentNames.SPARE.of(spare);
             SegmentFile file = files.open(name);
             if (file.sizeBytes() == settings.segmentBytes()) {
                 OpenSegment segment = activate(name, file);
@@ -107,7 +107,7 @@ final class SegmentAllocator {
 
     private OpenSegment fill() throws IOException {
         requireFreeSpace();
-        String name = SegmentNames.filling(nextFilling++);
+        String name = SegmentNames.FILLING.of(nextFilling++);
         try {
             fill(name);
             OpenSegment segment = activate(name, files.open(name));
@@ -145,7 +145,7 @@ final class SegmentAllocator {
      */
     private OpenSegment activate(String name, SegmentFile file) throws IOException {
         try {
-            files.rename(name, SegmentNames.segment(nextSegmentId));
+            files.rename(name, SegmentNames.SEGMENT.of(nextSegmentId));
         } catch (IOException e) {
             file.close();
             throw e;

@@ -52,7 +52,7 @@ final class SegmentChain {
         if (proof != null) {
             long end = last.offset() + last.header().blockBytes();
             return ScanResult.corrupt(
-                    SegmentNames.segment(last.segmentId()),
+                    SegmentNames.SEGMENT.of(last.segmentId()),
                     end,
                     chain,
                     proof.lastSequence(),
@@ -105,7 +105,7 @@ final class SegmentChain {
      */
     record Start(long segmentId, long sizeBytes, @Nullable BlockHeader first) {
         String name() {
-            return SegmentNames.segment(segmentId);
+            return SegmentNames.SEGMENT.of(segmentId);
         }
     }
 }

@@ -23,7 +23,7 @@ final class SegmentReader implements AutoCloseable {
         this.segmentId = segmentId;
         this.window = window;
         window.invalidate();
-        file = files.open(SegmentNames.segment(segmentId));
+        file = files.open(SegmentNames.SEGMENT.of(segmentId));
         sizeBytes = file.sizeBytes();
     }
 
@@ -90,7 +90,7 @@ final class SegmentReader implements AutoCloseable {
         try {
             return window.load(file, sizeBytes, offset, length);
         } catch (IOException e) {
-            throw new UnreadableException(SegmentNames.segment(segmentId), offset, e);
+            throw new UnreadableException(SegmentNames.SEGMENT.of(segmentId), offset, e);
         }
     }
 

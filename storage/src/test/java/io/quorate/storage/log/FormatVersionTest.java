@@ -19,14 +19,14 @@ class FormatVersionTest {
         for (int version : new int[] {0, 2, 255}) {
             byte[] content = new byte[8_192];
             new BlockPrefix(version, 5).write(ByteBuffer.wrap(content), 0);
-            files.replace(SegmentNames.segment(5), content);
+            files.replace(SegmentNames.SEGMENT.of(5), content);
             long before = files.operations();
 
             RecoveredLog recovered = harness.open();
 
             assertThat(recovered)
                     .isEqualTo(new RecoveredLog.UnsupportedVersion(
-                            SegmentNames.segment(5),
+                            SegmentNames.SEGMENT.of(5),
                             version,
                             "segment-0000000000000005.log has log format version " + version
                                     + ", but this release reads version 1. Start the release that wrote it."
@@ -41,7 +41,7 @@ class FormatVersionTest {
         harness.write(Bytes.utf8("a"));
         byte[] content = new byte[LogHarness.SMALL.segmentBytes()];
         new BlockPrefix(2, 1).write(ByteBuffer.wrap(content), 0);
-        files.replace(SegmentNames.segment(9), content);
+        files.replace(SegmentNames.SEGMENT.of(9), content);
 
         assertThat(harness.openClean().lastSequence()).isEqualTo(1);
     }

@@ -23,7 +23,7 @@ class FullDiskTest {
         assertThat(harness.durable()).isEqualTo(1);
         assertThat(harness.log().stats().preparationFailures()).isEqualTo(1);
         assertThat(harness.failures()).isEmpty();
-        assertThat(SegmentNames.fillings(files.names())).isEmpty();
+        assertThat(SegmentNames.FILLING.ids(files.names())).isEmpty();
     }
 
     @Test

@@ -28,7 +28,7 @@ class LogDamageTest {
             for (long block = 0; block < blocks; block++) {
                 boolean last = segment.equals(segments.getLast()) && block == blocks - 1;
                 if (!last) {
-                    flipAndOpen(SegmentNames.segment(segment.segmentId()), block);
+                    flipAndOpen(SegmentNames.SEGMENT.of(segment.segmentId()), block);
                 }
             }
         }
@@ -39,7 +39,7 @@ class LogDamageTest {
     void aFlippedBitInTheLastBlockIsTreatedAsATornWrite() throws IOException {
         writeRecords();
         SegmentInfo last = harness.log().segments().getLast();
-        files.flip(SegmentNames.segment(last.segmentId()), (blocksIn(last) - 1) * 4_096 + 500, 3);
+        files.flip(SegmentNames.SEGMENT.of(last.segmentId()), (blocksIn(last) - 1) * 4_096 + 500, 3);
 
         RecoveredLog.Clean clean = harness.openClean();
 
@@ -52,7 +52,7 @@ class LogDamageTest {
         writeRecords();
         SegmentInfo last = harness.log().segments().getLast();
         harness.log().writeEnd();
-        files.flip(SegmentNames.segment(last.segmentId()), (blocksIn(last) - 1) * 4_096 + 500, 3);
+        files.flip(SegmentNames.SEGMENT.of(last.segmentId()), (blocksIn(last) - 1) * 4_096 + 500, 3);
 
         assertThat(corrupt().lastSequence()).isEqualTo(RECORDS - 1);
     }
@@ -61,7 +61,7 @@ class LogDamageTest {
     void theHeaderOfAnInvalidLastBlockRevealsEarlierCorruption() throws IOException {
         writeRecords();
         SegmentInfo last = harness.log().segments().getLast();
-        String name = SegmentNames.segment(last.segmentId());
+        String name = SegmentNames.SEGMENT.of(last.segmentId());
         files.flip(name, (blocksIn(last) - 1) * 4_096 + 500, 3);
         files.flip(name, (blocksIn(last) - 2) * 4_096 + 500, 3);
 
@@ -75,7 +75,7 @@ class LogDamageTest {
     void aMissingMiddleSegmentIsCorruption() throws IOException {
         writeRecords();
         SegmentInfo middle = harness.log().segments().get(1);
-        files.remove(SegmentNames.segment(middle.segmentId()));
+        files.remove(SegmentNames.SEGMENT.of(middle.segmentId()));
 
         RecoveredLog.Corrupt corrupt = corrupt();
 
@@ -87,9 +87,9 @@ class LogDamageTest {
     @Test
     void spareFilesWithoutSegmentsAreCorruption() throws IOException {
         writeRecords();
-        byte[] used = files.content(SegmentNames.segment(1));
+        byte[] used = files.content(SegmentNames.SEGMENT.of(1));
         files.names().forEach(files::remove);
-        files.replace(SegmentNames.spare(1), used);
+        files.replace(SegmentNames.SPARE.of(1), used);
 
         assertThat(corrupt().reason()).contains("all segments are missing");
     }
@@ -100,19 +100,19 @@ class LogDamageTest {
         LogHarness other = new LogHarness(others, LogHarness.SMALL, 77);
         writeRecords(other);
         writeRecords();
-        String name = SegmentNames.segment(1);
+        String name = SegmentNames.SEGMENT.of(1);
         files.replace(name, others.content(name));
 
         RecoveredLog.Corrupt corrupt = corrupt();
 
-        assertThat(corrupt.segment()).isEqualTo(SegmentNames.segment(2));
+        assertThat(corrupt.segment()).isEqualTo(SegmentNames.SEGMENT.of(2));
         assertThat(corrupt.reason()).contains("belongs to another log");
     }
 
     @Test
     void aTruncatedSegmentIsCorruption() throws IOException {
         writeRecords();
-        String name = SegmentNames.segment(1);
+        String name = SegmentNames.SEGMENT.of(1);
         byte[] content = files.content(name);
         files.replace(name, Arrays.copyOf(content, content.length - 100));
 
@@ -123,7 +123,7 @@ class LogDamageTest {
     void anUnreadableSectorIsCorruption() throws IOException {
         writeRecords();
         files.failReadsOf(
-                SegmentNames.segment(harness.log().segments().getLast().segmentId()), "Input/output error");
+                SegmentNames.SEGMENT.of(harness.log().segments().getLast().segmentId()), "Input/output error");
 
         assertThat(corrupt().reason()).contains("cannot be read: Input/output error");
     }
@@ -132,7 +132,7 @@ class LogDamageTest {
     void aReadThatTheEnvironmentPreventsIsNotCorruption() throws IOException {
         writeRecords();
         files.failReadsOf(
-                SegmentNames.segment(harness.log().segments().getLast().segmentId()), "Cannot allocate memory");
+                SegmentNames.SEGMENT.of(harness.log().segments().getLast().segmentId()), "Cannot allocate memory");
 
         assertThatThrownBy(harness::open).isInstanceOf(IOException.class).hasMessageContaining("allocate memory");
     }
@@ -141,7 +141,7 @@ class LogDamageTest {
     void aLogWithACorruptFirstBlockIsNotMistakenForANewLog() throws IOException {
         harness.openClean();
         harness.write(LogHarness.record(1, RECORD_BYTES));
-        files.flip(SegmentNames.segment(1), 30, 1);
+        files.flip(SegmentNames.SEGMENT.of(1), 30, 1);
 
         assertThat(corrupt().lastSequence()).isZero();
     }
@@ -149,18 +149,18 @@ class LogDamageTest {
     @Test
     void openingACorruptLogChangesNothing() throws IOException {
         writeRecords();
-        files.flip(SegmentNames.segment(2), 600, 1);
+        files.flip(SegmentNames.SEGMENT.of(2), 600, 1);
         long before = files.operations();
 
         RecoveredLog.Corrupt corrupt = corrupt();
 
         assertThat(files.operations()).isEqualTo(before);
-        assertThat(corrupt.segment()).isIn(SegmentNames.segment(1), SegmentNames.segment(2));
+        assertThat(corrupt.segment()).isIn(SegmentNames.SEGMENT.of(1), SegmentNames.SEGMENT.of(2));
         assertThat(corrupt.lastSequence()).isLessThan(corrupt.knownSequence());
     }
 
     private void flipAndOpen(String name, long block) throws IOException {
-        boolean isEmpty = name.equals(SegmentNames.segment(1)) && block == 0;
+        boolean isEmpty = name.equals(SegmentNames.SEGMENT.of(1)) && block == 0;
         int[] offsets = isEmpty ? new int[] {0, 25, 66} : new int[] {0, 5, 12, 18, 25, 45, 66, 100, USED_BYTES - 1};
         for (int offset : offsets) {
             files.flip(name, block * 4_096 + offset, offset % 8);

@@ -84,8 +84,8 @@ class RecyclingTest {
         harness.log().release(Long.MAX_VALUE);
         harness.maintain();
 
-        assertThat(SegmentNames.spares(files.names())).hasSizeLessThanOrEqualTo(LogHarness.SMALL.spareSegments());
-        assertThat(SegmentNames.segments(files.names())).hasSize(2);
+        assertThat(SegmentNames.SPARE.ids(files.names())).hasSizeLessThanOrEqualTo(LogHarness.SMALL.spareSegments());
+        assertThat(SegmentNames.SEGMENT.ids(files.names())).hasSize(2);
     }
 
     @Test
@@ -102,10 +102,10 @@ class RecyclingTest {
 
         harness.log().release(harness.durable());
         harness.maintain();
-        assertThat(SegmentNames.spares(files.names())).hasSizeGreaterThan(LogHarness.SMALL.spareSegments());
+        assertThat(SegmentNames.SPARE.ids(files.names())).hasSizeGreaterThan(LogHarness.SMALL.spareSegments());
         harness.log().retainSpares(0);
         harness.maintain();
-        assertThat(SegmentNames.spares(files.names())).hasSize(LogHarness.SMALL.spareSegments());
+        assertThat(SegmentNames.SPARE.ids(files.names())).hasSize(LogHarness.SMALL.spareSegments());
     }
 
     private void write(int first, int count) throws IOException {

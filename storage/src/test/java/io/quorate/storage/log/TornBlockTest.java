@@ -83,7 +83,7 @@ class TornBlockTest {
         assertThatThrownBy(harness::flush).isInstanceOf(PowerLoss.class);
         files.powerOn(secondTear, RandomGenerator.of("L64X128MixRandom"));
         FaultyLogFiles whole = tornLog(Tear.everything());
-        String segment = SegmentNames.segment(1);
+        String segment = SegmentNames.SEGMENT.of(1);
         if (files.names().contains(segment)) {
             files.replace(segment, whole.content(segment));
         }
