@@ -1,6 +1,6 @@
 package io.quorate.storage.log;
 
-import io.quorate.storage.log.ChainReader.BlockLocation;
+import io.quorate.storage.log.SegmentChain.BlockLocation;
 import io.quorate.storage.log.SegmentReader.ReadWindow;
 import io.quorate.storage.log.block.BlockBuffer;
 import io.quorate.storage.log.block.BlockHeader;

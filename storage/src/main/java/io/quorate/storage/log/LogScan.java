@@ -24,7 +24,7 @@ final class LogScan {
     private final LogFiles files;
     private final RecordVisitor visitor;
     private final ReadWindow window;
-    private @Nullable ChainReader chain;
+    private @Nullable SegmentChain chain;
 
     LogScan(LogFiles files, RecordVisitor visitor, ReadWindow window) {
         this.files = files;
@@ -51,7 +51,8 @@ final class LogScan {
             if (IoErrors.isEnvironmental(e)) {
                 throw new IOException(e.segment() + " " + e.getMessage(), e);
             }
-            return ScanResult.corrupt(e.segment(), e.offsetBytes(), chain, 0, String.valueOf(e.getMessage()));
+            long last = chain == null ? 0 : chain.lastSequence();
+            return ScanResult.corrupt(e.segment(), e.offsetBytes(), last, 0, String.valueOf(e.getMessage()));
         }
     }
 
@@ -59,7 +60,7 @@ final class LogScan {
             throws UnreadableException {
         String name = SegmentNames.SEGMENT.of(segmentId);
         if (!segment.hasAlignedSize()) {
-            return ScanResult.corrupt(name, segment.sizeBytes(), null, 0, "the file is truncated");
+            return ScanResult.corrupt(name, segment.sizeBytes(), 0, 0, "the file is truncated");
         }
         BlockPrefix prefix = segment.prefix(0);
         if (prefix != null && prefix.segmentId() == segmentId && prefix.version() != BlockFormatV1.VERSION) {
@@ -72,7 +73,7 @@ final class LogScan {
         List<Long> spares = SegmentNames.SPARE.ids(names);
         return spares.isEmpty()
                 ? new ScanResult.New(List.of())
-                : ScanResult.corrupt(SegmentNames.SPARE.of(spares.getLast()), 0, null, 0, "all segments are missing");
+                : ScanResult.corrupt(SegmentNames.SPARE.of(spares.getLast()), 0, 0, 0, "all segments are missing");
     }
 
     private ScanResult withSegments(List<SegmentChain.Start> starts) throws IOException {
@@ -88,10 +89,10 @@ final class LogScan {
                     .findFirst()
                     .orElseThrow();
             long known = SegmentChain.firstBlock(written.getLast()).lastSequence();
-            return ScanResult.corrupt(corrupted.name(), 0, null, known, "the first block of the segment is invalid");
+            return ScanResult.corrupt(corrupted.name(), 0, 0, known, "the first block of the segment is invalid");
         }
-        chain = new ChainReader(SegmentChain.firstBlock(written.getFirst()), visitor);
-        return new SegmentChain(files, window, chain, written).read(unused);
+        chain = new SegmentChain(files, window, visitor, written);
+        return chain.read(unused);
     }
 
     /** Without any valid block, the log is new only if nothing but a torn first block (4 KiB) was ever written. */
@@ -103,7 +104,7 @@ final class LogScan {
                     at += SegmentFile.ALIGNMENT_BYTES;
                 }
                 if (!segment.endsBefore(at)) {
-                    return ScanResult.corrupt(start.name(), at, null, 0, "no segment has a valid first block");
+                    return ScanResult.corrupt(start.name(), at, 0, 0, "no segment has a valid first block");
                 }
             }
         }

@@ -8,28 +8,27 @@ import org.jspecify.annotations.Nullable;
 /** Examines the bytes after the last valid block, to distinguish a torn write from corruption. */
 final class LogTail {
     private final long logId;
-    private final ChainReader chain;
     private @Nullable BlockHeader proof;
     private long tornBytes;
 
-    /** Once {@code chain} has been read to its end, its next block number identifies the missing block. */
-    LogTail(long logId, ChainReader chain) {
+    LogTail(long logId) {
         this.logId = logId;
-        this.chain = chain;
     }
 
     /**
      * Scans a segment from an offset. A block is written only after the previous one is durable, so a later header that
      * records the missing block as durable proves corruption. Without such a header the missing block is treated as a
      * torn write that was never acknowledged. A header counts even if its payload is lost.
+     *
+     * @param missingNumber the number that follows that of the last valid block
      */
-    void examine(SegmentReader segment, long fromOffset) throws UnreadableException {
+    void examine(SegmentReader segment, long fromOffset, long missingNumber) throws UnreadableException {
         if (!segment.endsBefore(fromOffset)) {
             tornBytes += tornBytes(segment, fromOffset);
         }
         for (long at = fromOffset; !segment.endsBefore(at); at += SegmentFile.ALIGNMENT_BYTES) {
             BlockHeader header = segment.header(at);
-            if (header != null && header.logId() == logId && header.durableNumber() >= chain.nextNumber()) {
+            if (header != null && header.logId() == logId && header.durableNumber() >= missingNumber) {
                 proof = header;
             }
         }

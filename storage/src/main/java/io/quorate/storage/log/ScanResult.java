@@ -1,9 +1,8 @@
 package io.quorate.storage.log;
 
-import io.quorate.storage.log.ChainReader.BlockLocation;
+import io.quorate.storage.log.SegmentChain.BlockLocation;
 import io.quorate.storage.log.block.BlockFormatV1;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The result of a read-only scan of the log directory. */
 sealed interface ScanResult {
@@ -26,8 +25,8 @@ sealed interface ScanResult {
     /** The log cannot be opened. */
     record Unusable(RecoveredLog outcome) implements ScanResult {}
 
-    static Unusable corrupt(String segment, long offset, @Nullable ChainReader chain, long known, String what) {
-        long last = chain == null ? 0 : chain.nextSequence() - 1;
+    /** @param last the last readable record, or 0 */
+    static Unusable corrupt(String segment, long offset, long last, long known, String what) {
         String reason = "The log is corrupt: " + segment + " at byte " + offset + ": " + what + ". Records up to "
                 + last + " are readable" + (known > last ? ", but records up to " + known + " were written" : "")
                 + ". Nothing was deleted.";

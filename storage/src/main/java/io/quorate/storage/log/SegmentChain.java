@@ -1,8 +1,8 @@
 package io.quorate.storage.log;
 
-import io.quorate.storage.log.ChainReader.BlockLocation;
 import io.quorate.storage.log.SegmentReader.ReadWindow;
 import io.quorate.storage.log.block.BlockHeader;
+import io.quorate.storage.log.block.RecordVisitor;
 import io.quorate.storage.log.disk.LogFiles;
 import io.quorate.storage.log.disk.SegmentNames;
 import java.io.IOException;
@@ -11,22 +11,43 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the segments that have a valid first block as one sequence of blocks. */
+/** Reads the segments that have a valid first block as one sequence of blocks, and passes their records to a visitor. */
 final class SegmentChain {
+
+    /** The segment, byte offset and header of a block. */
+    record BlockLocation(long segmentId, long offset, BlockHeader header) {}
     private final LogFiles files;
     private final ReadWindow window;
-    private final ChainReader chain;
+    private final RecordVisitor visitor;
     private final List<Start> starts;
+    private final long logId;
     private final LogTail tail;
     private final List<SegmentInfo> retained = new ArrayList<>();
     private final List<Long> superseded = new ArrayList<>();
 
-    SegmentChain(LogFiles files, ReadWindow window, ChainReader chain, List<Start> starts) {
+    /** The block number that is expected next. */
+    private long nextNumber;
+
+    /** The record sequence number that is expected next. */
+    private long nextSequence;
+
+    private @Nullable BlockLocation lastRead;
+
+    SegmentChain(LogFiles files, ReadWindow window, RecordVisitor visitor, List<Start> starts) {
         this.files = files;
         this.window = window;
-        this.chain = chain;
+        this.visitor = visitor;
         this.starts = starts;
-        tail = new LogTail(firstBlock(starts.getFirst()).logId(), chain);
+        BlockHeader first = firstBlock(starts.getFirst());
+        logId = first.logId();
+        nextNumber = first.number();
+        nextSequence = first.firstSequence();
+        tail = new LogTail(logId);
+    }
+
+    /** The last record that has been read. */
+    long lastSequence() {
+        return nextSequence - 1;
     }
 
     static BlockHeader firstBlock(Start start) {
@@ -44,19 +65,19 @@ final class SegmentChain {
         }
         for (Start start : unused) {
             try (SegmentReader segment = new SegmentReader(files, start.segmentId(), window)) {
-                tail.examine(segment, 0);
+                tail.examine(segment, 0, nextNumber);
             }
         }
-        BlockLocation last = Objects.requireNonNull(chain.last());
+        BlockLocation last = Objects.requireNonNull(lastRead);
         BlockHeader proof = tail.proof();
         if (proof != null) {
             long end = last.offset() + last.header().blockBytes();
             return ScanResult.corrupt(
                     SegmentNames.SEGMENT.of(last.segmentId()),
                     end,
-                    chain,
+                    lastSequence(),
                     proof.lastSequence(),
-                    "block " + chain.nextNumber() + " is invalid, but block " + proof.number()
+                    "block " + nextNumber + " is invalid, but block " + proof.number()
                             + " shows that it was durable");
         }
         List<Long> unusedIds = unused.stream().map(Start::segmentId).toList();
@@ -65,37 +86,58 @@ final class SegmentChain {
 
     private ScanResult.@Nullable Unusable readSegment(Start start, @Nullable Start following) throws IOException {
         BlockHeader own = firstBlock(start);
-        if (own.logId() != firstBlock(starts.getFirst()).logId()) {
-            return ScanResult.corrupt(start.name(), 0, chain, 0, "the segment belongs to another log");
+        if (own.logId() != logId) {
+            return ScanResult.corrupt(start.name(), 0, lastSequence(), 0, "the segment belongs to another log");
         }
-        if (own.number() != chain.nextNumber()) {
+        if (own.number() != nextNumber) {
             return gap(start, 0, own);
         }
         long before = following == null ? Long.MAX_VALUE : firstBlock(following).number();
         try (SegmentReader segment = new SegmentReader(files, start.segmentId(), window)) {
-            long end = chain.read(segment, start.segmentId(), before);
+            long end = readBlocks(segment, start.segmentId(), before);
             if (following == null) {
-                tail.examine(segment, end);
-            } else if (chain.nextNumber() < before) {
+                tail.examine(segment, end, nextNumber);
+            } else if (nextNumber < before) {
                 return gap(start, end, firstBlock(following));
             }
         }
         if (own.number() < before) {
-            retained.add(new SegmentInfo(
-                    start.segmentId(), own.firstSequence(), chain.nextSequence() - 1, start.sizeBytes()));
+            retained.add(new SegmentInfo(start.segmentId(), own.firstSequence(), lastSequence(), start.sizeBytes()));
         } else {
             superseded.add(start.segmentId());
         }
         return null;
     }
 
+    /** Reads a segment until block {@code beforeNumber} or the first invalid block, and returns the end offset. */
+    private long readBlocks(SegmentReader segment, long segmentId, long beforeNumber) throws IOException {
+        long offset = 0;
+        while (nextNumber < beforeNumber && !segment.endsBefore(offset)) {
+            BlockHeader header = segment.intactBlock(offset);
+            if (header == null || header.logId() != logId || header.number() != nextNumber) {
+                break;
+            }
+            if (header.firstSequence() != nextSequence) {
+                throw new IllegalStateException("Block " + nextNumber + " in " + SegmentNames.SEGMENT.of(segmentId)
+                        + " has valid checksums but starts at record " + header.firstSequence() + " instead of "
+                        + nextSequence);
+            }
+            segment.records(header, offset, visitor);
+            lastRead = new BlockLocation(segmentId, offset, header);
+            nextNumber++;
+            nextSequence = header.lastSequence() + 1;
+            offset += header.blockBytes();
+        }
+        return offset;
+    }
+
     private ScanResult.Unusable gap(Start start, long offset, BlockHeader later) {
         return ScanResult.corrupt(
                 start.name(),
                 offset,
-                chain,
+                lastSequence(),
                 firstBlock(starts.getLast()).lastSequence(),
-                "block " + chain.nextNumber() + " is invalid or is missing, but block " + later.number() + " exists");
+                "block " + nextNumber + " is invalid or is missing, but block " + later.number() + " exists");
     }
 
     /**
