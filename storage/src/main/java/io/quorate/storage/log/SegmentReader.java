@@ -14,15 +14,21 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the blocks of one segment. Only one reader at a time may use a {@link ReadWindow}. */
 final class SegmentReader implements AutoCloseable {
+    private static final int READ_AHEAD_BYTES = 1 << 20;
+
     private final long segmentId;
     private final SegmentFile file;
     private final long sizeBytes;
     private final ReadWindow window;
 
+    /** The range of the file that the window holds. */
+    private long start;
+
+    private long end;
+
     SegmentReader(LogFiles files, long segmentId, ReadWindow window) throws IOException {
         this.segmentId = segmentId;
         this.window = window;
-        window.invalidate();
         file = files.open(SegmentNames.SEGMENT.of(segmentId));
         sizeBytes = file.sizeBytes();
     }
@@ -42,13 +48,13 @@ final class SegmentReader implements AutoCloseable {
     /** Returns the version-independent block prefix at an offset, or null if there is none. */
     @Nullable BlockPrefix prefix(long offset) throws UnreadableException {
         int index = load(offset, SegmentFile.ALIGNMENT_BYTES);
-        return BlockPrefix.read(window.bytes(), index);
+        return BlockPrefix.read(window.bytes, index);
     }
 
     /** Returns the block header at an offset, or null if there is none with this segment's ID. */
     @Nullable BlockHeader header(long offset) throws UnreadableException {
         int index = load(offset, SegmentFile.ALIGNMENT_BYTES);
-        BlockHeader header = BlockFormatV1.readHeader(window.bytes(), index);
+        BlockHeader header = BlockFormatV1.readHeader(window.bytes, index);
         return header != null && header.segmentId() == segmentId ? header : null;
     }
 
@@ -59,25 +65,25 @@ final class SegmentReader implements AutoCloseable {
             return null;
         }
         int index = load(offset, header.blockBytes());
-        return BlockFormatV1.payloadIntact(header, window.bytes(), index) ? header : null;
+        return BlockFormatV1.payloadIntact(header, window.bytes, index) ? header : null;
     }
 
     /** Passes the records of a valid block to the visitor. */
     void records(BlockHeader header, long offset, RecordVisitor visitor) throws UnreadableException {
         int index = load(offset, header.blockBytes());
-        BlockFormatV1.readRecords(header, window.bytes(), index, visitor);
+        BlockFormatV1.readRecords(header, window.bytes, index, visitor);
     }
 
     /** Copies the records of a valid block into a buffer that is at least as large. */
     void copy(BlockHeader header, long offset, BlockBuffer target) throws UnreadableException {
         int index = load(offset, header.blockBytes());
-        target.copyPayload(header, window.bytes(), index + BlockFormatV1.HEADER_BYTES);
+        target.copyPayload(header, window.bytes, index + BlockFormatV1.HEADER_BYTES);
     }
 
     /** Whether the 4 KiB at an offset are all zeros. */
     boolean isZeroed(long offset) throws UnreadableException {
         int index = load(offset, SegmentFile.ALIGNMENT_BYTES);
-        ByteBuffer bytes = window.bytes();
+        ByteBuffer bytes = window.bytes;
         for (int i = 0; i < SegmentFile.ALIGNMENT_BYTES; i += Long.BYTES) {
             if (bytes.getLong(index + i) != 0) {
                 return false;
@@ -86,12 +92,24 @@ final class SegmentReader implements AutoCloseable {
         return true;
     }
 
+    /** Loads a range of the file unless it is already in the window, and returns its index there. */
     private int load(long offset, int length) throws UnreadableException {
-        try {
-            return window.load(file, sizeBytes, offset, length);
-        } catch (IOException e) {
-            throw new UnreadableException(SegmentNames.SEGMENT.of(segmentId), offset, e);
+        if (offset < start || offset + length > end) {
+            end = start;
+            int loading = (int) Math.min(Math.max(length, READ_AHEAD_BYTES), sizeBytes - offset);
+            if (loading > window.bytes.capacity()) {
+                window.bytes = SegmentFile.buffer(loading);
+            }
+            try {
+                file.read(window.bytes.clear().limit(loading), offset);
+            } catch (IOException e) {
+                throw new UnreadableException(SegmentNames.SEGMENT.of(segmentId), offset, e);
+            }
+            window.bytes.clear();
+            start = offset;
+            end = offset + loading;
         }
+        return (int) (offset - start);
     }
 
     @Override
@@ -121,36 +139,6 @@ final class SegmentReader implements AutoCloseable {
 
     /** A read-ahead buffer, shared by the readers of consecutive segments. */
     static final class ReadWindow {
-        private static final int READ_AHEAD_BYTES = 1 << 20;
-
         private ByteBuffer bytes = SegmentFile.buffer(SegmentFile.ALIGNMENT_BYTES);
-        private long start;
-        private int length;
-
-        /** The buffered bytes, valid until the next {@link #load}. */
-        ByteBuffer bytes() {
-            return bytes;
-        }
-
-        void invalidate() {
-            length = 0;
-        }
-
-        /** Loads a file range unless it is already buffered, and returns its index in {@link #bytes}. */
-        int load(SegmentFile file, long sizeBytes, long offset, int neededBytes) throws IOException {
-            if (offset < start || offset + neededBytes > start + length) {
-                invalidate();
-                int loading = (int) Math.min(Math.max(neededBytes, READ_AHEAD_BYTES), sizeBytes - offset);
-                if (loading > bytes.capacity()) {
-                    bytes = SegmentFile.buffer(loading);
-                }
-                bytes.clear().limit(loading);
-                file.read(bytes, offset);
-                bytes.clear();
-                start = offset;
-                length = loading;
-            }
-            return (int) (offset - start);
-        }
     }
 }
