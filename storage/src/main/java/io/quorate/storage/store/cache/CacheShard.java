@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bounded map of byte strings outside the heap. It may drop any entry. Not thread-safe.
+ * A bounded map of byte strings outside the heap. It may drop any entry. Thread-safe.
  *
  * <p>Entries are appended to a chunk, and overwritten in place if they fit. When that chunk is full, the emptiest one is
  * compacted and takes its place. Only if none has enough garbage does the shard grow, and at its limit it evicts with the
@@ -124,12 +124,12 @@ final class CacheShard {
         this.limitBytes = limitBytes;
     }
 
-    long bytes() {
+    synchronized long bytes() {
         return (long) chunks.size() * CHUNK_BYTES + index.bytes();
     }
 
     /** The part of {@link #bytes} that cannot be reused, including entries that have not been found unreachable yet. */
-    long liveBytes() {
+    synchronized long liveBytes() {
         return chunks.stream().mapToLong(chunk -> chunk.liveBytes).sum() + index.bytes();
     }
 
@@ -138,7 +138,7 @@ final class CacheShard {
     }
 
     /** Returns a copy of the key's value, or null. */
-    byte @Nullable [] get(int hash, byte[] key) {
+    synchronized byte @Nullable [] get(int hash, byte[] key) {
         int address = find(hash, key);
         if (address == HashIndex.NONE) {
             return null;
@@ -150,7 +150,7 @@ final class CacheShard {
     }
 
     /** Replaces the key's value, or removes it if there is no room. */
-    void put(int hash, byte[] key, Bytes value) {
+    synchronized void put(int hash, byte[] key, Bytes value) {
         long needed = (long) KEY + key.length + value.length();
         int address = find(hash, key);
         if (address != HashIndex.NONE) {
@@ -167,7 +167,7 @@ final class CacheShard {
         }
     }
 
-    void remove(int hash, byte[] key) {
+    synchronized void remove(int hash, byte[] key) {
         int address = find(hash, key);
         if (address != HashIndex.NONE) {
             remove(chunk(address), position(address));
@@ -175,13 +175,13 @@ final class CacheShard {
     }
 
     /** Frees in time the entries whose keys fail this test. */
-    void retain(Predicate<ByteBuffer> keys) {
+    synchronized void retain(Predicate<ByteBuffer> keys) {
         isReachable = keys;
         discards++;
     }
 
     /** Takes a step toward freeing the chunks that are not needed; returns false if it is done. */
-    boolean shrink() {
+    synchronized boolean shrink() {
         if (purgeUnreachable()) {
             return true;
         }

@@ -92,10 +92,8 @@ public final class CachedReplica {
         }
 
         byte @Nullable [] get() {
-            synchronized (shard) {
-                byte[] value = shard.get(hash, key);
-                return value == null ? UNKNOWN : value.length == 0 ? null : value;
-            }
+            byte[] value = shard.get(hash, key);
+            return value == null ? UNKNOWN : value.length == 0 ? null : value;
         }
 
         /** @param record empty if the store has none */
@@ -277,18 +275,13 @@ public final class CachedReplica {
             remove(Space.PAGES, key);
         } else if (change.space().isClientData()) {
             Entry entry = new Entry(change.space(), key);
-            Bytes value = entry.valueOf(change.encodedRecord());
-            synchronized (entry.shard) {
-                entry.shard.put(entry.hash, entry.key, value);
-            }
+            entry.shard.put(entry.hash, entry.key, entry.valueOf(change.encodedRecord()));
         }
     }
 
     public void remove(Space space, Bytes key) {
         Entry entry = new Entry(space, key);
-        synchronized (entry.shard) {
-            entry.shard.remove(entry.hash, entry.key);
-        }
+        entry.shard.remove(entry.hash, entry.key);
     }
 
     /** Removes pages without visiting them, and keeps those of other collections. */

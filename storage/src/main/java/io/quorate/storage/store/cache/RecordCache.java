@@ -69,27 +69,15 @@ public final class RecordCache {
     }
 
     public CacheUsage usage() {
-        long bytes = 0;
-        for (CacheShard shard : shards) {
-            synchronized (shard) {
-                bytes += shard.bytes();
-            }
-        }
+        long bytes = shards.stream().mapToLong(CacheShard::bytes).sum();
         return new CacheUsage(bytes, capacityBytes, misses.get());
     }
 
     /** Returns how much more would fit without an eviction. */
     long freeBytes() {
-        long bytes = capacityBytes;
-        for (CacheShard shard : shards) {
-            synchronized (shard) {
-                bytes -= shard.liveBytes();
-            }
-        }
-        return bytes;
+        return capacityBytes - shards.stream().mapToLong(CacheShard::liveBytes).sum();
     }
 
-    /** Callers synchronize on the result. */
     CacheShard shard(long hash) {
         return shards.get((int) (hash >>> Integer.SIZE) & (SHARDS - 1));
     }
@@ -117,12 +105,7 @@ public final class RecordCache {
     private void shrink() {
         isShrinkScheduled.set(false);
         for (CacheShard shard : shards) {
-            for (int step = 0; step < 2 * CacheShard.MAX_CHUNKS; step++) {
-                synchronized (shard) {
-                    if (!shard.shrink()) {
-                        break;
-                    }
-                }
+            for (int step = 0; step < 2 * CacheShard.MAX_CHUNKS && shard.shrink(); step++) {
                 Thread.yield();
             }
         }
@@ -135,11 +118,7 @@ public final class RecordCache {
     }
 
     private void schedulePurge() {
-        for (CacheShard shard : shards) {
-            synchronized (shard) {
-                shard.retain(this::isReachable);
-            }
-        }
+        shards.forEach(shard -> shard.retain(this::isReachable));
     }
 
     private boolean isReachable(ByteBuffer prefixedKey) {
