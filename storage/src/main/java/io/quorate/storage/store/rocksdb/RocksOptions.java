@@ -4,6 +4,7 @@ import io.quorate.platform.files.Closing;
 import io.quorate.storage.store.StorePacer;
 import io.quorate.storage.store.rocksdb.layout.RocksFamily;
 import io.quorate.storage.store.rocksdb.shared.RocksMemory;
+import io.quorate.storage.store.rocksdb.shared.RocksSettings;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -119,7 +120,7 @@ final class RocksOptions implements AutoCloseable {
                 .setParanoidChecks(!corrupted)
                 .setListeners(List.of(corruptionListener))
                 .setWriteBufferManager(memory.writeBuffers())
-                .setMaxBackgroundJobs(memory.settings().backgroundJobs())
+                .setMaxBackgroundJobs(RocksSettings.BACKGROUND_JOBS)
                 .setRateLimiter(limiter)
                 .setCompactionReadaheadSize(READ_AHEAD_BYTES)
                 .setWritableFileMaxBufferSize(WRITE_BYTES)

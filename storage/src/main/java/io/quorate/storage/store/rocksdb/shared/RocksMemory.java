@@ -40,7 +40,7 @@ public final class RocksMemory implements AutoCloseable {
         BackgroundThreads.startNative(
                 BackgroundThreads.withFullShare("flush"),
                 () -> Env.getDefault().setBackgroundThreads(STORES_PER_PROCESS, Priority.HIGH));
-        int compactions = STORES_PER_PROCESS * (settings.backgroundJobs() - 1);
+        int compactions = STORES_PER_PROCESS * (RocksSettings.BACKGROUND_JOBS - 1);
         BackgroundThreads.startNative(
                 BackgroundThreads.named("compaction"),
                 () -> Env.getDefault().setBackgroundThreads(compactions, Priority.LOW));

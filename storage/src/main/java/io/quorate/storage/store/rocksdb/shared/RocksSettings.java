@@ -6,16 +6,14 @@ package io.quorate.storage.store.rocksdb.shared;
  * @param cacheBytes the block cache for data, filters and indexes; memtables are charged to it
  * @param writeBufferBytes the total memtable size that triggers a flush
  * @param recordCacheBytes the cache of records in front of RocksDB
- * @param backgroundJobs the concurrent flushes and compactions of one store, at least 2
  * @param openFiles the files that one store keeps open; a read from any other takes about four times as long
  */
-public record RocksSettings(
-        long cacheBytes, long writeBufferBytes, long recordCacheBytes, int backgroundJobs, int openFiles) {
+public record RocksSettings(long cacheBytes, long writeBufferBytes, long recordCacheBytes, int openFiles) {
     /**
-     * One flush and two compactions. Each checkpoint adds a file to every column family, so RocksDB would stop all writes
-     * if the small families had to wait for a long compaction of the data.
+     * One flush and two compactions for each store. Each checkpoint adds a file to every column family, so RocksDB would
+     * stop all writes if the small families had to wait for a long compaction of the data.
      */
-    private static final int BACKGROUND_JOBS = 3;
+    public static final int BACKGROUND_JOBS = 3;
 
     /** Indexes, filters and memtables come first: the record cache gets only memory beyond this. */
     private static final long MIN_SHARED_BYTES = 96L << 20;
@@ -34,19 +32,18 @@ public record RocksSettings(
     /** Returns settings for a memory budget. Records may use two thirds of it, and memtables two thirds of the rest. */
     public static RocksSettings within(long bytes) {
         long cacheBytes = Math.max(Math.min(bytes, MIN_SHARED_BYTES), bytes / 3);
-        return new RocksSettings(cacheBytes, cacheBytes / 3 * 2, bytes - cacheBytes, BACKGROUND_JOBS, MIN_OPEN_FILES);
+        return new RocksSettings(cacheBytes, cacheBytes / 3 * 2, bytes - cacheBytes, MIN_OPEN_FILES);
     }
 
     /** Keeps as many files open as the memory allows, up to the store's share of the file descriptors. */
     public RocksSettings withDescriptors(int share) {
         long files = Math.min(share, Math.max(MIN_OPEN_FILES, cacheBytes / CACHE_BYTES_PER_FILE));
-        return new RocksSettings(cacheBytes, writeBufferBytes, recordCacheBytes, backgroundJobs, (int) files);
+        return new RocksSettings(cacheBytes, writeBufferBytes, recordCacheBytes, (int) files);
     }
 
     public RocksSettings {
-        if (writeBufferBytes <= 0 || cacheBytes < writeBufferBytes || backgroundJobs < 2) {
-            throw new IllegalArgumentException(
-                    "The cache must hold the write buffers, and backgroundJobs must be at least 2");
+        if (writeBufferBytes <= 0 || cacheBytes < writeBufferBytes) {
+            throw new IllegalArgumentException("The cache must hold the write buffers");
         }
     }
 }
