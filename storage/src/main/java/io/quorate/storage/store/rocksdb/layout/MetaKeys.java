@@ -21,28 +21,24 @@ public final class MetaKeys {
     private MetaKeys() {}
 
     public static byte[] format() {
-        return new byte[] {FORMAT};
+        return key(FORMAT);
     }
 
     public static byte[] replica(int partition) {
-        return ByteBuffer.allocate(1 + Integer.BYTES)
-                .put(REPLICA)
-                .putInt(partition)
-                .array();
+        return key(REPLICA, partition);
     }
 
     public static byte[] counts(int partition) {
-        return ByteBuffer.allocate(1 + Integer.BYTES)
-                .put(COUNTS)
-                .putInt(partition)
-                .array();
+        return key(COUNTS, partition);
     }
 
     public static byte[] unreferenced(int partition, int keyGeneration) {
-        return ByteBuffer.allocate(1 + 2 * Integer.BYTES)
-                .put(UNREFERENCED)
-                .putInt(partition)
-                .putInt(keyGeneration)
-                .array();
+        return key(UNREFERENCED, partition, keyGeneration);
+    }
+
+    private static byte[] key(byte kind, int... numbers) {
+        ByteBuffer key = ByteBuffer.allocate(1 + numbers.length * Integer.BYTES);
+        key.put(kind).asIntBuffer().put(numbers);
+        return key.array();
     }
 }
