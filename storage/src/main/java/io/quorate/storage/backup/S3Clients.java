@@ -1,12 +1,9 @@
 package io.quorate.storage.backup;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -32,7 +29,6 @@ final class S3Clients {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
-    private static final int MAX_ERROR_BYTES = 64 << 10;
     private static final Duration FIRST_BACKOFF = Duration.ofMillis(250);
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(10);
 
@@ -67,7 +63,6 @@ final class S3Clients {
                         .executionInterceptors(underscored.stream()
                                 .map(S3Clients::restoringHost)
                                 .toList())
-                        .addExecutionInterceptor(new ErrorPages())
                         .addExecutionInterceptor(new S3Replies())
                         .scheduledExecutorService(TIMER)
                         .apiCallAttemptTimeout(REQUEST_TIMEOUT)
@@ -119,26 +114,5 @@ final class S3Clients {
                 return context.httpRequest().copy(request -> request.host(endpoint.host()));
             }
         };
-    }
-
-    /** Wraps an error body that is not S3 XML, such as a proxy's error page, so that the SDK retains its text. */
-    private static final class ErrorPages implements ExecutionInterceptor {
-        @Override
-        public Optional<InputStream> modifyHttpResponseContent(
-                Context.ModifyHttpResponse context, ExecutionAttributes unused) {
-            return context.responseBody().map(body -> context.httpResponse().isSuccessful() ? body : asXml(body));
-        }
-
-        private static InputStream asXml(InputStream body) {
-            try (body) {
-                String text = new String(body.readNBytes(MAX_ERROR_BYTES), StandardCharsets.UTF_8);
-                String xml = text.contains("<Error")
-                        ? text
-                        : "<Error><Message>" + text.replaceAll("<[^<>]*>|[<>&\\p{Cc}]", " ") + "</Message></Error>";
-                return new ByteArrayInputStream(xml.getBytes(StandardCharsets.UTF_8));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
     }
 }
