@@ -1,7 +1,6 @@
 package io.quorate.storage.backup;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.KeyedRecord;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.backup.BackupFile.FullBackup;
 import io.quorate.core.backup.BackupFile.Increment;
@@ -29,7 +28,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -293,19 +291,15 @@ public final class Archive {
     }
 
     /** Returns the records of a full backup by space and key, holding one part in memory at a time. */
-    Iterator<KeyRecord> records(FullBackup copy) {
-        return copy.fileNames().stream()
-                .flatMap(part -> read(part, Archive::recordsOfPart).stream())
-                .iterator();
+    Stream<KeyRecord> records(FullBackup copy) {
+        return records(copy.fileNames());
     }
 
     /** Returns the records of one space in key order. The parts after that space are not read. */
-    Iterator<KeyedRecord> records(FullBackup copy, Space space) {
-        return stream(records(copy))
+    Stream<KeyRecord> records(FullBackup copy, Space space) {
+        return records(copy)
                 .takeWhile(each -> each.space().compareTo(space) <= 0)
-                .filter(each -> each.space() == space)
-                .map(each -> new KeyedRecord(each.key(), each.record()))
-                .iterator();
+                .filter(each -> each.space() == space);
     }
 
     /** Returns the records of a space whose keys are in a range. The first part is found by binary search. */
@@ -317,17 +311,19 @@ public final class Archive {
         int low = 0;
         for (int high = parts.size() - 1; low < high; ) {
             int middle = (low + high) / 2;
-            if (read(parts.get(middle), Archive::recordsOfPart).stream()
-                    .allMatch(each -> compare.applyAsInt(each, first) < 0)) {
+            if (records(List.of(parts.get(middle))).allMatch(each -> compare.applyAsInt(each, first) < 0)) {
                 low = middle + 1;
             } else {
                 high = middle;
             }
         }
-        return parts.subList(low, parts.size()).stream()
-                .flatMap(part -> read(part, Archive::recordsOfPart).stream())
+        return records(parts.subList(low, parts.size()))
                 .dropWhile(each -> compare.applyAsInt(each, first) < 0)
                 .takeWhile(each -> compare.applyAsInt(each, last) <= 0);
+    }
+
+    private Stream<KeyRecord> records(List<String> parts) {
+        return parts.stream().flatMap(part -> read(part, Archive::recordsOfPart).stream());
     }
 
     private static List<KeyRecord> recordsOfPart(ByteReader in) {
@@ -336,10 +332,6 @@ public final class Archive {
             KeyRecordsV1.read(in.bytes(BackupFormatV1.MAX_BYTES)).forEachRemaining(records::add);
         }
         return records;
-    }
-
-    private static <T> Stream<T> stream(Iterator<T> elements) {
-        return Stream.generate(() -> elements).takeWhile(Iterator::hasNext).map(Iterator::next);
     }
 
     /** Passes each entry of the incremental backups, with its partition, to the consumer on the calling thread. */

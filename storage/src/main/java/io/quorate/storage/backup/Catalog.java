@@ -83,7 +83,7 @@ public final class Catalog {
 
     private BackupFile readBack(BackupFile file) {
         switch (file) {
-            case FullBackup copy -> archive.records(copy).forEachRemaining(_ -> {});
+            case FullBackup copy -> archive.records(copy).forEach(_ -> {});
             case Increment increment -> archive.entries(Stream.of(increment), (_, _) -> {});
         }
         return file;

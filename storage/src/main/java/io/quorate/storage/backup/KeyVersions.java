@@ -1,7 +1,6 @@
 package io.quorate.storage.backup;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.KeyedRecord;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
@@ -13,12 +12,13 @@ import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
-import java.util.Iterator;
+import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The history of one key in a backup. For a collection, a version holds only a summary of its content. */
 public final class KeyVersions {
@@ -75,16 +75,15 @@ public final class KeyVersions {
         }
     }
 
-    private void collect(FullBackup copy, Iterator<KeyedRecord> records) {
-        for (int order = -1; order < 0 && records.hasNext(); ) {
-            KeyedRecord each = copy.clockOffset().toWallTime(records.next());
-            order = each.key().compareTo(key);
-            if (order == 0) {
-                put(each.record(), each.record().modifiedMillis());
-                return;
-            }
-        }
-        remove(copy.position(), copy.clockOffset().toWallTime(copy.logTimeMillis()), Event.GONE);
+    private void collect(FullBackup copy, Stream<KeyRecord> records) {
+        ClockOffset offset = copy.clockOffset();
+        records.filter(each -> each.key().compareTo(key) >= 0)
+                .findFirst()
+                .filter(each -> each.key().equals(key))
+                .map(each -> offset.toWallTime(each.record()))
+                .ifPresentOrElse(
+                        record -> put(record, record.modifiedMillis()),
+                        () -> remove(copy.position(), offset.toWallTime(copy.logTimeMillis()), Event.GONE));
     }
 
     private void put(Record stored, long millis) {

@@ -48,7 +48,7 @@ public final class Pruning {
                 .skip(retained.location().number())
                 .filter(catalog.coverage()::reaches)
                 .forEach(this::retain);
-        oldest.values().forEach(copy -> catalog.archive.records(copy).forEachRemaining(_ -> {}));
+        oldest.values().forEach(copy -> catalog.archive.records(copy).forEach(_ -> {}));
         catalog.pages()
                 .takeWhile(page -> !page.name().equals(retained.location().page())
                         && page.content().files().stream().noneMatch(this::isNeeded))

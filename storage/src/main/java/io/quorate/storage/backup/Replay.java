@@ -433,8 +433,8 @@ public final class Replay implements AutoCloseable {
         private final int number;
         private final Partition partition;
         private final Changes changes;
-        private final Iterator<KeyedRecord> copy;
-        private @Nullable KeyedRecord copied;
+        private final Iterator<KeyRecord> copy;
+        private @Nullable KeyRecord copied;
 
         /** The last ID that was dropped. Its pages follow it directly, and no later entry writes any. */
         private @Nullable Bytes dropped;
@@ -445,7 +445,7 @@ public final class Replay implements AutoCloseable {
             this.changes = changes;
             this.copy = partition.clears.containsKey(KeyRanges.ALL)
                     ? Collections.emptyIterator()
-                    : archive.records(partition.chain.base(), changes.space);
+                    : archive.records(partition.chain.base(), changes.space).iterator();
             while (changes.next.isPresent() && changes.next.get().partition() < number) {
                 changes.advance();
             }
@@ -453,10 +453,10 @@ public final class Replay implements AutoCloseable {
 
         Optional<KeyRecord> next() {
             while (copied != null || copy.hasNext() || ownChange().isPresent()) {
-                Optional<KeyedRecord> found = step();
+                Optional<KeyRecord> found = step();
                 if (found.isPresent() && (dropped == null || !found.get().key().startsWith(dropped))) {
                     partition.hasPages |= ownsPages(found.get().record());
-                    return found.map(each -> new KeyRecord(changes.space, each.key(), each.record()));
+                    return found;
                 }
             }
             return Optional.empty();
@@ -467,8 +467,8 @@ public final class Replay implements AutoCloseable {
         }
 
         /** Consumes the smallest remaining key. Returns empty if that key was removed. */
-        private Optional<KeyedRecord> step() {
-            KeyedRecord old = copied == null && copy.hasNext() ? copy.next() : copied;
+        private Optional<KeyRecord> step() {
+            KeyRecord old = copied == null && copy.hasNext() ? copy.next() : copied;
             Optional<Item> own = ownChange();
             int order = old == null
                     ? 1
@@ -485,7 +485,7 @@ public final class Replay implements AutoCloseable {
                     .orElse(dropped);
             return own.filter(item -> !partition.isCleared(item.key(), item.index())
                             && !item.record().isEmpty())
-                    .map(item -> new KeyedRecord(item.key(), RecordCodecV1.decode(item.record())));
+                    .map(item -> new KeyRecord(changes.space, item.key(), RecordCodecV1.decode(item.record())));
         }
     }
 

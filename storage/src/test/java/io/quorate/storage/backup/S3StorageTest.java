@@ -91,7 +91,7 @@ class S3StorageTest {
         FullBackup copy = copyOfThreeParts(archive);
 
         server.failures = _ -> Optional.empty();
-        assertThat(archive.records(copy)).toIterable().hasSize(3);
+        assertThat(archive.records(copy)).hasSize(3);
         assertThat(server.requests.getLast().nanos()
                         - server.requests.getFirst().nanos())
                 .as("the backoff")
