@@ -33,7 +33,7 @@ public final class RestorePoints {
 
     private final Catalog catalog;
     private final List<Span> spans = new ArrayList<>();
-    private boolean afterGap = true;
+    private boolean afterGap;
 
     public RestorePoints(Catalog catalog) {
         this.catalog = catalog;
@@ -50,32 +50,28 @@ public final class RestorePoints {
     }
 
     private void add(Restorable restorable) {
-        if (!spans.isEmpty()
-                && isSuperseded(restorable.point(), spans.getLast().last().point())) {
+        RestorePoint point = restorable.point();
+        RestorePoint previous = spans.isEmpty() ? null : spans.getLast().last().point();
+        if (previous != null && isSuperseded(point, previous)) {
             return;
         }
-        if (!catalog.coverage().reaches(restorable.point())) {
+        if (!catalog.coverage().reaches(point)) {
             afterGap = true;
             return;
         }
-        long stepMillis = afterGap
-                ? -1
-                : restorable.point().endedMillis()
-                        - spans.getLast().last().point().endedMillis();
-        // If two restore points have equal positions, nothing was committed in between, so the first covers the
-        // interval.
-        if (stepMillis < 0
-                || (stepMillis > GAP_MILLIS
-                        && !restorable
-                                .point()
-                                .positions()
-                                .equals(spans.getLast().last().point().positions()))) {
-            spans.add(new Span(restorable, restorable, 1));
-        } else {
+        if (previous != null && !afterGap && continues(point, previous)) {
             Span last = spans.removeLast();
             spans.add(new Span(last.first(), restorable, last.pointCount() + 1));
+        } else {
+            spans.add(new Span(restorable, restorable, 1));
         }
         afterGap = false;
+    }
+
+    /** If two restore points have equal positions, nothing was committed in between, so the first covers the interval. */
+    private static boolean continues(RestorePoint point, RestorePoint last) {
+        long stepMillis = point.endedMillis() - last.endedMillis();
+        return stepMillis >= 0 && (stepMillis <= GAP_MILLIS || point.positions().equals(last.positions()));
     }
 
     /**
