@@ -341,24 +341,19 @@ final class DatabaseStore implements KeyValueStore {
         ContentDigest digest = new ContentDigest();
         Snapshot snapshot = database.acquireSnapshot();
         try {
+            RocksRecords records = new RocksRecords(database, partition, keyGeneration, snapshot);
             for (Space space : Space.values()) {
-                add(digest, space, partition, DataKeys.generation(space, keyGeneration), snapshot);
+                try (RocksCursor cursor = records.cursor(space, Bytes.EMPTY, Integer.MAX_VALUE)) {
+                    for (; cursor.valid(); cursor.next()) {
+                        ByteBuffer key = ByteBuffer.wrap(cursor.key()).position(DataKeys.PREFIX_BYTES);
+                        digest.add(space, key, ByteBuffer.wrap(cursor.value()));
+                    }
+                }
             }
         } finally {
             database.releaseSnapshot(snapshot);
         }
         return digest.value();
-    }
-
-    private void add(ContentDigest digest, Space space, int partition, int keyGeneration, Snapshot snapshot) {
-        byte[] from = DataKeys.begin(partition, keyGeneration);
-        byte[] end = DataKeys.end(partition, keyGeneration);
-        try (RocksCursor cursor = database.cursor(RocksFamily.of(space), from, end, snapshot)) {
-            for (; cursor.valid(); cursor.next()) {
-                ByteBuffer key = ByteBuffer.wrap(cursor.key()).position(DataKeys.PREFIX_BYTES);
-                digest.add(space, key, ByteBuffer.wrap(cursor.value()));
-            }
-        }
     }
 
     @Override

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.Snapshot;
 
 /**
- * Reads ranges of the keys or pages of one key generation. Callers must hold a database permit.
+ * Reads ranges of the records of one key generation. Callers must hold a database permit.
  *
  * @param snapshot null for the current state
  */
@@ -44,10 +44,7 @@ record RocksRecords(
             @Override
             public long bytes() {
                 try (var _ = database.enter()) {
-                    return database.sizeBytes(
-                            RocksFamily.DATA,
-                            DataKeys.begin(partition, keyGeneration),
-                            DataKeys.end(partition, keyGeneration));
+                    return sizeBytes(Space.KEYS);
                 }
             }
 
@@ -64,15 +61,26 @@ record RocksRecords(
         };
     }
 
-    /** Caches some records from this key on. Requires the partition lock, so that no write replaces them meanwhile. */
-    Prewarmer.Step prewarm(Space space, Bytes from) {
-        CachedReplica cached = database.cached(partition, keyGeneration);
+    long sizeBytes(Space space) {
+        int generation = DataKeys.generation(space, keyGeneration);
+        return database.sizeBytes(
+                RocksFamily.of(space), DataKeys.begin(partition, generation), DataKeys.end(partition, generation));
+    }
+
+    /** Iterates over a space from this key on. */
+    RocksCursor cursor(Space space, Bytes from, int maxTombstones) {
         int generation = DataKeys.generation(space, keyGeneration);
         byte[] first = DataKeys.of(partition, generation, from);
         byte[] end = DataKeys.end(partition, generation);
+        return database.cursor(RocksFamily.of(space), first, end, snapshot, maxTombstones);
+    }
+
+    /** Caches some records from this key on. Requires the partition lock, so that no write replaces them meanwhile. */
+    Prewarmer.Step prewarm(Space space, Bytes from) {
+        CachedReplica cached = database.cached(partition, keyGeneration);
         int records = 0;
         long bytes = 0;
-        try (RocksCursor cursor = database.cursor(RocksFamily.DATA, first, end, null, MAX_TOMBSTONES)) {
+        try (RocksCursor cursor = cursor(space, from, MAX_TOMBSTONES)) {
             for (; cursor.valid(); cursor.next()) {
                 Bytes key = DataKeys.recordKey(cursor.key());
                 byte[] record = cursor.value();

@@ -7,12 +7,10 @@ import io.quorate.core.port.SnapshotSource;
 import io.quorate.core.wire.KeyRecordsV1;
 import io.quorate.storage.store.SpaceKey;
 import io.quorate.storage.store.rocksdb.layout.DataKeys;
-import io.quorate.storage.store.rocksdb.layout.RocksFamily;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.rocksdb.Snapshot;
 
 /**
@@ -24,13 +22,13 @@ final class RocksSnapshotSource implements SnapshotSource {
     private final RocksDatabase database;
     private final int partition;
     private final Snapshot snapshot;
-    private final int keyGeneration;
+    private final RocksRecords records;
     private final long estimatedBytes;
     private final KeyRecordsV1.Packer packer = new KeyRecordsV1.Packer();
     private final Deque<Space> remaining = new ArrayDeque<>(List.of(Space.values()));
 
-    /** The next key of the first remaining space; null at its start. */
-    private byte @Nullable [] from;
+    /** The next key of the first remaining space. */
+    private Bytes from = Bytes.EMPTY;
 
     private boolean closed;
 
@@ -39,18 +37,8 @@ final class RocksSnapshotSource implements SnapshotSource {
         this.database = database;
         this.partition = partition;
         this.snapshot = database.acquireSnapshot();
-        this.keyGeneration = keyGeneration;
-        this.estimatedBytes = remaining.stream()
-                .mapToLong(space -> database.sizeBytes(RocksFamily.of(space), begin(space), end(space)))
-                .sum();
-    }
-
-    private byte[] begin(Space space) {
-        return DataKeys.begin(partition, DataKeys.generation(space, keyGeneration));
-    }
-
-    private byte[] end(Space space) {
-        return DataKeys.end(partition, DataKeys.generation(space, keyGeneration));
+        this.records = new RocksRecords(database, partition, keyGeneration, snapshot);
+        this.estimatedBytes = remaining.stream().mapToLong(records::sizeBytes).sum();
     }
 
     @Override
@@ -61,7 +49,7 @@ final class RocksSnapshotSource implements SnapshotSource {
         try (var _ = database.enter()) {
             while (!remaining.isEmpty() && addRemaining(remaining.getFirst(), maxBytes)) {
                 remaining.removeFirst();
-                from = null;
+                from = Bytes.EMPTY;
             }
         }
         return packer.isEmpty() ? Optional.empty() : Optional.of(packer.finishChunk());
@@ -69,22 +57,17 @@ final class RocksSnapshotSource implements SnapshotSource {
 
     /** Adds the remaining records of the space; returns false if the chunk fills up first. */
     private boolean addRemaining(Space space, int maxBytes) {
-        try (RocksCursor cursor =
-                database.cursor(RocksFamily.of(space), from == null ? begin(space) : from, end(space), snapshot)) {
+        try (RocksCursor cursor = records.cursor(space, from, Integer.MAX_VALUE)) {
             for (; cursor.valid(); cursor.next()) {
-                if (!add(space, cursor.key(), cursor.value(), maxBytes)) {
-                    from = cursor.key();
+                Bytes key = DataKeys.recordKey(cursor.key());
+                Record record = database.decoded(partition, new SpaceKey(space, key), cursor.value());
+                if (!packer.add(space, key, record, maxBytes)) {
+                    from = key;
                     return false;
                 }
             }
         }
         return true;
-    }
-
-    private boolean add(Space space, byte[] dataKey, byte[] encoded, int maxBytes) {
-        Bytes key = DataKeys.recordKey(dataKey);
-        Record record = database.decoded(partition, new SpaceKey(space, key), encoded);
-        return packer.add(space, key, record, maxBytes);
     }
 
     @Override
