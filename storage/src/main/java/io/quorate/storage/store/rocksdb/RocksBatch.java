@@ -146,11 +146,7 @@ final class RocksBatch implements AutoCloseable {
     }
 
     void write() {
-        database.write(this);
-    }
-
-    WriteBatch content() {
-        return content;
+        database.write(content);
     }
 
     void put(RocksFamily family, byte[] key, byte[] value) {

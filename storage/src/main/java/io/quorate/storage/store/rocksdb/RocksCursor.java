@@ -1,10 +1,10 @@
 package io.quorate.storage.store.rocksdb;
 
 import io.quorate.api.Bytes;
+import io.quorate.storage.store.rocksdb.layout.RocksFamily;
 import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -31,10 +31,10 @@ final class RocksCursor implements AutoCloseable {
 
     private boolean hasStopped;
 
+    /** @param fillsCache false for a long scan, which would evict the blocks in use */
     RocksCursor(
             RocksDatabase database,
-            RocksDB db,
-            ColumnFamilyHandle family,
+            RocksFamily family,
             byte[] from,
             byte[] end,
             @Nullable Snapshot snapshot,
@@ -53,7 +53,7 @@ final class RocksCursor implements AutoCloseable {
         if (snapshot != null) {
             options.setSnapshot(snapshot);
         }
-        this.iterator = db.newIterator(family, options);
+        this.iterator = database.iterator(family, options);
         iterator.seek(from);
     }
 

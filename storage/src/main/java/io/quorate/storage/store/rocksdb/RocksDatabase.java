@@ -41,9 +41,11 @@ import org.rocksdb.Range;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
 import org.rocksdb.SizeApproximationFlag;
 import org.rocksdb.Slice;
 import org.rocksdb.Snapshot;
+import org.rocksdb.WriteBatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -167,9 +169,9 @@ final class RocksDatabase implements AutoCloseable {
         return new RocksBatch(this, expectedBytes);
     }
 
-    void write(RocksBatch batch) {
+    void write(WriteBatch batch) {
         try {
-            db.write(options.writeWithoutWal(), batch.content());
+            db.write(options.writeWithoutWal(), batch);
         } catch (RocksDBException e) {
             throw failed("writing", e);
         }
@@ -248,18 +250,11 @@ final class RocksDatabase implements AutoCloseable {
 
     /** Returns a cursor that {@linkplain RocksCursor#stoppedAt stops} after about so many tombstones. */
     RocksCursor cursor(RocksFamily family, byte[] from, byte[] end, @Nullable Snapshot snapshot, int maxTombstones) {
-        return cursor(family, from, end, snapshot, maxTombstones, false);
+        return new RocksCursor(this, family, from, end, snapshot, maxTombstones, false);
     }
 
-    /** @param fillsCache false for a long scan, which would evict the blocks in use */
-    RocksCursor cursor(
-            RocksFamily family,
-            byte[] from,
-            byte[] end,
-            @Nullable Snapshot snapshot,
-            int maxTombstones,
-            boolean fillsCache) {
-        return new RocksCursor(this, db, handle(family), from, end, snapshot, maxTombstones, fillsCache);
+    RocksIterator iterator(RocksFamily family, ReadOptions read) {
+        return db.newIterator(handle(family), read);
     }
 
     /** Iterates over the meta records of one kind. */

@@ -112,7 +112,8 @@ record RocksRecords(
         byte[] buffer = new byte[BUFFER_BYTES];
         long bytes = 0;
         boolean fillsCache = space == Space.KEYS && limit <= MAX_CACHED_KEYS;
-        try (RocksCursor cursor = database.cursor(RocksFamily.DATA, first, end, snapshot, maxTombstones, fillsCache)) {
+        try (RocksCursor cursor =
+                new RocksCursor(database, RocksFamily.DATA, first, end, snapshot, maxTombstones, fillsCache)) {
             for (; cursor.valid(); cursor.next()) {
                 Bytes dataKey = cursor.key(buffer);
                 Bytes key = dataKey.slice(DataKeys.PREFIX_BYTES, dataKey.length());

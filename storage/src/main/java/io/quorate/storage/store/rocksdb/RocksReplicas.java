@@ -25,13 +25,11 @@ import org.jspecify.annotations.Nullable;
 final class RocksReplicas {
     private static final int LOCKS = 64;
 
-    private record Keys(int partition, int keyGeneration) {}
-
     private final RocksDatabase database;
     private final Map<Integer, ReplicaState> states = new ConcurrentHashMap<>();
     private final Object[] locks = Stream.generate(Object::new).limit(LOCKS).toArray();
     private final AtomicInteger lastKeyGeneration = new AtomicInteger();
-    private final Queue<Keys> replaced = new ConcurrentLinkedQueue<>();
+    private final Queue<ReplicaState> replaced = new ConcurrentLinkedQueue<>();
 
     private RocksReplicas(RocksDatabase database) {
         this.database = database;
@@ -125,11 +123,10 @@ final class RocksReplicas {
             batch.write();
             put(next);
         } else {
-            Keys obsolete = new Keys(current.meta().partition(), current.keyGeneration());
-            batch.markUnreferenced(obsolete.partition(), obsolete.keyGeneration());
+            batch.markUnreferenced(current.meta().partition(), current.keyGeneration());
             batch.write();
             put(next);
-            replaced.add(obsolete);
+            replaced.add(current);
         }
     }
 
@@ -138,11 +135,11 @@ final class RocksReplicas {
      * visible to readers and durable.
      */
     void flush() {
-        List<Keys> removable = List.copyOf(replaced);
+        List<ReplicaState> removable = List.copyOf(replaced);
         database.flush();
-        for (Keys keys : removable) {
-            if (replaced.remove(keys)) {
-                database.removeUnreferenced(keys.partition(), keys.keyGeneration());
+        for (ReplicaState obsolete : removable) {
+            if (replaced.remove(obsolete)) {
+                database.removeUnreferenced(obsolete.meta().partition(), obsolete.keyGeneration());
             }
         }
     }
