@@ -49,10 +49,10 @@ final class LogScan {
             return starts.isEmpty() ? withoutSegments(names) : withSegments(starts);
         } catch (UnreadableException e) {
             if (IoErrors.isEnvironmental(e)) {
-                throw new IOException(e.segment() + " " + e.getMessage(), e);
+                throw new IOException(e.segment + " " + e.getMessage(), e);
             }
             long last = chain == null ? 0 : chain.lastSequence();
-            return ScanResult.corrupt(e.segment(), e.offsetBytes(), last, 0, String.valueOf(e.getMessage()));
+            return ScanResult.corrupt(e.segment, e.offsetBytes, last, 0, String.valueOf(e.getMessage()));
         }
     }
 

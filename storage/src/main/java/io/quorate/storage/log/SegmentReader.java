@@ -119,21 +119,13 @@ final class SegmentReader implements AutoCloseable {
 
     /** An I/O error at a known offset of a segment. */
     static final class UnreadableException extends IOException {
-        private final String segment;
-        private final long offsetBytes;
+        final String segment;
+        final long offsetBytes;
 
         UnreadableException(String segment, long offsetBytes, IOException cause) {
             super("cannot be read: " + cause.getMessage(), cause);
             this.segment = segment;
             this.offsetBytes = offsetBytes;
-        }
-
-        String segment() {
-            return segment;
-        }
-
-        long offsetBytes() {
-            return offsetBytes;
         }
     }
 

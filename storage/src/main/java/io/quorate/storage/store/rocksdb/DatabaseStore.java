@@ -97,7 +97,7 @@ final class DatabaseStore implements KeyValueStore {
         try (var _ = database.enter()) {
             RocksReplicas replicas = RocksReplicas.load(database);
             if (database.aggregatedProperty("rocksdb.num-blob-files") > 0) {
-                database.maintenance().submit(database.blobs()::adjust);
+                database.maintenance.submit(database.blobs::adjust);
             }
             return new DatabaseStore(database, replicas);
         } catch (StoreOpenException | RuntimeException e) {
@@ -118,7 +118,7 @@ final class DatabaseStore implements KeyValueStore {
     @Override
     public void write(ReplicaMeta meta, KeyRanges cleared, List<StoredChange> unpaced) {
         GenerationRule.checkBatch(meta, unpaced.size());
-        List<StoredChange> changes = database.pacer().paced(unpaced);
+        List<StoredChange> changes = database.pacer.paced(unpaced);
         try (var _ = database.enter();
                 RocksBatch batch = database.batch(RocksBatch.expectedBytes(changes))) {
             synchronized (replicas.lock(meta.partition())) {
@@ -130,7 +130,7 @@ final class DatabaseStore implements KeyValueStore {
                 counts.update(batch, current, next, cleared, changes);
                 Written written = cached(next)
                         .write(changes, System.nanoTime(), () -> write(batch, current, next, cleared, changes));
-                database.compactor().deleted(written.cleared(), written.dropped());
+                database.compactor.deleted(written.cleared(), written.dropped());
                 expiries.written(current, next, changes.size(), written.earliestExpiry());
             }
         }
@@ -225,7 +225,7 @@ final class DatabaseStore implements KeyValueStore {
             database.deferCompaction(stagedSinceSync.getAndSet(false) ? SNAPSHOT_FILES : 0);
             counts.catchUp();
             replicas.flush();
-            database.compactor().resume();
+            database.compactor.resume();
         }
     }
 
@@ -254,7 +254,7 @@ final class DatabaseStore implements KeyValueStore {
                 byte[] stored = reading.apply(RocksFamily.of(space), dataKey);
                 // A read that needs the disk is repeated, and counts then.
                 if (space.isClientData() && !CachedReplica.isUnknown(stored)) {
-                    database.records().missed();
+                    database.records.missed();
                 }
                 return stored;
             });
@@ -289,7 +289,7 @@ final class DatabaseStore implements KeyValueStore {
     }
 
     Prewarmer.Step prewarm(int partition, Space space, Bytes from) {
-        return database.pacer().prewarm(() -> prewarmStep(partition, space, from));
+        return database.pacer.prewarm(() -> prewarmStep(partition, space, from));
     }
 
     private Prewarmer.Step prewarmStep(int partition, Space space, Bytes from) {
@@ -322,7 +322,7 @@ final class DatabaseStore implements KeyValueStore {
     @Override
     public Optional<List<KeyCounts>> counts(int partition, KeyRanges cleared, Stream<StoredChange> changes) {
         try (var _ = database.enter()) {
-            return database.pacer().withoutPauses(() -> counts.after(partition, cleared, changes));
+            return database.pacer.withoutPauses(() -> counts.after(partition, cleared, changes));
         }
     }
 
@@ -417,7 +417,7 @@ final class DatabaseStore implements KeyValueStore {
     @Override
     public void diskSpace(long freeBytes, boolean reclaims) {
         reclaimer.diskSpace(freeBytes, reclaims);
-        database.compactor().resume();
+        database.compactor.resume();
     }
 
     @Override
@@ -437,11 +437,11 @@ final class DatabaseStore implements KeyValueStore {
 
     @Override
     public void pace(Pressure pressure) {
-        database.pacer().pace(pressure);
+        database.pacer.pace(pressure);
     }
 
     MaintenanceThread maintenance() {
-        return database.maintenance();
+        return database.maintenance;
     }
 
     boolean isCorrupted() {

@@ -71,12 +71,12 @@ final class RocksCompactor {
                 && !(due.get().isEmpty()
                         && newlyDropped.get().isEmpty()
                         && tombstones.get().isEmpty())) {
-            database.maintenance().submit(this::run);
+            database.maintenance.submit(this::run);
         }
     }
 
     private boolean isPaused() {
-        return System.nanoTime() - endedNanos < database.pacer().pauseNanos(BackgroundJob.RECLAMATION, lastRunNanos);
+        return System.nanoTime() - endedNanos < database.pacer.pauseNanos(BackgroundJob.RECLAMATION, lastRunNanos);
     }
 
     private void run() throws RocksDBException {
@@ -87,14 +87,14 @@ final class RocksCompactor {
         if (due.get().isEmpty() && tombstones.get().isEmpty()) {
             return;
         }
-        database.blobs().stopCollecting();
+        database.blobs.stopCollecting();
         long startNanos = System.nanoTime();
         try {
             compact(startNanos + RUN_NANOS);
         } finally {
             endedNanos = System.nanoTime();
             lastRunNanos = endedNanos - startNanos;
-            database.blobs().adjust();
+            database.blobs.adjust();
         }
     }
 
@@ -114,7 +114,7 @@ final class RocksCompactor {
     }
 
     private void compact(long deadlineNanos) throws RocksDBException {
-        MaintenanceThread maintenance = database.maintenance();
+        MaintenanceThread maintenance = database.maintenance;
         KeyRanges run = tombstones.getAndSet(KeyRanges.NONE);
         if (!run.isEmpty()) {
             maintenance.rewrite(database.handle(RocksFamily.DATA), bound(run, 0), bound(run, 1));

@@ -58,17 +58,20 @@ import org.slf4j.LoggerFactory;
 final class RocksDatabase implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RocksDatabase.class);
 
-    private final Path directory;
+    final Path directory;
+    final MaintenanceThread maintenance;
+    final RocksBlobs blobs;
+    final RocksCompactor compactor;
+    final RecordCache records;
+
+    /** Needs no permit. */
+    final StorePacer pacer;
+
     private final RocksOptions options;
     private final RocksDB db;
     private final Map<RocksFamily, ColumnFamilyHandle> handles = new EnumMap<>(RocksFamily.class);
     private final Set<Snapshot> snapshots = ConcurrentHashMap.newKeySet();
     private final CloseGuard guard;
-    private final StorePacer pacer;
-    private final MaintenanceThread maintenance;
-    private final RocksBlobs blobs;
-    private final RocksCompactor compactor;
-    private final RecordCache records;
     private final Map<Generation, CachedReplica> cached = new ConcurrentHashMap<>();
     private final Object countLock = new Object();
     private volatile int extraFiles;
@@ -91,7 +94,7 @@ final class RocksDatabase implements AutoCloseable {
         this.maintenance = new MaintenanceThread(db, guard, pacer, options::hasCorruptFiles);
         this.blobs = new RocksBlobs(db, handle(RocksFamily.DATA), maintenance);
         this.compactor = new RocksCompactor(this);
-        options.corruptionListener().afterCompaction(() -> {
+        options.corruptionListener.afterCompaction(() -> {
             blobs.compacted();
             guard.unlessClosing(this::countFiles);
         });
@@ -104,7 +107,7 @@ final class RocksDatabase implements AutoCloseable {
             Directories.create(directory);
             checkFamilies(directory);
             List<ColumnFamilyHandle> families = new ArrayList<>();
-            RocksDB db = RocksDB.open(options.database(), directory.toString(), options.families(), families);
+            RocksDB db = RocksDB.open(options.database, directory.toString(), options.families, families);
             return new RocksDatabase(directory, options, db, families, memory.records());
         } catch (RocksDBException e) {
             options.close();
@@ -133,31 +136,11 @@ final class RocksDatabase implements AutoCloseable {
         }
     }
 
-    MaintenanceThread maintenance() {
-        return maintenance;
-    }
-
-    RocksBlobs blobs() {
-        return blobs;
-    }
-
-    RocksCompactor compactor() {
-        return compactor;
-    }
-
     /** Whoever changes a key generation that a replica owns must do so through this. */
     CachedReplica cached(int partition, int keyGeneration) {
         return cached.computeIfAbsent(
                 new Generation(partition, keyGeneration),
                 _ -> new CachedReplica(records, new RocksRecords(this, partition, keyGeneration, null).keys()));
-    }
-
-    RecordCache records() {
-        return records;
-    }
-
-    Path directory() {
-        return directory;
     }
 
     /** Acquires a permit; throws {@link IllegalStateException} after {@link #close}. */
@@ -171,22 +154,17 @@ final class RocksDatabase implements AutoCloseable {
 
     void write(WriteBatch batch) {
         try {
-            db.write(options.writeWithoutWal(), batch);
+            db.write(options.writeWithoutWal, batch);
         } catch (RocksDBException e) {
             throw failed("writing", e);
         }
-    }
-
-    /** Needs no permit. */
-    StorePacer pacer() {
-        return pacer;
     }
 
     /** Flushes all column families atomically, including every write made before the call. */
     void flush() {
         try {
             pacer.flushing();
-            db.flush(options.flush(), List.copyOf(handles.values()));
+            db.flush(options.flush, List.copyOf(handles.values()));
             countFiles();
             pacer.flushed(
                     aggregatedProperty("rocksdb.estimate-pending-compaction-bytes"),
@@ -212,7 +190,7 @@ final class RocksDatabase implements AutoCloseable {
     }
 
     byte @Nullable [] value(RocksFamily family, byte[] key) {
-        return value(family, key, options.read());
+        return value(family, key, options.read);
     }
 
     byte @Nullable [] value(RocksFamily family, byte[] key, ReadOptions read) {
@@ -229,7 +207,7 @@ final class RocksDatabase implements AutoCloseable {
      */
     byte @Nullable [] cachedValue(RocksFamily family, byte[] key) {
         Holder<byte[]> value = new Holder<>();
-        return db.keyMayExist(handle(family), options.read(), key, value)
+        return db.keyMayExist(handle(family), options.read, key, value)
                 ? Objects.requireNonNullElseGet(value.getValue(), () -> new byte[0])
                 : null;
     }
@@ -345,13 +323,13 @@ final class RocksDatabase implements AutoCloseable {
         if (!RocksFailure.isCorruption(cause.getStatus())) {
             return failed("reading", cause);
         }
-        options.corruptionListener().markCorrupt();
+        options.corruptionListener.markCorrupt();
         return new CorruptionException(DataKeys.partition(key), String.valueOf(cause.getMessage()), cause);
     }
 
     /** Whether a read or a compaction has found corrupt files. */
     boolean isCorrupted() {
-        return options.corruptionListener().foundCorruption();
+        return options.corruptionListener.foundCorruption();
     }
 
     /** Lets this many more flushed files of data accumulate before a compaction. Best effort. */

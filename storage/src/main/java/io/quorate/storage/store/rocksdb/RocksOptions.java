@@ -83,19 +83,22 @@ final class RocksOptions implements AutoCloseable {
     /** Native objects, closed in reverse order of creation. */
     private final Deque<AutoCloseable> natives = new ArrayDeque<>();
 
-    private final CorruptionListener corruptionListener = track(new CorruptionListener());
+    final CorruptionListener corruptionListener = track(new CorruptionListener());
+    final DBOptions database;
+
+    /** In the order of {@link RocksFamily}, which is also the order of the handles. */
+    final List<ColumnFamilyDescriptor> families;
+
+    final WriteOptions writeWithoutWal;
+    final FlushOptions flush;
+    final ReadOptions read;
 
     /** RocksDB charges it only with flushes and compactions. */
     private final RateLimiter limiter = track(
             new RateLimiter(StorePacer.UNLIMITED, PACING_MICROS, RateLimiter.DEFAULT_FAIRNESS, RateLimiterMode.ALL_IO));
 
-    private final DBOptions database;
     private final boolean corrupted;
     private final BloomFilter bloom;
-    private final List<ColumnFamilyDescriptor> families;
-    private final WriteOptions writeWithoutWal;
-    private final FlushOptions flush;
-    private final ReadOptions read;
 
     /** @param corrupted whether the database is known to have corrupt files */
     RocksOptions(RocksMemory memory, boolean corrupted) {
@@ -186,10 +189,6 @@ final class RocksOptions implements AutoCloseable {
         return corrupted || corruptionListener.foundCorruption();
     }
 
-    CorruptionListener corruptionListener() {
-        return corruptionListener;
-    }
-
     /** Returns the options that allow this many more files of data in level 0 than usual. */
     static MutableColumnFamilyOptions level0(int deferredFiles) {
         int extraFiles = EXTRA_DATA_FILES + deferredFiles;
@@ -216,27 +215,6 @@ final class RocksOptions implements AutoCloseable {
     /** Sets the limit of a {@link StorePacer}. */
     void pace(long bytesPerSecond) {
         limiter.setBytesPerSecond(bytesPerSecond);
-    }
-
-    DBOptions database() {
-        return database;
-    }
-
-    /** In the order of {@link RocksFamily}, which is also the order of the handles. */
-    List<ColumnFamilyDescriptor> families() {
-        return families;
-    }
-
-    WriteOptions writeWithoutWal() {
-        return writeWithoutWal;
-    }
-
-    FlushOptions flush() {
-        return flush;
-    }
-
-    ReadOptions read() {
-        return read;
     }
 
     private <T extends AutoCloseable> T track(T object) {

@@ -56,7 +56,7 @@ final class RocksReclaimer {
     }
 
     boolean isCompacting() {
-        return pendingRequests.get() > 0 && database.maintenance().isActive();
+        return pendingRequests.get() > 0 && database.maintenance.isActive();
     }
 
     /** Implements {@link io.quorate.core.port.KeyValueStore#diskSpace}. */
@@ -68,12 +68,12 @@ final class RocksReclaimer {
                 Long.highestOneBit(usableBytes / FREE_SPACE_DIVISOR),
                 MIN_COMPACTION_BYTES,
                 RocksOptions.MAX_COMPACTION_BYTES);
-        database.blobs().diskSpace(usableBytes, reclaims);
+        database.blobs.diskSpace(usableBytes, reclaims);
         if (shrinkage.isWorthCompacting()) {
             pendingRequests.compareAndSet(0, 1);
         }
         if (reclaims || isCompacting() || wantedLimitBytes != limitBytes) {
-            database.maintenance().submit(this::run);
+            database.maintenance.submit(this::run);
         }
     }
 
@@ -96,15 +96,15 @@ final class RocksReclaimer {
         }
         if (requests > 0) {
             replicas.flush();
-            database.maintenance().compact(database.handle(RocksFamily.EXPIRY), null, null);
-            database.blobs().collectAll();
+            database.maintenance.compact(database.handle(RocksFamily.EXPIRY), null, null);
+            database.blobs.collectAll();
             pendingRequests.addAndGet(-requests);
             LOG.info(
                     "Compacted {} in {} s.",
-                    database.directory(),
+                    database.directory,
                     TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos));
         }
-        database.blobs().adjust();
+        database.blobs.adjust();
         long endNanos = System.nanoTime();
         nextRunNanos = endNanos + (endNanos - startNanos);
     }
@@ -114,11 +114,11 @@ final class RocksReclaimer {
         // Deletes the keys of dropped replicas.
         replicas.flush();
         long sequence = database.lastSequence();
-        database.blobs().stopCollecting();
+        database.blobs.stopCollecting();
         FULL_COMPACTION.lockInterruptibly();
         try {
             for (RocksFamily family : RocksFamily.GENERATIONS) {
-                database.maintenance().compact(database.handle(family), null, null);
+                database.maintenance.compact(database.handle(family), null, null);
             }
         } finally {
             FULL_COMPACTION.unlock();
@@ -130,7 +130,7 @@ final class RocksReclaimer {
 
     private void purgeExpiries(int partition) {
         byte[] from = new byte[0];
-        while (from != null && database.maintenance().isActive()) {
+        while (from != null && database.maintenance.isActive()) {
             synchronized (replicas.lock(partition)) {
                 ReplicaState state = replicas.state(partition);
                 from = state == null ? null : expiries.purge(state, from);

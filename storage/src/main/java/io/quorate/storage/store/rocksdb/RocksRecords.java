@@ -50,7 +50,7 @@ record RocksRecords(
 
             @Override
             public List<Bytes> from(Bytes first) {
-                return database.pacer().prewarm(() -> {
+                return database.pacer.prewarm(() -> {
                     try (var _ = database.enter()) {
                         return RocksRecords.this.from(Space.KEYS, first, KEYS_PER_STEP).stream()
                                 .map(KeyedRecord::key)
@@ -125,7 +125,7 @@ record RocksRecords(
                     return new RecordChunk(records, Optional.of(key.successor()), cursor.tombstones());
                 }
             }
-            cursor.stoppedAt().ifPresent(stop -> database.compactor().crossed(first, stop));
+            cursor.stoppedAt().ifPresent(stop -> database.compactor.crossed(first, stop));
             return new RecordChunk(records, cursor.stoppedAt().map(DataKeys::recordKey), cursor.tombstones());
         }
     }

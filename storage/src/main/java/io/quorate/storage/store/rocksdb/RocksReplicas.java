@@ -45,7 +45,7 @@ final class RocksReplicas {
             }
             replicas.removeUnreferenced();
         } catch (MalformedException | CorruptionException e) {
-            throw StoreFormat.corrupted(database.directory(), "invalid replica meta record", e);
+            throw StoreFormat.corrupted(database.directory, "invalid replica meta record", e);
         }
         return replicas;
     }
@@ -53,11 +53,11 @@ final class RocksReplicas {
     private static void checkFormat(RocksDatabase database) throws StoreOpenException {
         byte[] format = database.value(RocksFamily.META, MetaKeys.format());
         if (format != null) {
-            StoreFormat.check(Bytes.wrap(format), database.directory());
+            StoreFormat.check(Bytes.wrap(format), database.directory);
             return;
         }
         if (database.lastSequence() > 0) {
-            throw new StoreOpenException("Directory " + database.directory()
+            throw new StoreOpenException("Directory " + database.directory
                     + " contains a RocksDB database that was not created by Quorate. Use a different DATA_DIR.");
         }
         try (RocksBatch batch = database.batch(0)) {

@@ -27,8 +27,8 @@ class CompactionBacklogTest {
             assertThat(database.compactionBacklog()).isEqualTo(50);
 
             KeyRanges all = new KeyRanges(List.of(Bytes.wrap(DataKeys.begin(0, 1)), Bytes.wrap(DataKeys.end(0, 1))));
-            database.compactor().deleted(all, KeyRanges.NONE);
-            database.compactor().resume();
+            database.compactor.deleted(all, KeyRanges.NONE);
+            database.compactor.resume();
             Rocks.await(() -> database.compactionBacklog() == 0);
         }
     }

@@ -14,7 +14,7 @@ class RocksSettingsTest {
         RocksSettings settings = RocksSettings.within(mebibytes << 20).withDescriptors(descriptors);
         try (RocksMemory memory = RocksMemory.allocate(settings);
                 RocksOptions options = new RocksOptions(memory, false)) {
-            assertThat(options.database().maxOpenFiles()).isEqualTo(files);
+            assertThat(options.database.maxOpenFiles()).isEqualTo(files);
         }
     }
 }
