@@ -32,7 +32,7 @@ final class IdempotencyJournal extends LineJournal {
     /** Replays the journal. Corrupt lines, such as a line torn by a crash, are dropped. */
     NavigableMap<Bytes, Record> read() throws IOException {
         NavigableMap<Bytes, Record> records = new TreeMap<>();
-        replay(line -> apply(line, records), () -> lines(records), "idempotency keys");
+        replay(entry -> apply(entry, records), records::remove, () -> lines(records), "idempotency keys");
         return records;
     }
 
@@ -49,24 +49,13 @@ final class IdempotencyJournal extends LineJournal {
         appendLines(added, before.size(), () -> lines(before));
     }
 
-    private static boolean apply(String line, NavigableMap<Bytes, Record> records) {
-        int split = line.indexOf('=');
-        String encodedKey = line.substring(1, split < 0 ? line.length() : split);
-        try {
-            Bytes key = JsonNames.decode(encodedKey);
-            if (line.charAt(0) == '-' && split < 0) {
-                records.remove(key);
-                return true;
-            }
-            if (line.charAt(0) != '+' || split < 0) {
-                return false;
-            }
-            Bytes encoded = Bytes.wrap(Base64.getDecoder().decode(line.substring(split + 1)));
-            records.put(key, RecordCodecV1.decode(encoded));
-            return true;
-        } catch (IllegalArgumentException | MalformedException e) {
-            return false;
+    private static void apply(String entry, NavigableMap<Bytes, Record> records) {
+        int split = entry.indexOf('=');
+        if (split < 0) {
+            throw new MalformedException("the entry has no record");
         }
+        Bytes encoded = Bytes.wrap(Base64.getDecoder().decode(entry.substring(split + 1)));
+        records.put(JsonNames.decode(entry.substring(0, split)), RecordCodecV1.decode(encoded));
     }
 
     private static Collection<String> lines(Map<Bytes, Record> records) {

@@ -26,7 +26,7 @@ final class KeyJournal extends LineJournal {
     /** Replays the journal. Corrupt lines, such as a line torn by a crash, are dropped. */
     NavigableSet<Bytes> read() throws IOException {
         NavigableSet<Bytes> keys = new TreeSet<>();
-        replay(line -> apply(line, keys), () -> lines('+', keys), "keys");
+        replay(entry -> keys.add(JsonNames.decode(entry)), keys::remove, () -> lines('+', keys), "keys");
         return keys;
     }
 
@@ -35,22 +35,6 @@ final class KeyJournal extends LineJournal {
         List<String> lines = new ArrayList<>(lines('+', added));
         lines.addAll(lines('-', removed));
         appendLines(lines, before.size(), () -> lines('+', before));
-    }
-
-    private static boolean apply(String line, NavigableSet<Bytes> keys) {
-        try {
-            Bytes key = JsonNames.decode(line.substring(1));
-            switch (line.charAt(0)) {
-                case '+' -> keys.add(key);
-                case '-' -> keys.remove(key);
-                default -> {
-                    return false;
-                }
-            }
-            return true;
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
     }
 
     private static List<String> lines(char change, Collection<Bytes> keys) {

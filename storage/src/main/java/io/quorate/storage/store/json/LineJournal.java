@@ -2,6 +2,7 @@ package io.quorate.storage.store.json;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.Checksums;
+import io.quorate.core.wire.MalformedException;
 import io.quorate.platform.files.Directories;
 import io.quorate.platform.files.DurableFiles;
 import java.io.IOException;
@@ -11,14 +12,14 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * An append-only ASCII journal. The first line names the format; every other line starts with the CRC32C (8 hex digits)
- * of the rest of the line. Not thread-safe.
+ * of the rest of the line, which is {@code +} and an entry, or {@code -} and a URL-encoded key. Not thread-safe.
  */
 abstract class LineJournal {
     private static final Logger LOG = LoggerFactory.getLogger(LineJournal.class);
@@ -44,11 +45,12 @@ abstract class LineJournal {
     /**
      * Replays the lines in order. If any is corrupt, such as a line torn by a crash, the file is rewritten without it.
      *
-     * @param line applies one line; returns false if it is invalid
+     * @param put applies an entry; throws {@link IllegalArgumentException} or {@link MalformedException} if it is invalid
      * @param replayed supplies the compacted form of the lines that were applied
      * @param content what the journal holds, for the log
      */
-    void replay(Predicate<String> line, Supplier<Collection<String>> replayed, String content) throws IOException {
+    void replay(Consumer<String> put, Consumer<Bytes> remove, Supplier<Collection<String>> replayed, String content)
+            throws IOException {
         if (!Files.exists(file)) {
             return;
         }
@@ -56,7 +58,7 @@ abstract class LineJournal {
         List<String> all = text.lines().toList();
         boolean intact = text.startsWith(header) && text.endsWith("\n");
         for (String each : all.subList(Math.min(1, all.size()), all.size())) {
-            intact &= isIntact(each) && line.test(each.substring(CRC_DIGITS));
+            intact &= isIntact(each) && apply(each.substring(CRC_DIGITS), put, remove);
         }
         lines = all.size();
         if (!intact) {
@@ -65,6 +67,22 @@ abstract class LineJournal {
                     file,
                     content);
             rewrite(replayed.get());
+        }
+    }
+
+    /** Returns false if the line is invalid. */
+    private static boolean apply(String line, Consumer<String> put, Consumer<Bytes> remove) {
+        try {
+            switch (line.charAt(0)) {
+                case '+' -> put.accept(line.substring(1));
+                case '-' -> remove.accept(JsonNames.decode(line.substring(1)));
+                default -> {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IllegalArgumentException | MalformedException invalid) {
+            return false;
         }
     }
 
