@@ -8,10 +8,8 @@ import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.StoredChange;
-import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
 import io.quorate.storage.store.SpaceKey;
 import java.io.IOException;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,13 +49,10 @@ final class JournaledRecords {
     }
 
     /** Returns a copy of all records, sorted by space and key. */
-    List<KeyRecord> all() {
-        return records.entrySet().stream()
-                .map(each -> each.getKey().startsWith(PAGE)
-                        ? new KeyRecord(Space.PAGES, pageKey(each.getKey()), each.getValue())
-                        : new KeyRecord(Space.SYSTEM, each.getKey(), each.getValue()))
-                .sorted(Comparator.comparing(KeyRecord::space))
-                .toList();
+    NavigableMap<SpaceKey, Record> all() {
+        NavigableMap<SpaceKey, Record> all = new TreeMap<>();
+        records.forEach((key, record) -> all.put(spaceKey(key), record));
+        return all;
     }
 
     static SpaceKey spaceKey(Bytes journalKey) {
@@ -68,10 +63,6 @@ final class JournaledRecords {
 
     private static Bytes pageKey(Bytes journalKey) {
         return journalKey.slice(PAGE.length(), journalKey.length());
-    }
-
-    private Map<Bytes, Record> pages() {
-        return records.subMap(PAGE, PageKeys.end(PAGE));
     }
 
     List<KeyedRecord> pagesFrom(Bytes from, int limit) {
@@ -85,7 +76,7 @@ final class JournaledRecords {
     Map<Bytes, Optional<Record>> write(KeyRanges cleared, List<StoredChange> changes) throws IOException {
         Map<Bytes, Optional<Record>> byKey = new LinkedHashMap<>();
         if (!cleared.isEmpty()) {
-            pages().keySet().stream()
+            records.subMap(PAGE, PageKeys.end(PAGE)).keySet().stream()
                     .filter(key -> cleared.contains(pageKey(key)))
                     .forEach(key -> byKey.put(key, Optional.empty()));
         }
@@ -110,9 +101,5 @@ final class JournaledRecords {
     void delete() throws IOException {
         records = new TreeMap<>();
         journal.delete();
-    }
-
-    void addExpiries(ExpiryIndex expiries) {
-        all().forEach(each -> expiries.put(new SpaceKey(each.space(), each.key()), each.record()));
     }
 }

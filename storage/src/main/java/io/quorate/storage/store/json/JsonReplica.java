@@ -69,7 +69,7 @@ final class JsonReplica {
             deleteContent();
         }
         files.addExpiries(expiries);
-        journaled.addExpiries(expiries);
+        journaled.all().forEach(expiries::put);
     }
 
     /** Returns empty if nothing was ever written. */
@@ -237,7 +237,7 @@ final class JsonReplica {
             for (Bytes key : files.keys()) {
                 digest.add(Space.KEYS, key, RecordCodecV1.encode(readFile(key)));
             }
-            journaled.all().forEach(each -> digest.add(each.space(), each.key(), RecordCodecV1.encode(each.record())));
+            journaled.all().forEach((at, record) -> digest.add(at.space(), at.key(), RecordCodecV1.encode(record)));
         }
         return digest.value();
     }
@@ -245,7 +245,7 @@ final class JsonReplica {
     /** Hard-links the current files into the directory, where later writes do not affect them. */
     JsonView view(Path directory, CloseGuard store) throws IOException {
         try (var _ = acquire(lock.readLock())) {
-            return new JsonView(partition, files.keys(), journaled.all(), layout.root(), directory, store);
+            return new JsonView(partition, files.keys(), journaled, layout.root(), directory, store);
         }
     }
 

@@ -24,7 +24,6 @@ import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -36,11 +35,11 @@ final class JsonView implements StoreView {
     private final CloseGuard store;
     private final CloseGuard guard;
     private final NavigableSet<Bytes> keys;
-    private final NavigableMap<SpaceKey, Record> journaled = new TreeMap<>();
+    private final NavigableMap<SpaceKey, Record> journaled;
     private long sizeBytes;
 
     /** @param root the store's directory */
-    JsonView(int partition, SortedSet<Bytes> keys, List<KeyRecord> records, Path root, Path directory, CloseGuard store)
+    JsonView(int partition, SortedSet<Bytes> keys, JournaledRecords records, Path root, Path directory, CloseGuard store)
             throws IOException {
         this.partition = partition;
         this.root = root;
@@ -58,10 +57,9 @@ final class JsonView implements StoreView {
                 throw new SpaceKey(Space.KEYS, key).corrupted(root, partition, missing);
             }
         }
-        for (KeyRecord each : records) {
-            journaled.put(new SpaceKey(each.space(), each.key()), each.record());
-            sizeBytes += each.key().length() + each.record().value().bytes().length();
-        }
+        journaled = records.all();
+        journaled.forEach((at, record) ->
+                sizeBytes += at.key().length() + record.value().bytes().length());
     }
 
     private static void link(Path copy, Path file) throws IOException {
