@@ -16,6 +16,7 @@ import io.quorate.core.wire.MalformedException;
 import io.quorate.platform.files.Directories;
 import io.quorate.storage.store.CloseGuard;
 import io.quorate.storage.store.GenerationRule;
+import io.quorate.storage.store.StoreFormat;
 import io.quorate.storage.store.StoreOpenException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -62,10 +63,11 @@ public final class JsonStore implements KeyValueStore {
         try {
             JsonStoreRecovery.prepare(layout);
             for (int partition : JsonStoreRecovery.partitions(layout)) {
-                JsonReplica replica = store.replica(partition);
-                JsonStoreRecovery.load(layout, replica);
+                store.replica(partition).load();
             }
             return store;
+        } catch (MalformedException e) {
+            throw StoreFormat.corrupted(root, "invalid replica meta record", e);
         } catch (IOException e) {
             throw new StoreOpenException("Cannot open the store in " + root + ": " + e, e);
         }

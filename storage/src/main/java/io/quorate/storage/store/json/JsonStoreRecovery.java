@@ -52,12 +52,4 @@ final class JsonStoreRecovery {
         partitions.addAll(JsonLayout.numbered(layout.idempotency()).keySet());
         return partitions;
     }
-
-    static void load(JsonLayout layout, JsonReplica replica) throws IOException, StoreOpenException {
-        try {
-            replica.load();
-        } catch (MalformedException e) {
-            throw StoreFormat.corrupted(layout.root(), "invalid replica meta record", e);
-        }
-    }
 }
