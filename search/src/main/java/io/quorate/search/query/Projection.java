@@ -3,7 +3,6 @@ package io.quorate.search.query;
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Reply;
-import io.quorate.redis.expression.Value;
 import io.quorate.redis.json.Node;
 import io.quorate.redis.search.Content;
 import io.quorate.redis.search.SchemaField;

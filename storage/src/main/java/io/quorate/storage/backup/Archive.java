@@ -40,6 +40,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import java.util.function.ToIntBiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -141,9 +142,7 @@ public final class Archive {
             throw new BackupException(
                     target + " holds the backup of another cluster, " + owner() + ": choose another target");
         }
-        try {
-            label();
-        } catch (BackupException.LostFile corrupt) {
+        if (unlessLost(this::label).isEmpty()) {
             names(CATALOG).stream().findFirst().ifPresent(this::page);
         }
     }
@@ -155,12 +154,7 @@ public final class Archive {
      * @param tokens the writer IDs that this cluster has used
      */
     public Archive checkLastWriter(List<Long> tokens) {
-        long last;
-        try {
-            last = label().token();
-        } catch (BackupException.LostFile corrupt) {
-            return this;
-        }
+        long last = unlessLost(this::label).map(Label::token).orElse(0L);
         if (last != 0 && !tokens.contains(last)) {
             throw new BackupException(
                     target + " was last written by a controller unknown to this cluster, which may be running on"
@@ -202,11 +196,9 @@ public final class Archive {
 
     /** Returns the latest Redis settings; empty if the label is lost, which does not prevent a restore. */
     public Optional<RedisConfig> redisConfig() {
-        try {
-            return names(LABELS).isEmpty() ? Optional.empty() : Optional.of(label().redis());
-        } catch (BackupException.LostFile corrupt) {
-            return Optional.empty();
-        }
+        return names(LABELS).isEmpty()
+                ? Optional.empty()
+                : unlessLost(this::label).map(Label::redis);
     }
 
     /** Verifies that this is the target that the controller with that token writes to, with the same encryption key. */
@@ -386,6 +378,15 @@ public final class Archive {
             return content.apply(BackupFormatV1.version(encoded), in);
         } catch (MalformedException e) {
             throw new BackupException.LostFile(name, "is corrupt: " + e.getMessage());
+        }
+    }
+
+    /** Returns empty if the file that is read is missing or corrupt. */
+    static <T> Optional<T> unlessLost(Supplier<T> reading) {
+        try {
+            return Optional.of(reading.get());
+        } catch (BackupException.LostFile lost) {
+            return Optional.empty();
         }
     }
 

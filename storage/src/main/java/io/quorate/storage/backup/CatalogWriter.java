@@ -49,11 +49,7 @@ public final class CatalogWriter {
     }
 
     private CatalogPage pageOrEmpty(String name) {
-        try {
-            return archive.page(name);
-        } catch (BackupException.LostFile lost) {
-            return CatalogPage.EMPTY;
-        }
+        return Archive.unlessLost(() -> archive.page(name)).orElse(CatalogPage.EMPTY);
     }
 
     /** Returns the coverage found in the catalog; the caller may retain it. */

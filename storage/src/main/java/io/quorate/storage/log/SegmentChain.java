@@ -16,6 +16,7 @@ final class SegmentChain {
 
     /** The segment, byte offset and header of a block. */
     record BlockLocation(long segmentId, long offset, BlockHeader header) {}
+
     private final LogFiles files;
     private final ReadWindow window;
     private final RecordVisitor visitor;
@@ -77,8 +78,7 @@ final class SegmentChain {
                     end,
                     lastSequence(),
                     proof.lastSequence(),
-                    "block " + nextNumber + " is invalid, but block " + proof.number()
-                            + " shows that it was durable");
+                    "block " + nextNumber + " is invalid, but block " + proof.number() + " shows that it was durable");
         }
         List<Long> unusedIds = unused.stream().map(Start::segmentId).toList();
         return new ScanResult.Intact(retained, superseded, unusedIds, last, tail.tornBytes());

@@ -39,7 +39,8 @@ final class JsonView implements StoreView {
     private long sizeBytes;
 
     /** @param root the store's directory */
-    JsonView(int partition, SortedSet<Bytes> keys, JournaledRecords records, Path root, Path directory, CloseGuard store)
+    JsonView(
+            int partition, SortedSet<Bytes> keys, JournaledRecords records, Path root, Path directory, CloseGuard store)
             throws IOException {
         this.partition = partition;
         this.root = root;
