@@ -9,8 +9,8 @@ import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.SpaceUse;
 import io.quorate.redis.command.CommandFamily;
-import io.quorate.redis.command.CommandSpec;
 import io.quorate.redis.command.CommandSpec.Span;
+import io.quorate.redis.command.CommandSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -99,9 +99,9 @@ public final class JsonCommands {
                         .withKeys(2, 2, 1),
                 reads("OBJKEYS", -2, "Returns the names of the members of objects.", Queries::names),
                 reads("OBJLEN", -2, "Counts the members of objects.", Queries::members),
-                changes("NUMINCRBY", 4, "Adds to numbers.", ScalarCommands::add),
-                changes("NUMMULTBY", 4, "Multiplies numbers.", ScalarCommands::multiply),
-                changes("NUMPOWBY", 4, "Raises numbers to a power.", ScalarCommands::power),
+                changes("NUMINCRBY", 4, "Adds to numbers.", ScalarCommands.ADD),
+                changes("NUMMULTBY", 4, "Multiplies numbers.", ScalarCommands.MULTIPLY),
+                changes("NUMPOWBY", 4, "Raises numbers to a power.", ScalarCommands.POWER),
                 changes("TOGGLE", 3, "Negates Booleans.", ScalarCommands::toggle),
                 writes("STRAPPEND", -3, "Appends to strings.", ScalarCommands::append),
                 reads("STRLEN", -2, "Returns the lengths of strings in bytes.", ScalarCommands::length),

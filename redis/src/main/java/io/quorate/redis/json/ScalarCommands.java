@@ -15,22 +15,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The commands on numbers, Booleans and strings. */
 final class ScalarCommands {
+    static final Call.Command ADD = call -> calculate(call, BigInteger::add, Double::sum);
+    static final Call.Command MULTIPLY = call -> calculate(call, BigInteger::multiply, (left, right) -> left * right);
+    static final Call.Command POWER = call -> calculate(call, ScalarCommands::power, StrictMath::pow);
 
     private static final Bytes NULL = Bytes.utf8("null");
 
     private ScalarCommands() {}
-
-    static Reply add(Call call) throws CommandException {
-        return calculate(call, BigInteger::add, Double::sum);
-    }
-
-    static Reply multiply(Call call) throws CommandException {
-        return calculate(call, BigInteger::multiply, (left, right) -> left * right);
-    }
-
-    static Reply power(Call call) throws CommandException {
-        return calculate(call, ScalarCommands::power, StrictMath::pow);
-    }
 
     /** Beyond 64, only the parity of the exponent decides the result, or that it overflows. */
     private static BigInteger power(BigInteger base, BigInteger exponent) {
@@ -74,10 +65,7 @@ final class ScalarCommands {
                 return Bytes.utf8(sum.toString());
             }
         }
-        double result = operator.applyAsDouble(number.decimal(), operand.decimal());
-        if (!Double.isFinite(result)) {
-            throw new CommandException("ERR result is not a number");
-        }
+        double result = finite(operator.applyAsDouble(number.decimal(), operand.decimal()));
         boolean isIntegral = result == Math.rint(result) && Math.abs(result) < 0x1p63;
         return Bytes.utf8(isIntegral ? Long.toString((long) result) : Decimals.format(result));
     }
@@ -102,11 +90,14 @@ final class ScalarCommands {
             }
             return Bytes.utf8(result.toString());
         }
-        double result = approximate.applyAsDouble(number.decimal(), operand.decimal());
+        return Bytes.utf8(Decimals.format(finite(approximate.applyAsDouble(number.decimal(), operand.decimal()))));
+    }
+
+    private static double finite(double result) throws CommandException {
         if (!Double.isFinite(result)) {
             throw new CommandException("ERR result is not a number");
         }
-        return Bytes.utf8(Decimals.format(result));
+        return result;
     }
 
     static Reply toggle(Call call) throws CommandException {
