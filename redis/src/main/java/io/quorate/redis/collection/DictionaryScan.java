@@ -55,8 +55,11 @@ final class DictionaryScan {
             // A dictionary that is not hashed, or that fits into the count, is returned whole anyway.
             boolean mayBeSplit = dictionary.isHashed() && dictionary.size() > options.count();
             long count = cursor == 0 && mayBeSplit && isCompact(type, dictionary) ? MAX_COUNT : options.count();
-            Dictionary.Scanned found = scan(dictionary, cursor, count);
-            return Reply.array(Reply.bulk(Long.toString(found.cursor())), new Reply.Array(read(hash, found, options)));
+            boolean isOwn = cursor >= FIRST_CURSOR && cursor <= Integer.MAX_VALUE;
+            long start = isOwn ? (cursor - FIRST_CURSOR) * HASHES_PER_CURSOR : 0;
+            Dictionary.Scanned found = dictionary.scan(start, count, HASHES_PER_CURSOR);
+            long next = found.cursor() == 0 ? 0 : FIRST_CURSOR + found.cursor() / HASHES_PER_CURSOR;
+            return Reply.array(Reply.bulk(Long.toString(next)), new Reply.Array(read(hash, found, options)));
         };
     }
 
@@ -85,15 +88,6 @@ final class DictionaryScan {
             }
         }
         return type == CollectionType.SET ? SetCommands.ordered(strings) : PackedReplies.bulks(strings);
-    }
-
-    private static Dictionary.Scanned scan(Dictionary dictionary, long cursor, long count) {
-        long hash =
-                cursor < FIRST_CURSOR || cursor > Integer.MAX_VALUE ? 0 : (cursor - FIRST_CURSOR) * HASHES_PER_CURSOR;
-        Dictionary.Scanned found = dictionary.scan(hash, count, HASHES_PER_CURSOR);
-        return found.cursor() == 0
-                ? found
-                : new Dictionary.Scanned(FIRST_CURSOR + found.cursor() / HASHES_PER_CURSOR, found.from(), found.to());
     }
 
     /** Whether Redis would have a listpack or intset, which it returns in one page. Applications rely on that. */
