@@ -3,16 +3,13 @@ package io.quorate.redis.stream;
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.Reply;
-import java.util.Map;
 import java.util.Optional;
 
 /** The subcommands of XGROUP. */
 final class GroupCommands {
-
-    private static final Map<String, Integer> ARITIES =
-            Map.of("CREATE", -5, "SETID", -5, "CREATECONSUMER", 5, "DELCONSUMER", 5, "DESTROY", 4, "HELP", 2);
 
     private static final String HELP = """
         XGROUP <subcommand> [<arg> ...]. Subcommands are:
@@ -33,7 +30,15 @@ final class GroupCommands {
     private GroupCommands() {}
 
     static Reply run(Arguments arguments, Keyspace keyspace) throws CommandException {
-        String subcommand = Replies.subcommand(arguments, ARITIES);
+        String subcommand = arguments.keyword(1);
+        int arity = switch (subcommand) {
+            case "CREATE", "SETID" -> -5;
+            case "CREATECONSUMER", "DELCONSUMER" -> 5;
+            case "DESTROY" -> 4;
+            case "HELP" -> 2;
+            default -> throw Errors.subcommand("XGROUP", arguments.at(1));
+        };
+        Replies.checkSubcommandArity(arguments, arity);
         if (subcommand.equals("HELP")) {
             return Replies.help(HELP);
         }

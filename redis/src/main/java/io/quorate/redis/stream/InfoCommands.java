@@ -3,6 +3,7 @@ package io.quorate.redis.stream;
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.Reply;
 import io.quorate.redis.collection.Elements;
@@ -17,8 +18,6 @@ import org.jspecify.annotations.Nullable;
 final class InfoCommands {
 
     private static final int DEFAULT_COUNT = 10;
-
-    private static final Map<String, Integer> ARITIES = Map.of("STREAM", -3, "GROUPS", 3, "CONSUMERS", 4, "HELP", 2);
 
     private static final String HELP = """
         XINFO <subcommand> [<arg> ...]. Subcommands are:
@@ -53,7 +52,15 @@ final class InfoCommands {
     private InfoCommands() {}
 
     static Reply run(Arguments arguments, Keyspace keyspace) throws CommandException {
-        String subcommand = Replies.subcommand(arguments, ARITIES);
+        String subcommand = arguments.keyword(1);
+        int arity = switch (subcommand) {
+            case "STREAM" -> -3;
+            case "GROUPS" -> 3;
+            case "CONSUMERS" -> 4;
+            case "HELP" -> 2;
+            default -> throw Errors.subcommand("XINFO", arguments.at(1));
+        };
+        Replies.checkSubcommandArity(arguments, arity);
         if (subcommand.equals("HELP")) {
             return Replies.help(HELP);
         }

@@ -5,7 +5,6 @@ import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
-import java.util.Map;
 
 /** Replies and errors that several stream commands share. */
 final class Replies {
@@ -15,21 +14,11 @@ final class Replies {
         return Reply.array(lines.lines().toList(), Reply.Simple::new);
     }
 
-    /**
-     * Returns the subcommand, unless it is unknown or has the wrong number of arguments.
-     *
-     * @param arities as in {@link CommandSpec}
-     */
-    static String subcommand(Arguments arguments, Map<String, Integer> arities) throws CommandException {
-        String name = arguments.keyword(1);
-        Integer arity = arities.get(name);
-        if (arity == null) {
-            throw Errors.subcommand(arguments.keyword(0), arguments.at(1));
-        }
+    /** @param arity as in {@link CommandSpec} */
+    static void checkSubcommandArity(Arguments arguments, int arity) throws CommandException {
         if (arity >= 0 ? arguments.count() != arity : arguments.count() < -arity) {
-            throw Errors.arity(arguments.name() + "|" + name);
+            throw Errors.arity(arguments.name() + "|" + arguments.keyword(1));
         }
-        return name;
     }
 
     static CommandException subcommandSyntax(Arguments arguments) {
