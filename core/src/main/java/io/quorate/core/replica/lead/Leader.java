@@ -159,7 +159,7 @@ public final class Leader {
             return;
         }
         if (context.partitioning().isEmpty()) {
-            replica.responder().notLeader(origin, replica.term());
+            replica.notLeader(origin);
             return;
         }
         if (!ownsKeysOf(request)) {

@@ -358,7 +358,7 @@ final class Participant implements LeaderComponent {
 
     void readPages(Origin origin, TransactionRequest.ReadPages request, long deadlineNanos) {
         if (term.number() < request.intent().term()) {
-            notLeader(origin);
+            replica.notLeader(origin);
         } else {
             call(origin, deadlineNanos, call -> readPages(call, request)).run();
         }
@@ -391,7 +391,7 @@ final class Participant implements LeaderComponent {
     void commit(Origin origin, TransactionRequest.Commit request) {
         if (term.number() < request.changes().term()) {
             if (context.rules.enforces(Rule.DEPOSED_LEADER_REFUSES_DECISION)) {
-                notLeader(origin);
+                replica.notLeader(origin);
             } else {
                 replica.reply(origin, TransactionReply.DONE);
             }
@@ -494,9 +494,5 @@ final class Participant implements LeaderComponent {
                 : context.nanos() - intents.values().iterator().next().sinceNanos;
         return new TransactionCounts.Totals(
                 intents.size(), locks.lockedKeys(), locks.waiting(), oldestNanos / Now.NANOS_PER_MILLI, 0, 0, 0);
-    }
-
-    private void notLeader(Origin origin) {
-        replica.responder().notLeader(origin, replica.term());
     }
 }

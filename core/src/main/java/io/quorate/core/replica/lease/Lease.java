@@ -172,7 +172,7 @@ public final class Lease implements LeaderComponent {
 
     @Override
     public void stepDown() {
-        waiting.forEach(each -> replica.responder().notLeader(each.response().origin(), replica.term()));
+        waiting.forEach(each -> replica.notLeader(each.response().origin()));
         waiting.clear();
     }
 }

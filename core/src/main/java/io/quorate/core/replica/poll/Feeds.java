@@ -88,7 +88,7 @@ public final class Feeds {
 
         @Override
         void deposed() {
-            replica.responder().notLeader(origin, replica.term());
+            replica.notLeader(origin);
         }
     }
 

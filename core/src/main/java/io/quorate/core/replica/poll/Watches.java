@@ -80,7 +80,7 @@ public final class Watches {
 
         @Override
         void deposed() {
-            replica.responder().notLeader(origin, replica.term());
+            replica.notLeader(origin);
         }
     }
 

@@ -71,7 +71,7 @@ public final class BarrierQueue implements LeaderComponent {
 
     @Override
     public void stepDown() {
-        waiting.forEach(request -> replica.responder().notLeader(request.origin(), replica.term()));
+        waiting.forEach(request -> replica.notLeader(request.origin()));
         waiting.clear();
     }
 }

@@ -5,6 +5,7 @@ import io.quorate.core.log.Entry;
 import io.quorate.core.log.LogRecord;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.port.ReplicaMeta;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.replica.context.Effect;
 import io.quorate.core.replica.context.LogClock;
 import io.quorate.core.replica.context.WorkerContext;
@@ -121,6 +122,15 @@ public final class Replica {
     /** Replies to a step of a transaction. */
     public void reply(Origin origin, TransactionReply reply) {
         responder.respond(origin, new ClientReply.Stepped(context.round(), reply));
+    }
+
+    public void reply(Origin origin, RedisOutcome outcome) {
+        responder.respond(origin, new ClientReply.Executed(outcome));
+    }
+
+    /** See {@link Responder#notLeader}. */
+    public void notLeader(Origin origin) {
+        responder.notLeader(origin, term);
     }
 
     public LogClock clock() {

@@ -160,16 +160,12 @@ public abstract class PipelineRequest implements CommitQueue.Listener {
     /** Lets the gateway send the request to the next leader. An evaluator overrides this if that could apply it twice. */
     @Override
     public void deposed() {
-        notLeader();
+        leader.replica().notLeader(origin);
     }
 
     private void giveBack() {
-        notLeader();
+        leader.replica().notLeader(origin);
         end();
-    }
-
-    private void notLeader() {
-        leader.replica().responder().notLeader(origin, leader.replica().term());
     }
 
     private void refuse() {

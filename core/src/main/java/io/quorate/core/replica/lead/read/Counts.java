@@ -126,7 +126,7 @@ public final class Counts {
 
     private void notLeader(PendingCount count) {
         inFlight--;
-        replica.responder().notLeader(count.origin(), replica.term());
+        replica.notLeader(count.origin());
     }
 
     /** Flushes a memtable with many keys, unless the store is still busy with the last one. */

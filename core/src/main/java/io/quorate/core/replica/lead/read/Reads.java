@@ -139,13 +139,13 @@ public final class Reads implements LeaderComponent {
                                 Space.KEYS,
                                 read.key(),
                                 value -> valueRead(read, value, applied, logTime),
-                                () -> replica.responder().notLeader(read.origin(), replica.term()));
+                                () -> replica.notLeader(read.origin()));
         }
     }
 
     private void valueRead(PendingRead read, Optional<Record> found, LogPosition applied, long logTimeMillis) {
         if (term.hasEnded()) {
-            replica.responder().notLeader(read.origin(), replica.term());
+            replica.notLeader(read.origin());
             return;
         }
         if (!locks.isEmpty()
@@ -226,7 +226,7 @@ public final class Reads implements LeaderComponent {
 
     @Override
     public void stepDown() {
-        awaitingLogTime.forEach(wait -> replica.responder().notLeader(wait.origin(), replica.term()));
+        awaitingLogTime.forEach(wait -> replica.notLeader(wait.origin()));
         awaitingLogTime.clear();
     }
 

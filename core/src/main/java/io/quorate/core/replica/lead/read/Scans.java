@@ -149,6 +149,6 @@ public final class Scans {
 
     private void notLeader(PendingScan scan) {
         inFlight--;
-        replica.responder().notLeader(scan.origin(), replica.term());
+        replica.notLeader(scan.origin());
     }
 }

@@ -5,9 +5,9 @@ import io.quorate.api.Problem;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
-import io.quorate.core.message.ClientReply;
 import io.quorate.core.port.SearchEngine;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.InternalCommands;
@@ -46,7 +46,6 @@ import org.jspecify.annotations.Nullable;
  * the changes to {@link StagedWrites}. After a conflict, the request runs once more with the whole partition locked.
  */
 public final class LongRequests implements LeaderComponent {
-
     private static final long PROGRESS_NANOS = 250 * Now.NANOS_PER_MILLI;
 
     /** Less than a gateway waits. Only scripts have a limit of work. */
@@ -407,9 +406,9 @@ public final class LongRequests implements LeaderComponent {
     private void giveBack(Run run) {
         Origin origin = run.request.pending().origin;
         if (run.isWriting) {
-            replica.responder().respond(origin, new ClientReply.Executed(new RedisOutcome.Unknown()));
+            replica.reply(origin, new RedisOutcome.Unknown());
         } else {
-            replica.responder().notLeader(origin, replica.term());
+            replica.notLeader(origin);
         }
         release(run);
     }

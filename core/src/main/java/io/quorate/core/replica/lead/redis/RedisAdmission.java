@@ -2,7 +2,6 @@ package io.quorate.core.replica.lead.redis;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
-import io.quorate.core.message.ClientReply;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.BlockingCommand;
@@ -86,7 +85,7 @@ public final class RedisAdmission {
             case LEAVE -> waiters.leave(origin, request);
         }
         if (wait.step() != RedisBatch.Wait.Step.ATTEMPT) {
-            send(origin, new RedisOutcome.Blocked(wait.ticket(), request.command(), false));
+            replica.reply(origin, new RedisOutcome.Blocked(wait.ticket(), request.command(), false));
         }
     }
 
@@ -107,7 +106,7 @@ public final class RedisAdmission {
         int reading =
                 replica.storeReads().loadsInFlight() + replica.storeReads().scansInFlight();
         if (waiting + reading >= context.settings.maxWaiting()) {
-            send(
+            replica.reply(
                     origin,
                     new RedisOutcome.NotServed(
                             Problem.OVERLOADED, "too many requests are queued in partition " + replica.partition));
@@ -117,7 +116,7 @@ public final class RedisAdmission {
         for (RedisBatch.Script script : request.scripts()) {
             Optional<ScriptEngine.Program> program = context.redis().program(script);
             if (program.isEmpty() && script.source().isEmpty()) {
-                send(origin, new RedisOutcome.ScriptMissing());
+                replica.reply(origin, new RedisOutcome.ScriptMissing());
                 return Optional.empty();
             }
             program.ifPresent(compiled -> programs.put(script.sha1(), compiled));
@@ -155,9 +154,5 @@ public final class RedisAdmission {
             }
         }
         return !request.scripts().isEmpty();
-    }
-
-    private void send(Origin origin, RedisOutcome outcome) {
-        replica.responder().respond(origin, new ClientReply.Executed(outcome));
     }
 }

@@ -3,7 +3,6 @@ package io.quorate.core.replica.lead.redis;
 import io.quorate.api.Bytes;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
-import io.quorate.core.message.ClientReply;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.BlockingCommand;
 import io.quorate.core.redis.Budget;
@@ -61,7 +60,6 @@ import org.jspecify.annotations.Nullable;
  * seen, and for the lease.
  */
 final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.Pending, RequestView.BlindKeys {
-
     /** A request ends once its replies are this large. Those of a writing request may have to be logged. */
     private static final long MAX_READ_REPLY_BYTES = 1 << 20;
 
@@ -438,10 +436,11 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
                 : Math.max(
                         leader.term().configuration().writeQuorum(),
                         leader.term().acknowledgements(log.lastIndex()));
-        send(
+        RedisOutcome outcome =
                 waiter != null && BlockingCommand.isNullReply(log.replies().getFirst())
                         ? new RedisOutcome.Blocked(waiter.ticket, waiter.nextAttempt, request.isRetry())
-                        : new RedisOutcome.Done(log.replies(), acks, log.publishedIndex(), request.isRetry()));
+                        : new RedisOutcome.Done(log.replies(), acks, log.publishedIndex(), request.isRetry());
+        leader.replica().reply(origin, outcome);
     }
 
     @Override
@@ -449,20 +448,17 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
         boolean isTooWide = transaction != null
                 && request.database() == 0
                 && transaction.plan().excess().isPresent();
-        send(new RedisOutcome.NotServed(problem, isTooWide ? detail + Errors.PROFILE_ADVICE : detail));
+        leader.replica()
+                .reply(origin, new RedisOutcome.NotServed(problem, isTooWide ? detail + Errors.PROFILE_ADVICE : detail));
     }
 
     /** The gateway gets the outcome of a logged request from the next leader. */
     @Override
     public void deposed() {
         if (Objects.requireNonNull(result).lastIndex() > 0) {
-            send(new RedisOutcome.Unknown());
+            leader.replica().reply(origin, new RedisOutcome.Unknown());
         } else {
             super.deposed();
         }
-    }
-
-    private void send(RedisOutcome outcome) {
-        leader.replica().responder().respond(origin, new ClientReply.Executed(outcome));
     }
 }

@@ -369,9 +369,7 @@ public final class Searches implements LeaderComponent {
 
     private void giveBack(Search search) {
         remove(search);
-        leader.replica()
-                .responder()
-                .notLeader(search.request.pending().origin, leader.replica().term());
+        leader.replica().notLeader(search.request.pending().origin);
     }
 
     private void remove(Search search) {

@@ -7,7 +7,6 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Change;
-import io.quorate.core.message.ClientReply;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.BlockingCommand;
@@ -48,7 +47,6 @@ import org.jspecify.annotations.Nullable;
  * same keys are held.
  */
 public final class Waiters implements LeaderComponent {
-
     /** How long a claim holds back other waiters. */
     private static final long CLAIM_NANOS = 250 * Now.NANOS_PER_MILLI;
 
@@ -429,7 +427,7 @@ public final class Waiters implements LeaderComponent {
     }
 
     private void wake(Waiter waiter) {
-        replica.responder().respond(waiter.client, new ClientReply.Executed(new RedisOutcome.Woken()));
+        replica.reply(waiter.client, new RedisOutcome.Woken());
     }
 
     /** Drops waiters. Those whose clients are still connected retry with their tickets. */
@@ -474,7 +472,7 @@ public final class Waiters implements LeaderComponent {
         for (Waiter waiter : List.copyOf(waiters.values())) {
             remove(waiter);
             if (waiter.held != null) {
-                replica.responder().notLeader(waiter.held.origin(), replica.term());
+                replica.notLeader(waiter.held.origin());
             }
         }
     }
