@@ -80,7 +80,6 @@ public final class BackupStream {
             return;
         }
         Effect end = new Effect.ReportCommitPosition(asked, replica.partition, position);
-        lease.confirm(new Lease.PendingResponse(
-                Origin.NONE, context.nanos(), context.nanos() + CONFIRM_NANOS, () -> context.emit(end), _ -> {}));
+        lease.confirm(Origin.NONE, context.nanos(), context.nanos() + CONFIRM_NANOS, () -> context.emit(end), _ -> {});
     }
 }

@@ -28,11 +28,11 @@ import io.quorate.core.replica.lead.redis.CopyRequests;
 import io.quorate.core.replica.lead.redis.Searches;
 import io.quorate.core.replica.limit.SizeLimits;
 import io.quorate.core.replica.lock.LongLocks;
-import io.quorate.core.replica.quorum.BarrierQueue;
 import io.quorate.core.replica.quorum.Quorum;
 import io.quorate.core.replica.resource.LoadCounter;
 import io.quorate.core.replica.resource.WorkerResources;
 import io.quorate.core.replica.response.Origin;
+import io.quorate.core.replica.response.RequestQueue;
 import io.quorate.core.replica.response.Responder;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.transaction.KeyUse;
@@ -61,7 +61,7 @@ public final class Leader {
     private final Readers readers;
     private final Writers writers;
     private final BackupStream backupStream;
-    private final BarrierQueue barrierQueue;
+    private final RequestQueue barrierQueue;
     private final List<LeaderComponent> components;
     private final LoadCounter load;
     private final SizeLimits sizes;
@@ -99,7 +99,9 @@ public final class Leader {
                 copies,
                 searches);
         this.backupStream = new BackupStream(replica, context, quorum.lease, writers.staged());
-        this.barrierQueue = new BarrierQueue(replica, context);
+        String detail = "the new leader of partition " + replica.partition + " could not reach its quorum in time";
+        this.barrierQueue =
+                new RequestQueue(context, replica.responder(), replica.term(), detail + Responder.SEE_STATUS);
         this.components = Stream.of(
                         quorum.components(),
                         pipeline.components(),
@@ -155,7 +157,7 @@ public final class Leader {
     /** Handles a client request. The response goes to the replica's {@link Responder}. */
     public void handleRequest(Origin origin, ClientRequest request, long deadlineNanos) {
         if (!isServing) {
-            barrierQueue.add(origin, request, deadlineNanos);
+            awaitBarrier(origin, request, deadlineNanos);
             return;
         }
         if (context.partitioning().isEmpty()) {
@@ -190,6 +192,21 @@ public final class Leader {
             case ClientRequest.Watch(WatchRequest watch) -> readers.watches().watch(origin, watch, deadlineNanos);
             case ClientRequest.Feed(FeedRequest feed) -> readers.feeds().handle(origin, feed, deadlineNanos);
         }
+    }
+
+    private void awaitBarrier(Origin origin, ClientRequest request, long deadlineNanos) {
+        if (barrierQueue.size() >= context.settings.maxWaiting()) {
+            String detail = "too many requests are queued in partition " + replica.partition;
+            replica.responder().respond(origin, request.rejected(Problem.OVERLOADED, detail));
+            return;
+        }
+        barrierQueue.add(
+                origin,
+                barrier,
+                deadlineNanos,
+                () -> handleRequest(origin, request, deadlineNanos),
+                detail -> replica.responder().respond(origin, request.rejected(Problem.NO_QUORUM, detail)));
+        context.wakeBy(deadlineNanos);
     }
 
     /** The keys of Redis commands are known, and checked, only when they run. */
@@ -268,7 +285,7 @@ public final class Leader {
                 && writers.staged().isLoaded()) {
             isServing = true;
             transactions.inherit();
-            barrierQueue.release(this::handleRequest);
+            barrierQueue.resumeUpTo(barrier);
             writers.sweeper().tick();
         }
     }

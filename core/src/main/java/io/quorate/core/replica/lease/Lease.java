@@ -7,13 +7,11 @@ import io.quorate.core.replica.context.Effect;
 import io.quorate.core.replica.context.LeaderComponent;
 import io.quorate.core.replica.context.WorkerContext;
 import io.quorate.core.replica.response.Origin;
+import io.quorate.core.replica.response.RequestQueue;
 import io.quorate.core.replica.response.Responder;
 import io.quorate.core.replica.rules.ClockSteps;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.state.Replica;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -24,21 +22,10 @@ import java.util.function.Consumer;
  * counts from when the request was sent and a member's promise from when it was received, so the promise outlasts it.
  */
 public final class Lease implements LeaderComponent {
-    /**
-     * A response that is valid only if no other leader existed when it was computed.
-     *
-     * @param sinceNanos a quorum must have confirmed the leader at or after this time
-     * @param reject rejects the request with a reason
-     */
-    public record PendingResponse(
-            Origin origin, long sinceNanos, long deadlineNanos, Runnable respond, Consumer<String> reject) {}
-
-    private record Waiting(PendingResponse response, long queuedNanos) {}
-
     private final Replica replica;
     private final WorkerContext context;
     private final LeaderTerm term;
-    private final Deque<Waiting> waiting = new ArrayDeque<>();
+    private final RequestQueue waiting;
     private final ClockSteps steps;
 
     public Lease(Replica replica, WorkerContext context, LeaderTerm term) {
@@ -46,18 +33,26 @@ public final class Lease implements LeaderComponent {
         this.context = context;
         this.term = term;
         this.steps = new ClockSteps(context.now());
+        String detail = "the leader could not confirm with a quorum that it still leads partition " + replica.partition;
+        this.waiting = new RequestQueue(context, replica.responder(), replica.term(), detail + Responder.SEE_STATUS);
     }
 
     public int waiting() {
         return waiting.size();
     }
 
-    /** Sends the response as soon as leadership is confirmed. */
-    public void confirm(PendingResponse response) {
-        if (confirms(response.sinceNanos())) {
-            response.respond().run();
+    /**
+     * Sends a response as soon as leadership is confirmed. It is valid only if no other leader existed when it was
+     * computed.
+     *
+     * @param sinceNanos a quorum must have confirmed the leader at or after this time
+     * @param reject rejects the request with a reason
+     */
+    public void confirm(Origin origin, long sinceNanos, long deadlineNanos, Runnable respond, Consumer<String> reject) {
+        if (confirms(sinceNanos)) {
+            respond.run();
         } else {
-            waiting.addLast(new Waiting(response, context.nanos()));
+            waiting.add(origin, sinceNanos, deadlineNanos, respond, reject);
             context.reports.awaitsQuorum(replica.partition, true);
             request();
             context.wakeBy(context.nanos() + context.settings.resendNanos());
@@ -111,8 +106,7 @@ public final class Lease implements LeaderComponent {
         for (Progress progress : term.members()) {
             boolean oldEnough =
                     progress.leaseSentNanos == Rules.NEVER || now - progress.leaseSentNanos >= minIntervalNanos;
-            boolean predatesResponse = !waiting.isEmpty()
-                    && progress.leaseSentNanos < waiting.getLast().response().sinceNanos();
+            boolean predatesResponse = waiting.needsMoreThan(progress.leaseSentNanos);
             boolean replied = progress.grantedNanos >= progress.leaseSentNanos;
             if (oldEnough || (predatesResponse && replied)) {
                 progress.leaseSentNanos = now;
@@ -129,15 +123,8 @@ public final class Lease implements LeaderComponent {
             return;
         }
         progress.grantedNanos = Math.max(progress.grantedNanos, sentNanos);
-        serve();
-    }
-
-    private void serve() {
-        long confirmed = confirmedAt();
-        while (!waiting.isEmpty() && waiting.getFirst().response().sinceNanos() <= confirmed) {
-            waiting.removeFirst().response().respond().run();
-        }
-        if (!waiting.isEmpty()) {
+        waiting.resumeUpTo(confirmedAt());
+        if (waiting.size() > 0) {
             request();
         }
     }
@@ -145,34 +132,22 @@ public final class Lease implements LeaderComponent {
     /** Resends lease requests and rejects the requests that have timed out. */
     @Override
     public void tick() {
-        if (!waiting.isEmpty()) {
-            rejectOverdue();
+        if (waiting.size() > 0) {
+            waiting.rejectOverdue();
         }
-        if (!waiting.isEmpty()) {
+        if (waiting.size() > 0) {
             request();
             context.wakeBy(context.nanos() + context.settings.leaseNanos() / 8);
         }
     }
 
-    private void rejectOverdue() {
-        List<Waiting> late = waiting.stream()
-                .filter(each -> each.response().deadlineNanos() <= context.nanos())
-                .toList();
-        waiting.removeAll(late);
-        late.forEach(each -> each.response()
-                .reject()
-                .accept("the leader could not confirm with a quorum that it still leads partition " + replica.partition
-                        + Responder.SEE_STATUS));
-    }
-
     /** Returns when the oldest response was queued; {@link Long#MAX_VALUE} if there is none. */
     public long waitingSinceNanos() {
-        return waiting.isEmpty() ? Long.MAX_VALUE : waiting.getFirst().queuedNanos();
+        return waiting.waitingSinceNanos();
     }
 
     @Override
     public void stepDown() {
-        waiting.forEach(each -> replica.notLeader(each.response().origin()));
-        waiting.clear();
+        waiting.stepDown();
     }
 }

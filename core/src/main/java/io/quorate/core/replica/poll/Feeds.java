@@ -164,12 +164,12 @@ public final class Feeds {
     }
 
     private void confirm(Origin origin, long deadlineNanos, FeedOutcome outcome) {
-        lease.confirm(new Lease.PendingResponse(
+        lease.confirm(
                 origin,
                 context.nanos(),
                 deadlineNanos,
                 () -> respond(origin, outcome),
-                detail -> respond(origin, new FeedOutcome.NotServed(Problem.NO_QUORUM, detail))));
+                detail -> respond(origin, new FeedOutcome.NotServed(Problem.NO_QUORUM, detail)));
     }
 
     private boolean respondIfDue(Waiting poll) {

@@ -70,12 +70,12 @@ public final class Watches {
         @Override
         void timedOut() {
             Revision examined = revisionAt(examinedIndex);
-            lease.confirm(new Lease.PendingResponse(
+            lease.confirm(
                     origin,
                     context.nanos(),
                     context.nanos() + CONFIRM_NANOS,
                     () -> respond(origin, List.of(), examined),
-                    detail -> reject(origin, Problem.NO_QUORUM, detail)));
+                    detail -> reject(origin, Problem.NO_QUORUM, detail));
         }
 
         @Override
@@ -158,7 +158,7 @@ public final class Watches {
 
     /** Rejects a position that is not in this log, after confirming leadership: a newer leader might have it. */
     private void unknown(Origin origin, Revision after, long deadlineNanos) {
-        lease.confirm(new Lease.PendingResponse(
+        lease.confirm(
                 origin,
                 context.nanos(),
                 deadlineNanos,
@@ -168,7 +168,7 @@ public final class Watches {
                         ("the log of partition %d has no entry %s: the position is from another cluster"
                                         + " or an earlier history of this one")
                                 .formatted(replica.partition, after)),
-                detail -> reject(origin, Problem.NO_QUORUM, detail)));
+                detail -> reject(origin, Problem.NO_QUORUM, detail));
     }
 
     private void reject(Origin origin, Problem problem, String detail) {

@@ -1,4 +1,4 @@
-/** Where the response to a request goes, and the logged writes that still await theirs. */
+/** Where the response to a request goes, and the requests and logged writes that still await theirs. */
 @NullMarked
 package io.quorate.core.replica.response;
 

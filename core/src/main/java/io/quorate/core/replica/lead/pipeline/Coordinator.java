@@ -198,12 +198,12 @@ public final class Coordinator implements LeaderComponent {
     /** The lease shows that no successor has committed transactions during the pause. */
     public void resume(Origin origin, TransactionReply.Paused pause, long deadlineNanos) {
         TransactionReply reply = pauses.resume(pause) ? TransactionReply.DONE : TransactionReply.REFUSED;
-        lease.confirm(new Lease.PendingResponse(
+        lease.confirm(
                 origin,
                 context.nanos(),
                 deadlineNanos,
                 () -> replica.reply(origin, reply),
-                detail -> replica.reply(origin, new TransactionReply.NotServed(Problem.NO_QUORUM, detail))));
+                detail -> replica.reply(origin, new TransactionReply.NotServed(Problem.NO_QUORUM, detail)));
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.quorate.core.replica.lead.pipeline;
 
 import io.quorate.api.Problem;
-import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.lock.Claim;
 import io.quorate.core.replica.quorum.CommitQueue;
 import io.quorate.core.replica.response.Origin;
@@ -144,12 +143,12 @@ public abstract class PipelineRequest implements CommitQueue.Listener {
     public final void applied() {
         if (needsLease && !leader.lease().confirms(evaluatedNanos)) {
             leader.lease()
-                    .confirm(new Lease.PendingResponse(
+                    .confirm(
                             origin,
                             evaluatedNanos,
                             deadlineNanos,
                             this::respond,
-                            detail -> reject(Problem.NO_QUORUM, detail)));
+                            detail -> reject(Problem.NO_QUORUM, detail));
         } else if (!needsLease && leader.throttle().isActive()) {
             leader.throttle().respond(throttledBytes(), deadlineNanos, this::respond);
         } else {

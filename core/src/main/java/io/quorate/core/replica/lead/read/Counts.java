@@ -8,7 +8,6 @@ import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.KeyCounts;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.replica.lead.pipeline.LeaderContext;
-import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.lock.Claim;
 import io.quorate.core.replica.response.Origin;
 import io.quorate.core.replica.state.Replica;
@@ -107,12 +106,12 @@ public final class Counts {
                 .filter(each -> database == 0 || each.database() == database)
                 .toList());
         leader.lease()
-                .confirm(new Lease.PendingResponse(
+                .confirm(
                         count.origin(),
                         count.arrivedNanos(),
                         count.deadlineNanos(),
                         () -> respond(count, new ClientReply.Counted(requested, applied)),
-                        detail -> reject(count, Problem.NO_QUORUM, detail)));
+                        detail -> reject(count, Problem.NO_QUORUM, detail));
     }
 
     private void reject(PendingCount count, Problem problem, String detail) {

@@ -9,7 +9,6 @@ import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Space;
 import io.quorate.core.replica.catchup.LeaderTerm;
-import io.quorate.core.replica.context.LeaderComponent;
 import io.quorate.core.replica.context.WorkerContext;
 import io.quorate.core.replica.entry.OpenEntry;
 import io.quorate.core.replica.lead.pipeline.LeaderContext;
@@ -18,12 +17,10 @@ import io.quorate.core.replica.lock.Claim;
 import io.quorate.core.replica.lock.Locks;
 import io.quorate.core.replica.lock.LongLocks;
 import io.quorate.core.replica.response.Origin;
+import io.quorate.core.replica.response.RequestQueue;
 import io.quorate.core.replica.rules.Rule;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.table.Lookup;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -34,14 +31,7 @@ import java.util.function.Consumer;
  * <p>The value is read first, and the lease is checked afterwards. A record that has expired by the leader's clock but not
  * by log time is read again once log time has caught up, so that no later leader finds it.
  */
-public final class Reads implements LeaderComponent {
-    /**
-     * A lookup that waits for an entry, which advances log time or has a transaction's changes.
-     *
-     * @param reject rejects the request with a reason
-     */
-    record AtLogTime(long index, Origin origin, long deadlineNanos, Runnable retry, Consumer<String> reject) {}
-
+public final class Reads {
     private record PendingRead(Origin origin, Bytes key, long arrivedNanos, long deadlineNanos) {}
 
     private final Replica replica;
@@ -51,7 +41,9 @@ public final class Reads implements LeaderComponent {
     private final OpenEntry openEntry;
     private final Locks locks;
     private final LongLocks longLocks;
-    private final Deque<AtLogTime> awaitingLogTime = new ArrayDeque<>();
+
+    /** The lookups that wait for an entry, which advances log time or has a transaction's changes. */
+    final RequestQueue awaitingLogTime;
 
     Reads(LeaderContext leader) {
         this.locks = leader.locks();
@@ -61,6 +53,8 @@ public final class Reads implements LeaderComponent {
         this.term = leader.term();
         this.lease = leader.lease();
         this.openEntry = leader.openEntry();
+        String detail = "the quorum of partition " + replica.partition + " did not confirm a key's latest change in time";
+        this.awaitingLogTime = new RequestQueue(context, replica.responder(), replica.term(), detail);
     }
 
     public void read(Origin origin, Bytes key, long deadlineNanos) {
@@ -112,12 +106,12 @@ public final class Reads implements LeaderComponent {
             if (term.hasEnded() || !isResolving()) {
                 then.run();
             } else {
-                atLogTime(new AtLogTime(
+                atLogTime(
                         locks.releasedIndex(),
                         origin,
                         deadlineNanos,
                         resolved,
-                        detail -> reject.accept(Problem.NO_QUORUM, detail)));
+                        detail -> reject.accept(Problem.NO_QUORUM, detail));
             }
         };
         if (!locks.isEmpty() && context.rules.enforces(Rule.READ_AWAITS_INTENTS) && locks.blocks(claim)) {
@@ -162,39 +156,36 @@ public final class Reads implements LeaderComponent {
         if (expiring.isEmpty()) {
             confirmAndRespond(read, value, applied);
         } else if (context.rules.enforces(Rule.EXPIRY_AWAITS_LOG_TIME)) {
-            atLogTime(new AtLogTime(
+            atLogTime(
                     openEntry.advanceTimeTo(expiring.get().expiresMillis()),
                     read.origin(),
                     read.deadlineNanos(),
                     () -> start(read),
-                    detail -> reject(read.origin(), Problem.NO_QUORUM, detail)));
+                    detail -> reject(read.origin(), Problem.NO_QUORUM, detail));
         } else {
             confirmAndRespond(read, Optional.empty(), applied);
         }
     }
 
     private void confirmAndRespond(PendingRead read, Optional<Record> value, LogPosition applied) {
-        lease.confirm(new Lease.PendingResponse(
+        lease.confirm(
                 read.origin(),
                 read.arrivedNanos(),
                 read.deadlineNanos(),
                 () -> replica.responder().read(read.origin(), outcome(value, applied)),
-                detail -> reject(read.origin(), Problem.NO_QUORUM, detail)));
+                detail -> reject(read.origin(), Problem.NO_QUORUM, detail));
     }
 
     /** Retries the lookup as soon as the entry is applied. */
-    void atLogTime(AtLogTime wait) {
-        awaitingLogTime.addLast(wait);
-        context.wakeBy(wait.deadlineNanos());
+    void atLogTime(long index, Origin origin, long deadlineNanos, Runnable retry, Consumer<String> reject) {
+        awaitingLogTime.add(origin, index, deadlineNanos, retry, reject);
+        context.wakeBy(deadlineNanos);
         advanced();
     }
 
     /** Retries the lookups whose entry has been applied. */
     public void advanced() {
-        long applied = replica.table().applied().index();
-        while (!awaitingLogTime.isEmpty() && awaitingLogTime.getFirst().index() <= applied) {
-            awaitingLogTime.removeFirst().retry().run();
-        }
+        awaitingLogTime.resumeUpTo(replica.table().applied().index());
     }
 
     private ReadOutcome outcome(Optional<Record> value, LogPosition applied) {
@@ -203,31 +194,6 @@ public final class Reads implements LeaderComponent {
         return value.<ReadOutcome>map(record -> new ReadOutcome.Found(
                         replica.clock().offset().toWallTime(StoredCollection.summarize(record)), served))
                 .orElseGet(() -> new ReadOutcome.Missing(served));
-    }
-
-    /** Rejects the requests that timed out waiting for log time. */
-    @Override
-    public void tick() {
-        if (!awaitingLogTime.isEmpty()) {
-            rejectOverdue();
-        }
-    }
-
-    private void rejectOverdue() {
-        List<AtLogTime> late = awaitingLogTime.stream()
-                .filter(wait -> wait.deadlineNanos() <= context.nanos())
-                .toList();
-        awaitingLogTime.removeAll(late);
-        late.forEach(wait -> wait.reject()
-                .accept("the quorum of partition " + replica.partition
-                        + " did not confirm a key's latest change in time"));
-        awaitingLogTime.forEach(wait -> context.wakeBy(wait.deadlineNanos()));
-    }
-
-    @Override
-    public void stepDown() {
-        awaitingLogTime.forEach(wait -> replica.notLeader(wait.origin()));
-        awaitingLogTime.clear();
     }
 
     private void reject(Origin origin, Problem problem, String detail) {

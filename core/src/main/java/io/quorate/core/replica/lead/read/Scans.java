@@ -111,19 +111,19 @@ public final class Scans {
         if (term.hasEnded()) {
             notLeader(scan);
         } else if (page.expiresMillis() <= scan.arrivedMillis()) {
-            reads.atLogTime(new Reads.AtLogTime(
+            reads.atLogTime(
                     openEntry.advanceTimeTo(scan.arrivedMillis()),
                     scan.origin(),
                     scan.deadlineNanos(),
                     () -> awaitLocks(scan),
-                    detail -> reject(scan, Problem.NO_QUORUM, detail)));
+                    detail -> reject(scan, Problem.NO_QUORUM, detail));
         } else {
-            lease.confirm(new Lease.PendingResponse(
+            lease.confirm(
                     scan.origin(),
                     scan.arrivedNanos(),
                     scan.deadlineNanos(),
                     () -> respond(scan, page, applied),
-                    detail -> reject(scan, Problem.NO_QUORUM, detail)));
+                    detail -> reject(scan, Problem.NO_QUORUM, detail));
         }
     }
 
