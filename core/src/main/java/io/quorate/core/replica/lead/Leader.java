@@ -1,7 +1,6 @@
 package io.quorate.core.replica.lead;
 
 import io.quorate.api.Problem;
-import io.quorate.api.ReadRequest;
 import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.activity.TransactionCounts;
@@ -185,7 +184,7 @@ public final class Leader {
                                         deadlineNanos,
                                         AtomicLimit.MAX_BYTES));
             case ClientRequest.Step step -> transactions.handleStep(origin, step, deadlineNanos);
-            case ClientRequest.Read(ReadRequest read) -> readers.reads().read(origin, read.key(), deadlineNanos);
+            case ClientRequest.Read read -> readers.reads().read(origin, read, deadlineNanos);
             case ClientRequest.Redis(RedisBatch batch) -> writers.redis().submit(origin, batch, deadlineNanos);
             case ClientRequest.Scan scan -> readers.scans().scan(origin, scan, deadlineNanos);
             case ClientRequest.Count count -> readers.counts().count(origin, count, deadlineNanos);

@@ -1,7 +1,6 @@
 package io.quorate.core.replica.response;
 
 import io.quorate.api.Outcome;
-import io.quorate.api.ReadOutcome;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ForwardedReply;
 
@@ -22,9 +21,5 @@ public interface Responder {
 
     default void written(Origin origin, Outcome outcome) {
         respond(origin, new ClientReply.Written(outcome));
-    }
-
-    default void read(Origin origin, ReadOutcome outcome) {
-        respond(origin, new ClientReply.Read(outcome));
     }
 }

@@ -31,8 +31,6 @@ public final class Counts {
     /** How long the memtable may grow after an early flush that mostly overwrote keys. */
     private static final long EARLY_FLUSH_PAUSE_NANOS = 10_000 * Now.NANOS_PER_MILLI;
 
-    private record PendingCount(Origin origin, ClientRequest.Count request, long arrivedNanos, long deadlineNanos) {}
-
     /** Counts that hold until an entry is applied or a memtable is frozen. */
     private record Known(long index, long freezes, Optional<List<KeyCounts>> counts) {}
 
@@ -54,30 +52,25 @@ public final class Counts {
     }
 
     public void count(Origin origin, ClientRequest.Count request, long deadlineNanos) {
-        var count = new PendingCount(origin, request, leader.worker().nanos(), deadlineNanos);
+        var count = new PendingRead<>(leader, origin, request, deadlineNanos, () -> inFlight--);
         if (++inFlight > MAX_IN_FLIGHT) {
-            reject(count, Problem.OVERLOADED, "too many counts are in progress in partition " + replica.partition);
+            count.reject(Problem.OVERLOADED, "too many counts are in progress in partition " + replica.partition);
             return;
         }
         leader.lease().renew();
         if (request.awaitsLocks()) {
-            reads.afterTransactions(
-                    Claim.toList(Databases.prefix(request.database())),
-                    origin,
-                    deadlineNanos,
-                    () -> read(count),
-                    (problem, detail) -> reject(count, problem, detail));
+            reads.afterTransactions(Claim.toList(Databases.prefix(request.database())), count, () -> read(count));
         } else {
             read(count);
         }
     }
 
-    private void read(PendingCount count) {
+    private void read(PendingRead<ClientRequest.Count> count) {
         KeyTable table = replica.table();
         Revision applied = table.applied().revision();
         long freezes = table.freezes();
         if (leader.term().hasEnded()) {
-            notLeader(count);
+            count.notLeader();
         } else if (known.index() == applied.index() && known.freezes() == freezes) {
             found(count, known.counts(), applied);
         } else {
@@ -92,40 +85,20 @@ public final class Counts {
                                 }
                                 found(count, counts, applied);
                             },
-                            () -> notLeader(count));
+                            count::notLeader);
         }
     }
 
-    private void found(PendingCount count, Optional<List<KeyCounts>> counts, Revision applied) {
+    private void found(PendingRead<ClientRequest.Count> count, Optional<List<KeyCounts>> counts, Revision applied) {
         if (leader.term().hasEnded()) {
-            notLeader(count);
+            count.notLeader();
             return;
         }
-        int database = count.request().database();
+        int database = count.request.database();
         Optional<List<KeyCounts>> requested = counts.map(all -> all.stream()
                 .filter(each -> database == 0 || each.database() == database)
                 .toList());
-        leader.lease()
-                .confirm(
-                        count.origin(),
-                        count.arrivedNanos(),
-                        count.deadlineNanos(),
-                        () -> respond(count, new ClientReply.Counted(requested, applied)),
-                        detail -> reject(count, Problem.NO_QUORUM, detail));
-    }
-
-    private void reject(PendingCount count, Problem problem, String detail) {
-        respond(count, count.request().rejected(problem, detail));
-    }
-
-    private void respond(PendingCount count, ClientReply reply) {
-        inFlight--;
-        replica.responder().respond(count.origin(), reply);
-    }
-
-    private void notLeader(PendingCount count) {
-        inFlight--;
-        replica.notLeader(count.origin());
+        count.confirm(() -> count.respond(new ClientReply.Counted(requested, applied)));
     }
 
     /** Flushes a memtable with many keys, unless the store is still busy with the last one. */

@@ -1,27 +1,21 @@
 package io.quorate.core.replica.lead.read;
 
-import io.quorate.api.Bytes;
-import io.quorate.api.Consistency;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Problem;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.ScanOutcome;
-import io.quorate.api.ScanRequest;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
-import io.quorate.core.replica.catchup.LeaderTerm;
-import io.quorate.core.replica.context.WorkerContext;
-import io.quorate.core.replica.entry.OpenEntry;
 import io.quorate.core.replica.lead.pipeline.LeaderContext;
-import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.lock.Claim;
 import io.quorate.core.replica.response.Origin;
 import io.quorate.core.replica.rules.Rule;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.table.ScannedPage;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * A leader's scans. Each page is a consistent view at one applied index, and is confirmed by the lease like a read.
@@ -33,122 +27,65 @@ public final class Scans {
     /** The maximum number of concurrent page reads per partition. */
     static final int MAX_IN_FLIGHT = 16;
 
-    /** @param arrivedMillis the log time at which the scan arrived */
-    private record PendingScan(
-            Origin origin,
-            ScanRequest request,
-            boolean avoidsTransactions,
-            Bytes pattern,
-            long arrivedNanos,
-            long arrivedMillis,
-            long deadlineNanos) {}
-
+    private final LeaderContext leader;
     private final Replica replica;
-    private final WorkerContext context;
-    private final LeaderTerm term;
-    private final Lease lease;
     private final Reads reads;
-    private final OpenEntry openEntry;
-
     private int inFlight;
 
     Scans(LeaderContext leader, Reads reads) {
+        this.leader = leader;
         this.replica = leader.replica();
-        this.context = leader.worker();
-        this.term = leader.term();
-        this.lease = leader.lease();
         this.reads = reads;
-        this.openEntry = leader.openEntry();
     }
 
-    public void scan(Origin origin, ClientRequest.Scan asked, long deadlineNanos) {
-        if (inFlight >= MAX_IN_FLIGHT) {
-            respond(
-                    origin,
-                    new ScanOutcome.NotServed(
-                            Problem.OVERLOADED, "too many scans are in progress in partition " + replica.partition));
+    public void scan(Origin origin, ClientRequest.Scan request, long deadlineNanos) {
+        var scan = new PendingRead<>(leader, origin, request, deadlineNanos, () -> inFlight--);
+        if (++inFlight > MAX_IN_FLIGHT) {
+            scan.reject(Problem.OVERLOADED, "too many scans are in progress in partition " + replica.partition);
             return;
         }
-        inFlight++;
-        lease.renew();
-        var scan = new PendingScan(
-                origin,
-                asked.request(),
-                asked.avoidsTransactions(),
-                asked.pattern(),
-                context.nanos(),
-                openEntry.logTimeMillis(),
-                deadlineNanos);
-        awaitLocks(scan);
+        leader.lease().renew();
+        awaitLocks(scan, leader.openEntry().logTimeMillis());
     }
 
-    private void awaitLocks(PendingScan scan) {
-        reads.afterTransactions(
-                Claim.toList(scan.request().prefix()),
-                scan.origin(),
-                scan.deadlineNanos(),
-                () -> readPage(scan),
-                (problem, detail) -> reject(scan, problem, detail));
+    /** @param arrivedMillis the log time at which the scan arrived */
+    private void awaitLocks(PendingRead<ClientRequest.Scan> scan, long arrivedMillis) {
+        Claim claim = Claim.toList(scan.request.request().prefix());
+        reads.afterTransactions(claim, scan, () -> readPage(scan, arrivedMillis));
     }
 
-    private void readPage(PendingScan scan) {
-        if (term.hasEnded()) {
-            notLeader(scan);
+    private void readPage(PendingRead<ClientRequest.Scan> scan, long arrivedMillis) {
+        if (leader.term().hasEnded()) {
+            scan.notLeader();
             return;
         }
-        if (scan.avoidsTransactions()
+        if (scan.request.avoidsTransactions()
                 && replica.transactions().wasUsed()
-                && context.rules.enforces(Rule.LISTING_PAUSES_TRANSACTIONS)) {
-            reject(scan, Problem.CONDITION_FAILED, "partition " + replica.partition + " takes part in transactions");
+                && leader.worker().rules.enforces(Rule.LISTING_PAUSES_TRANSACTIONS)) {
+            scan.reject(Problem.CONDITION_FAILED, "partition " + replica.partition + " takes part in transactions");
             return;
         }
         LogPosition applied = replica.table().applied();
-        replica.storeReads()
-                .scan(scan.request(), scan.pattern(), page -> found(scan, page, applied), () -> notLeader(scan));
+        Consumer<ScannedPage> onScanned = page -> found(scan, arrivedMillis, page, applied);
+        replica.storeReads().scan(scan.request.request(), scan.request.pattern(), onScanned, scan::notLeader);
     }
 
-    private void found(PendingScan scan, ScannedPage page, LogPosition applied) {
-        if (term.hasEnded()) {
-            notLeader(scan);
-        } else if (page.expiresMillis() <= scan.arrivedMillis()) {
-            reads.atLogTime(
-                    openEntry.advanceTimeTo(scan.arrivedMillis()),
-                    scan.origin(),
-                    scan.deadlineNanos(),
-                    () -> awaitLocks(scan),
-                    detail -> reject(scan, Problem.NO_QUORUM, detail));
+    private void found(PendingRead<ClientRequest.Scan> scan, long arrivedMillis, ScannedPage page, LogPosition applied) {
+        if (leader.term().hasEnded()) {
+            scan.notLeader();
+        } else if (page.expiresMillis() <= arrivedMillis) {
+            long index = leader.openEntry().advanceTimeTo(arrivedMillis);
+            reads.atLogTime(index, scan, () -> awaitLocks(scan, arrivedMillis));
         } else {
-            lease.confirm(
-                    scan.origin(),
-                    scan.arrivedNanos(),
-                    scan.deadlineNanos(),
-                    () -> respond(scan, page, applied),
-                    detail -> reject(scan, Problem.NO_QUORUM, detail));
+            scan.confirm(() -> scan.respond(reply(page, scan.served(applied))));
         }
     }
 
-    private void respond(PendingScan scan, ScannedPage page, LogPosition applied) {
-        inFlight--;
-        var served =
-                new ReadOutcome.Served(context.self.worker(), "leader", Consistency.LINEARIZABLE, applied.revision());
+    private ClientReply reply(ScannedPage page, ReadOutcome.Served served) {
         ClockOffset offset = replica.clock().offset();
         List<KeyedRecord> records = offset.isNone()
                 ? page.records()
                 : page.records().stream().map(offset::toWallTime).toList();
-        respond(scan.origin(), new ScanOutcome.Page(records, page.count(), page.next(), served));
-    }
-
-    private void respond(Origin origin, ScanOutcome outcome) {
-        replica.responder().respond(origin, new ClientReply.Scanned(outcome));
-    }
-
-    private void reject(PendingScan scan, Problem problem, String detail) {
-        inFlight--;
-        respond(scan.origin(), new ScanOutcome.NotServed(problem, detail));
-    }
-
-    private void notLeader(PendingScan scan) {
-        inFlight--;
-        replica.notLeader(scan.origin());
+        return new ClientReply.Scanned(new ScanOutcome.Page(records, page.count(), page.next(), served));
     }
 }
