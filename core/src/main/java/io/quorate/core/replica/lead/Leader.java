@@ -24,7 +24,11 @@ import io.quorate.core.replica.lead.pipeline.RequestView;
 import io.quorate.core.replica.lead.pipeline.WriteLimits;
 import io.quorate.core.replica.lead.read.Readers;
 import io.quorate.core.replica.lead.redis.CopyRequests;
+import io.quorate.core.replica.lead.redis.LongRequests;
+import io.quorate.core.replica.lead.redis.NotificationSetting;
+import io.quorate.core.replica.lead.redis.RedisAdmission;
 import io.quorate.core.replica.lead.redis.Searches;
+import io.quorate.core.replica.lead.redis.StagedWrites;
 import io.quorate.core.replica.limit.SizeLimits;
 import io.quorate.core.replica.lock.LongLocks;
 import io.quorate.core.replica.quorum.Quorum;
@@ -47,9 +51,11 @@ import java.util.stream.Stream;
  * inherited entries, so the leader serves only from then on: it is <em>established</em>. An entry is committed once W
  * members, always including the leader, have it on disk.
  *
- * <p>This class dispatches events to five groups of parts: the {@link Quorum}, the pipeline in the {@link LeaderContext},
- * the {@link Writers}, the {@link Readers} and the {@link Transactions}. Timers and the end of the term reach every
- * {@link LeaderComponent} alike.
+ * <p>This class dispatches events to its parts: the {@link Quorum}, the pipeline in the {@link LeaderContext}, the
+ * {@link Readers}, the {@link Transactions}, and those that change keys. Of these, {@link WriteEvaluator} evaluates the
+ * writes of the HTTP API, and {@link RedisAdmission} passes Redis commands to their evaluator. {@link LongRequests} runs
+ * what is too large for the event loop, {@link StagedWrites} logs what is too large for one entry, and {@link
+ * ExpirySweeper} deletes expired keys. Timers and the end of the term reach every {@link LeaderComponent} alike.
  */
 public final class Leader {
     private final Replica replica;
@@ -58,7 +64,11 @@ public final class Leader {
     private final LeaderContext pipeline;
     private final Transactions transactions;
     private final Readers readers;
-    private final Writers writers;
+    private final WriteEvaluator httpWrites;
+    private final RedisAdmission redis;
+    private final LongRequests longRequests;
+    private final StagedWrites staged;
+    private final ExpirySweeper sweeper;
     private final BackupStream backupStream;
     private final RequestQueue barrierQueue;
     private final List<LeaderComponent> components;
@@ -80,24 +90,21 @@ public final class Leader {
         this.barrier = replica.log().last().index() + 1;
         this.quorum = new Quorum(replica, worker, directive, this::advance);
         this.pipeline = LeaderContext.of(replica, context, quorum, worker.transactions());
-        this.sizes =
-                new SizeLimits(replica, context, pipeline.locks(), pipeline.openEntry()::logTimeMillis, this::sweeper);
+        NotificationSetting notifications = new NotificationSetting(pipeline);
+        this.sweeper = new ExpirySweeper(pipeline, notifications);
+        this.sizes = new SizeLimits(replica, context, pipeline.locks(), pipeline.openEntry()::logTimeMillis, sweeper);
         WriteLimits limits = new WriteLimits(pipeline, quorum, worker.backpressure(), sizes);
         this.readOnly = limits.readOnly;
         this.copies = new CopyRequests(pipeline, worker.memory(), readOnly);
         this.searches = new Searches(pipeline, indexes);
         this.transactions = new Transactions(pipeline, limits, worker.transactions(), worker.horizons());
         this.readers = Readers.of(pipeline, worker.memory(), barrier);
-        this.writers = Writers.of(
-                pipeline,
-                limits,
-                quorum.responder,
-                worker.redis(),
-                transactions.coordinator,
-                readers.watches(),
-                copies,
-                searches);
-        this.backupStream = new BackupStream(replica, context, quorum.lease, writers.staged());
+        this.httpWrites = new WriteEvaluator(pipeline, limits, quorum.responder);
+        this.staged = new StagedWrites(pipeline, limits, readers.watches());
+        this.longRequests = new LongRequests(pipeline, staged, limits, searches);
+        this.redis = new RedisAdmission(
+                pipeline, worker.redis(), limits, notifications, longRequests, copies, searches, transactions.coordinator);
+        this.backupStream = new BackupStream(replica, context, quorum.lease, staged);
         String detail = "the new leader of partition " + replica.partition + " could not reach its quorum in time";
         this.barrierQueue =
                 new RequestQueue(context, replica.responder(), replica.term(), detail + Responder.SEE_STATUS);
@@ -105,7 +112,7 @@ public final class Leader {
                         quorum.components(),
                         pipeline.components(),
                         transactions.components(),
-                        writers.components(),
+                        List.<LeaderComponent>of(staged, longRequests, redis.waiters),
                         readers.components(),
                         List.<LeaderComponent>of(
                                 barrierQueue, sizes, readOnly, copies.snapshots, copies.changes, searches))
@@ -114,20 +121,16 @@ public final class Leader {
         quorum.updateLearners(directive.learners());
     }
 
-    private ExpirySweeper sweeper() {
-        return writers.sweeper();
-    }
-
     public void start() {
         replica.transactions().load();
         pipeline.openEntry().add(new Change.Barrier());
         if (readOnly.mayBeStored()) {
-            writers.staged().read(SystemKeys.READ_ONLY, new RequestView(pipeline), stored -> {
+            staged.read(SystemKeys.READ_ONLY, new RequestView(pipeline), stored -> {
                 readOnly.inherit(stored);
-                writers.staged().inherit();
+                staged.inherit();
             });
         } else {
-            writers.staged().inherit();
+            staged.inherit();
         }
         flush();
         establishIfReady();
@@ -172,20 +175,19 @@ public final class Leader {
         }
         load.add(replica.partition, request);
         switch (request) {
-            case ClientRequest.Write(WriteRequest write) -> writers.http().write(origin, write, deadlineNanos, null);
+            case ClientRequest.Write(WriteRequest write) -> httpWrites.write(origin, write, deadlineNanos, null);
             case ClientRequest.Transact(WriteRequest write) ->
-                writers.http()
-                        .write(
-                                origin,
-                                write,
+                httpWrites.write(
+                        origin,
+                        write,
+                        deadlineNanos,
+                        transactions.coordinator.newTransaction(
+                                TransactionPlan.of(write, pipeline.partitioning()),
                                 deadlineNanos,
-                                transactions.coordinator.newTransaction(
-                                        TransactionPlan.of(write, pipeline.partitioning()),
-                                        deadlineNanos,
-                                        AtomicLimit.MAX_BYTES));
+                                AtomicLimit.MAX_BYTES));
             case ClientRequest.Step step -> transactions.handleStep(origin, step, deadlineNanos);
             case ClientRequest.Read read -> readers.reads().read(origin, read, deadlineNanos);
-            case ClientRequest.Redis(RedisBatch batch) -> writers.redis().submit(origin, batch, deadlineNanos);
+            case ClientRequest.Redis(RedisBatch batch) -> redis.submit(origin, batch, deadlineNanos);
             case ClientRequest.Scan scan -> readers.scans().scan(origin, scan, deadlineNanos);
             case ClientRequest.Count count -> readers.counts().count(origin, count, deadlineNanos);
             case ClientRequest.Watch(WatchRequest watch) -> readers.watches().watch(origin, watch, deadlineNanos);
@@ -231,11 +233,11 @@ public final class Leader {
 
     /** Handles the result of the store's search for expired records. */
     public void expired(long logTimeMillis, Expiries expiries) {
-        writers.sweeper().found(logTimeMillis, expiries);
+        sweeper.found(logTimeMillis, expiries);
     }
 
     public void taskEnded(LongTask task) {
-        writers.longRequests().taskEnded(task);
+        longRequests.taskEnded(task);
         copies.snapshots.taskEnded(task);
         searches.taskEnded(task);
     }
@@ -248,7 +250,7 @@ public final class Leader {
     /** Ends an event loop iteration: closes the open entry and replicates it. */
     public void flush() {
         pipeline.locks().serve();
-        writers.waiters().serve();
+        redis.waiters.serve();
         searches.advance();
         transactions.coordinator.flush();
         pipeline.openEntry().close();
@@ -278,21 +280,18 @@ public final class Leader {
             context.reports.changed(replica.partition);
             context.emit(new Effect.ReportNow());
         }
-        if (established
-                && !isServing
-                && replica.transactions().load()
-                && writers.staged().isLoaded()) {
+        if (established && !isServing && replica.transactions().load() && staged.isLoaded()) {
             isServing = true;
             transactions.inherit();
             barrierQueue.resumeUpTo(barrier);
-            writers.sweeper().tick();
+            sweeper.tick();
         }
     }
 
     public void applied(Entry entry) {
         pipeline.openEntry().applied(entry);
-        writers.sweeper().applied(entry);
-        writers.longRequests().applied(entry);
+        sweeper.applied(entry);
+        longRequests.applied(entry);
         sizes.applied(entry);
         copies.snapshots.applied(entry);
         copies.changes.applied(entry);
@@ -305,7 +304,7 @@ public final class Leader {
         pipeline.openEntry().logOffset();
         components.forEach(LeaderComponent::tick);
         if (isServing) {
-            writers.sweeper().tick();
+            sweeper.tick();
         } else if (established) {
             establishIfReady();
         }

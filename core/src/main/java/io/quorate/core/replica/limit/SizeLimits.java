@@ -19,7 +19,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
 /** The databases of a leader's partition that have a size limit. */
 public final class SizeLimits implements LeaderComponent {
@@ -31,7 +30,7 @@ public final class SizeLimits implements LeaderComponent {
     private final WorkerContext context;
     private final Locks locks;
     private final LongSupplier logTime;
-    private final Supplier<Cleanup> cleanup;
+    private final Cleanup cleanup;
 
     /** Those whose limit has changed. The next tick closes them, because that runs their writes. */
     private final Deque<LimitedDatabase> replaced = new ArrayDeque<>();
@@ -39,8 +38,7 @@ public final class SizeLimits implements LeaderComponent {
     private List<SizeLimit> ofCluster = List.of();
     private List<LimitedDatabase> databases = List.of();
 
-    public SizeLimits(
-            Replica replica, WorkerContext context, Locks locks, LongSupplier logTime, Supplier<Cleanup> cleanup) {
+    public SizeLimits(Replica replica, WorkerContext context, Locks locks, LongSupplier logTime, Cleanup cleanup) {
         this.logTime = logTime;
         this.cleanup = cleanup;
         this.replica = replica;
@@ -64,8 +62,7 @@ public final class SizeLimits implements LeaderComponent {
                     .map(limit -> databases.stream()
                             .filter(each -> each.limit.equals(limit))
                             .findFirst()
-                            .orElseGet(
-                                    () -> new LimitedDatabase(replica, context, locks, logTime, cleanup.get(), limit)))
+                            .orElseGet(() -> new LimitedDatabase(replica, context, locks, logTime, cleanup, limit)))
                     .toList();
             context.wakeBy(context.nanos());
         }
