@@ -1,7 +1,6 @@
 /**
- * Command evaluation. {@code AtomicEvaluation.of} evaluates a write against the current state; {@code
- * IdempotencyRecords} and {@code Sessions} replay the outcomes of retried writes. {@code CommandEvaluator} evaluates Redis
- * commands, on the event loop and in a {@code LongEvaluation}.
+ * Command evaluation. {@code AtomicEvaluation.of} evaluates a write against the current state. {@code CommandEvaluator}
+ * evaluates Redis commands, on the event loop and in a {@code LongEvaluation}.
  */
 @NullMarked
 package io.quorate.core.replica.evaluation;

@@ -103,7 +103,14 @@ public final class Leader {
         this.staged = new StagedWrites(pipeline, limits, readers.watches());
         this.longRequests = new LongRequests(pipeline, staged, limits, searches);
         this.redis = new RedisAdmission(
-                pipeline, worker.redis(), limits, notifications, longRequests, copies, searches, transactions.coordinator);
+                pipeline,
+                worker.redis(),
+                limits,
+                notifications,
+                longRequests,
+                copies,
+                searches,
+                transactions.coordinator);
         this.backupStream = new BackupStream(replica, context, quorum.lease, staged);
         String detail = "the new leader of partition " + replica.partition + " could not reach its quorum in time";
         this.barrierQueue =

@@ -43,7 +43,8 @@ public final class Reads {
         this.context = leader.worker();
         this.leader = leader;
         this.openEntry = leader.openEntry();
-        String detail = "the quorum of partition " + replica.partition + " did not confirm a key's latest change in time";
+        String detail =
+                "the quorum of partition " + replica.partition + " did not confirm a key's latest change in time";
         this.awaitingLogTime = new RequestQueue(context, replica.responder(), replica.term(), detail);
     }
 

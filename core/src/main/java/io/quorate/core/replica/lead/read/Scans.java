@@ -70,7 +70,8 @@ public final class Scans {
         replica.storeReads().scan(scan.request.request(), scan.request.pattern(), onScanned, scan::notLeader);
     }
 
-    private void found(PendingRead<ClientRequest.Scan> scan, long arrivedMillis, ScannedPage page, LogPosition applied) {
+    private void found(
+            PendingRead<ClientRequest.Scan> scan, long arrivedMillis, ScannedPage page, LogPosition applied) {
         if (leader.term().hasEnded()) {
             scan.notLeader();
         } else if (page.expiresMillis() <= arrivedMillis) {

@@ -449,7 +449,9 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
                 && request.database() == 0
                 && transaction.plan().excess().isPresent();
         leader.replica()
-                .reply(origin, new RedisOutcome.NotServed(problem, isTooWide ? detail + Errors.PROFILE_ADVICE : detail));
+                .reply(
+                        origin,
+                        new RedisOutcome.NotServed(problem, isTooWide ? detail + Errors.PROFILE_ADVICE : detail));
     }
 
     /** The gateway gets the outcome of a logged request from the next leader. */
