@@ -49,6 +49,7 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * The state and logic of a controller during one epoch as the active controller. It is created on election and
@@ -387,7 +388,7 @@ final class ActiveController {
     }
 
     /** Sends pending directives and proposes the next command. Called after every input. */
-    void flush(long nextProposal, Now now, Consumer<ControllerEffect> effects) {
+    void flush(LongSupplier nextProposal, Now now, Consumer<ControllerEffect> effects) {
         if (!salvage.isRequired() && !migration.isPending()) {
             partitions.sendDirectives(round(now), now, effects);
             mapSender.send(now, effects);
@@ -397,7 +398,7 @@ final class ActiveController {
         }
     }
 
-    private void propose(long proposal, Now now, Consumer<ControllerEffect> effects) {
+    private void propose(LongSupplier nextProposal, Now now, Consumer<ControllerEffect> effects) {
         MetadataBatch batch = new MetadataBatch();
         if (migration.isPending()) {
             migration.propose(now, batch);
@@ -430,6 +431,7 @@ final class ActiveController {
             reasonLog.add(batch.termReasons().values());
             reasonLog.add(batch.moveReasons().values());
             reasonLog.log(now, effects);
+            long proposal = nextProposal.getAsLong();
             inFlight = Optional.of(proposal);
             tookEffect = false;
             effects.accept(

@@ -152,7 +152,7 @@ public final class ControllerCore {
                 controllers.putAll(probed.controllers());
             }
         }
-        active.ifPresent(current -> flush(current, now, effects));
+        active.ifPresent(current -> current.flush(() -> ++proposals, now, effects));
         checkSettings(effects);
         updateIdle(input, now);
     }
@@ -186,15 +186,6 @@ public final class ControllerCore {
             settings.superseded(state.settings().get())
                     .forEach(line -> effects.accept(new Log(Log.Severity.WARNING, line)));
         }
-    }
-
-    private void flush(ActiveController current, Now now, Consumer<ControllerEffect> effects) {
-        current.flush(proposals + 1, now, effect -> {
-            if (effect instanceof ControllerEffect.Propose) {
-                proposals++;
-            }
-            effects.accept(effect);
-        });
     }
 
     /** Detects a stalled event loop, so that workers are not suspected for heartbeats that it could not receive. */
