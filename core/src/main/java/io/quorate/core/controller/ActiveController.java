@@ -356,19 +356,19 @@ final class ActiveController {
         }
         partitions.applied(changes, now);
         events.applied(changes, workers, now);
-        if (changes.settingsChanged()) {
+        if (changes.contains(StateChanges.Part.SETTINGS)) {
             partitions.markAllDirty();
         }
         if (!changes.workers().isEmpty()) {
             effects.accept(new ControllerEffect.Connect(state.addresses()));
             registrations.applied((requestId, heartbeat) -> acceptHeartbeat(requestId, heartbeat, now, effects));
         }
-        if (changes.accessOrLevelChanged()) {
+        if (changes.contains(StateChanges.Part.ACCESS_OR_LEVEL)) {
             effects.accept(new ControllerEffect.RequestHeartbeats(
                     List.copyOf(state.workers().keySet())));
         }
         balancer.runSoonIf(!changes.isEmpty());
-        tookEffect |= !changes.isEmpty() || changes.watermarksChanged();
+        tookEffect |= !changes.isEmpty() || changes.contains(StateChanges.Part.WATERMARKS);
     }
 
     void proposalCompleted(long proposal, ProposalOutcome outcome, Now now, Consumer<ControllerEffect> effects) {

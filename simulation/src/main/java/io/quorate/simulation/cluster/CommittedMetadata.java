@@ -25,7 +25,7 @@ final class CommittedMetadata {
     /** Applies a command and returns its changes. */
     StateChanges committed(Bytes command, long epoch) {
         StateChanges changes = state.apply(MetadataCodec.decodeCommand(command), epoch);
-        if (changes.settingsChanged() && !state.partitions().isEmpty()) {
+        if (changes.contains(StateChanges.Part.SETTINGS) && !state.partitions().isEmpty()) {
             coverage.record(Coverage.RareEvent.SETTINGS_CHANGED);
         }
         changes.partitions().stream()

@@ -23,6 +23,7 @@ import io.quorate.core.controller.state.MetadataRecord.TermsStarted;
 import io.quorate.core.controller.state.MetadataRecord.WorkerRegistered;
 import io.quorate.core.controller.state.MetadataRecord.WorkersDrained;
 import io.quorate.core.controller.state.MetadataRecord.WorkersForgotten;
+import io.quorate.core.controller.state.StateChanges.Part;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -246,7 +247,7 @@ public final class ClusterState {
             case Salvaged salvaged -> salvage(salvaged, changes);
             case MetadataRecord.WatermarksRaised raised -> {
                 raised.watermarks().forEach((member, watermark) -> watermarks.merge(member, watermark, Watermark::max));
-                changes.watermarks();
+                changes.add(Part.WATERMARKS);
             }
             case MetadataRecord.StaleDisksAccepted accepted -> accept(accepted, changes);
         }
@@ -256,7 +257,7 @@ public final class ClusterState {
         if (cluster.isEmpty()) {
             cluster = Optional.of(created.cluster());
             settings = Optional.of(created.settings());
-            changes.settings();
+            changes.add(Part.SETTINGS);
         }
     }
 
@@ -267,14 +268,14 @@ public final class ClusterState {
                 .filter(next -> !settings.equals(Optional.of(next)))
                 .ifPresent(next -> {
                     settings = Optional.of(next);
-                    changes.settings();
+                    changes.add(Part.SETTINGS);
                 });
     }
 
     private void change(AccessRules rules, StateChanges changes) {
         if (rules.version() == access.version() + 1) {
             access = rules;
-            changes.accessOrLevel();
+            changes.add(Part.ACCESS_OR_LEVEL);
         }
     }
 
@@ -292,7 +293,7 @@ public final class ClusterState {
                     .forEach(partition -> put(partition.startTerm(term, partition.configuration()), changes));
         }
         backup = next;
-        changes.settings();
+        changes.add(Part.SETTINGS);
     }
 
     private void register(RegisteredWorker worker, StateChanges changes) {
@@ -318,39 +319,41 @@ public final class ClusterState {
         Optional<RegisteredWorker> before = worker(worker.id());
         incarnations.put(worker.member(), worker.incarnation());
         workers.put(worker.id(), worker);
-        boolean sameAddress = before.map(RegisteredWorker::address).equals(Optional.of(worker.address()));
-        changes.worker(worker.id(), !sameAddress);
+        changes.workers().add(worker.id());
+        if (!before.map(RegisteredWorker::address).equals(Optional.of(worker.address()))) {
+            changes.add(Part.ADDRESSES);
+        }
     }
 
     private void advertise(MetadataRecord.RedisAdvertised advertised, StateChanges changes) {
         if (workers.containsKey(advertised.worker())) {
             redis.put(advertised.worker(), advertised.endpoints());
-            changes.redisEndpoints();
+            changes.add(Part.ADDRESSES);
         }
     }
 
     private void configure(MetadataRecord.RedisConfigured configured, StateChanges changes) {
         redisConfig = configured.config();
-        changes.accessOrLevel();
+        changes.add(Part.ACCESS_OR_LEVEL);
     }
 
     private void change(MetadataRecord.GrowthChanged changed, StateChanges changes) {
         growth = Optional.of(changed.next());
-        changes.growth();
+        changes.add(Part.GROWTH);
     }
 
     private void raise(LevelRaised raised, StateChanges changes) {
         if (raised.level() > level) {
             level = raised.level();
-            changes.accessOrLevel();
-            changes.settings();
+            changes.add(Part.ACCESS_OR_LEVEL);
+            changes.add(Part.SETTINGS);
         }
     }
 
     private void drain(WorkersDrained drain, StateChanges changes) {
         for (String worker : drain.workers()) {
             if (workers.containsKey(worker) && (drain.draining() ? drained.add(worker) : drained.remove(worker))) {
-                changes.settings();
+                changes.add(Part.SETTINGS);
             }
         }
     }
@@ -374,8 +377,8 @@ public final class ClusterState {
         history.add(salvaged.salvage());
         salvages = List.copyOf(history);
         backup = backup.afterSalvage();
-        changes.settings();
-        changes.accessOrLevel();
+        changes.add(Part.SETTINGS);
+        changes.add(Part.ACCESS_OR_LEVEL);
     }
 
     /** Retains the incarnations of the worker's disks, so that a stale disk is still detected later. */
@@ -384,7 +387,8 @@ public final class ClusterState {
             workers.remove(worker);
             redis.remove(worker);
             drained.remove(worker);
-            changes.worker(worker, true);
+            changes.workers().add(worker);
+            changes.add(Part.ADDRESSES);
         }
     }
 
@@ -426,6 +430,6 @@ public final class ClusterState {
 
     private void put(PartitionState next, StateChanges changes) {
         partitions.put(next.partition(), next);
-        changes.partition(next.partition());
+        changes.partitions().set(next.partition());
     }
 }

@@ -3,60 +3,43 @@ package io.quorate.core.controller.state;
 import io.quorate.core.cluster.Member;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** The parts of the cluster state that a command changed. */
 public final class StateChanges {
+    /** What may have changed besides partitions and registrations. */
+    public enum Part {
+        /** What all partitions depend on, such as REPLICAS, the drains and a restore. */
+        SETTINGS,
+        /** The addresses of the workers, including their Redis endpoints. */
+        ADDRESSES,
+        /** Workers learn of both, and of the Redis settings, only from the response to a heartbeat. */
+        ACCESS_OR_LEVEL,
+        GROWTH,
+        /** No other metadata command depends on them. */
+        WATERMARKS
+    }
+
     private final BitSet partitions = new BitSet();
     private final SortedSet<String> workers = new TreeSet<>();
     private final List<Member> acceptedStaleDisks = new ArrayList<>();
-    private boolean watermarks;
-    private boolean settings;
-    private boolean map;
-    private boolean accessOrLevel;
-    private boolean growth;
+    private final Set<Part> parts = EnumSet.noneOf(Part.class);
 
-    void partition(int partition) {
-        partitions.set(partition);
-        map = true;
+    void add(Part part) {
+        parts.add(part);
     }
 
-    void worker(String worker, boolean affectsMap) {
-        workers.add(worker);
-        map |= affectsMap;
-    }
-
-    void settings() {
-        settings = true;
-        map = true;
-    }
-
-    void redisEndpoints() {
-        map = true;
-    }
-
-    void accessOrLevel() {
-        accessOrLevel = true;
-    }
-
-    void growth() {
-        growth = true;
-    }
-
-    void watermarks() {
-        watermarks = true;
+    public boolean contains(Part part) {
+        return parts.contains(part);
     }
 
     /** Returns the stale disks that a salvage accepted. */
     public List<Member> acceptedStaleDisks() {
         return acceptedStaleDisks;
-    }
-
-    /** Whether watermarks were recorded. No other metadata command depends on them. */
-    public boolean watermarksChanged() {
-        return watermarks;
     }
 
     public BitSet partitions() {
@@ -68,21 +51,12 @@ public final class StateChanges {
         return workers;
     }
 
-    public boolean settingsChanged() {
-        return settings;
-    }
-
-    /** Workers learn of both, and of the Redis settings, only from the response to a heartbeat. */
-    public boolean accessOrLevelChanged() {
-        return accessOrLevel;
-    }
-
     public boolean mapChanged() {
-        return map;
+        return !partitions.isEmpty() || contains(Part.SETTINGS) || contains(Part.ADDRESSES);
     }
 
     /** Whether nothing changed, apart from watermarks. */
     public boolean isEmpty() {
-        return !map && workers.isEmpty() && !accessOrLevel && !growth;
+        return !mapChanged() && workers.isEmpty() && !contains(Part.ACCESS_OR_LEVEL) && !contains(Part.GROWTH);
     }
 }
