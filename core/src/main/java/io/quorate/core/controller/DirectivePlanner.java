@@ -8,10 +8,11 @@ import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.message.Directive;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.message.PartitionReport.PeerProgress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /**
@@ -19,52 +20,54 @@ import java.util.stream.Collectors;
  * and the workers' reports each time, so a lost directive is resent and a completed one is not.
  */
 final class DirectivePlanner {
+    /** A directive and the worker that executes it. */
+    record Addressed(String worker, Directive directive) {}
+
     private final Workers workers;
+    private final PartitionState partition;
+    private final PartitionTracker tracker;
+    private final List<Addressed> planned = new ArrayList<>();
 
-    DirectivePlanner(Workers workers) {
+    DirectivePlanner(Workers workers, PartitionState partition, PartitionTracker tracker) {
         this.workers = workers;
+        this.partition = partition;
+        this.tracker = tracker;
     }
 
-    /** Emits each directive with its worker, in execution order. */
-    void plan(PartitionState partition, PartitionTracker tracker, BiConsumer<String, Directive> sink) {
+    /** Returns the directives in execution order. */
+    List<Addressed> plan() {
         if (partition.elected().isEmpty()) {
-            fence(partition, tracker, sink);
+            fence();
         } else {
-            createMissing(partition, tracker, sink);
-            lead(partition, partition.elected().get(), tracker, sink);
+            createMissing();
+            lead(partition.elected().get());
         }
-        createLearners(partition, tracker, sink);
-        drop(partition, tracker, sink);
+        createLearners();
+        drop();
+        return planned;
     }
 
-    private void fence(PartitionState partition, PartitionTracker tracker, BiConsumer<String, Directive> sink) {
+    private void fence() {
         for (Member member : partition.fenceTargets()) {
             if (tracker.fenced.containsKey(member) || !workers.hasCurrentDisk(member)) {
                 continue;
             }
-            boolean fresh = !partition.isRetained(member) && !holds(member, tracker);
-            if (fresh || isMissing(member, tracker)) {
-                sink.accept(member.worker(), create(partition, member));
+            boolean fresh = !partition.isRetained(member) && !holds(member);
+            if (fresh || isMissing(member)) {
+                create(member);
             }
-            sink.accept(
-                    member.worker(),
-                    new Directive.Fence(partition.partition(), partition.term(), tracker.releasedTerm));
+            send(member, new Directive.Fence(partition.partition(), partition.term(), tracker.releasedTerm));
         }
     }
 
-    private void lead(
-            PartitionState partition,
-            ElectedLeader elected,
-            PartitionTracker tracker,
-            BiConsumer<String, Directive> sink) {
-        String leader = elected.leader().worker();
+    private void lead(ElectedLeader elected) {
         Optional<PartitionReport> leaderReport = tracker.leaderReport(partition);
         if (!workers.isCurrentIncarnation(elected)) {
             return;
         }
         if (leaderReport.isEmpty()) {
-            sink.accept(
-                    leader,
+            send(
+                    elected.leader(),
                     new Directive.Lead(
                             partition.partition(),
                             partition.term(),
@@ -72,8 +75,9 @@ final class DirectivePlanner {
                             partition.learners(),
                             elected.incarnation()));
         } else if (!reportedLearners(leaderReport.get()).equals(new TreeSet<>(partition.learners()))) {
-            sink.accept(
-                    leader, new Directive.SetLearners(partition.partition(), partition.term(), partition.learners()));
+            send(
+                    elected.leader(),
+                    new Directive.SetLearners(partition.partition(), partition.term(), partition.learners()));
         }
     }
 
@@ -88,44 +92,40 @@ final class DirectivePlanner {
      * A member without a replica on its disk never had one, or lost it to a delayed drop. Either way it has
      * acknowledged nothing as this member, so an empty replica is correct.
      */
-    private void createMissing(PartitionState partition, PartitionTracker tracker, BiConsumer<String, Directive> sink) {
-        for (Member member : partition.configuration().members()) {
-            if (isMissing(member, tracker)) {
-                sink.accept(member.worker(), create(partition, member));
-            }
-        }
+    private void createMissing() {
+        partition.configuration().members().stream().filter(this::isMissing).forEach(this::create);
     }
 
-    private void createLearners(
-            PartitionState partition, PartitionTracker tracker, BiConsumer<String, Directive> sink) {
-        for (Member learner : partition.learners()) {
-            if (workers.hasCurrentDisk(learner) && !holds(learner, tracker)) {
-                sink.accept(learner.worker(), create(partition, learner));
-            }
-        }
+    private void createLearners() {
+        partition.learners().stream()
+                .filter(learner -> workers.hasCurrentDisk(learner) && !holds(learner))
+                .forEach(this::create);
     }
 
     /** Drops replicas that are in neither the current nor a retained configuration. TLA+ action {@code OrderDrop}. */
-    private void drop(PartitionState partition, PartitionTracker tracker, BiConsumer<String, Directive> sink) {
+    private void drop() {
         for (String holder : tracker.reports.keySet()) {
             workers.memberOf(holder)
                     .filter(member -> !partition.needs(member))
-                    .ifPresent(
-                            member -> sink.accept(holder, new Directive.Drop(partition.partition(), partition.term())));
+                    .ifPresent(member -> send(member, new Directive.Drop(partition.partition(), partition.term())));
         }
     }
 
-    private boolean isMissing(Member member, PartitionTracker tracker) {
+    private boolean isMissing(Member member) {
         return workers.hasCurrentDisk(member)
-                && !holds(member, tracker)
+                && !holds(member)
                 && (tracker.missing.contains(member) || workers.reportedFully(member));
     }
 
-    private static boolean holds(Member member, PartitionTracker tracker) {
+    private boolean holds(Member member) {
         return tracker.reports.containsKey(member.worker());
     }
 
-    private static Directive create(PartitionState partition, Member member) {
-        return new Directive.Create(partition.partition(), partition.term(), member);
+    private void create(Member member) {
+        send(member, new Directive.Create(partition.partition(), partition.term(), member));
+    }
+
+    private void send(Member to, Directive directive) {
+        planned.add(new Addressed(to.worker(), directive));
     }
 }

@@ -44,7 +44,6 @@ final class PartitionReconciler {
     private final Election election;
     private final LeaderMonitor leaderMonitor;
     private final Replacement replacement;
-    private final DirectivePlanner planner;
 
     /** Changed since they were last visited. */
     private final BitSet dirty = new BitSet();
@@ -64,7 +63,6 @@ final class PartitionReconciler {
         this.election = new Election(state, workers, rules);
         this.leaderMonitor = new LeaderMonitor(state, workers, election);
         this.replacement = new Replacement(state, workers, index, busy, rules);
-        this.planner = new DirectivePlanner(workers);
         int unestablished = index.unestablished().cardinality();
         state.partitions().values().forEach(partition -> track(partition, unestablished, now));
     }
@@ -155,18 +153,14 @@ final class PartitionReconciler {
 
     private void queueDirectives(PartitionState partition, Now now, SortedMap<String, List<Directive>> outbox) {
         PartitionTracker tracker = tracker(partition.partition());
-        boolean[] hasDirectives = new boolean[1];
-        boolean due = tracker.backoff.due(now);
-        planner.plan(partition, tracker, (worker, directive) -> {
-            hasDirectives[0] = true;
-            if (due) {
-                outbox.computeIfAbsent(worker, _ -> new ArrayList<>()).add(directive);
+        List<DirectivePlanner.Addressed> planned = new DirectivePlanner(workers, partition, tracker).plan();
+        if (!planned.isEmpty() && tracker.backoff.due(now)) {
+            for (DirectivePlanner.Addressed each : planned) {
+                outbox.computeIfAbsent(each.worker(), _ -> new ArrayList<>()).add(each.directive());
             }
-        });
-        if (hasDirectives[0] && due) {
             tracker.backoff.sent(now);
         }
-        boolean settled = !hasDirectives[0] && settled(partition, tracker);
+        boolean settled = planned.isEmpty() && settled(partition, tracker);
         if (unsettled.get(partition.partition()) == settled) {
             unsettled.flip(partition.partition());
             unsettledCount += settled ? -1 : 1;
