@@ -4,7 +4,6 @@ import io.quorate.core.controller.Redundancy.Node;
 import io.quorate.core.controller.Redundancy.Quorum;
 import io.quorate.core.controller.state.ClusterSettings;
 import io.quorate.core.controller.state.ClusterState;
-import io.quorate.core.controller.state.Growth;
 import io.quorate.core.port.Survival;
 import io.quorate.core.port.Survival.Failures;
 import java.util.ArrayList;
@@ -121,12 +120,7 @@ final class SurvivalReport {
             return CATCH_UP;
         }
         if (settings.replicas() < ENOUGH) {
-            return state.growth().filter(Growth::raisesReplicas).isPresent()
-                    ? CATCH_UP
-                    : "run 'quorate config set replicas " + ENOUGH + "'";
-        }
-        if (quorum == 1 && state.growth().filter(Growth::raisesWriteQuorum).isPresent()) {
-            return CATCH_UP;
+            return "run 'quorate config set replicas " + ENOUGH + "'";
         }
         return quorum == 1 || quorum == settings.replicas()
                 ? "run 'quorate config set write-quorum " + (settings.replicas() / 2 + 1) + "'"
