@@ -26,7 +26,6 @@ import io.quorate.core.controller.output.MapSender;
 import io.quorate.core.controller.output.PauseLogger;
 import io.quorate.core.controller.output.RecentEvents;
 import io.quorate.core.controller.placement.Balancer;
-import io.quorate.core.controller.placement.BusyPartitions;
 import io.quorate.core.controller.placement.InitialPlacement;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.ControllerRules;
@@ -129,8 +128,7 @@ final class ActiveController {
         this.newCluster = newCluster;
         this.epoch = epoch;
         this.workers = new Workers(settings, state, links, now);
-        BusyPartitions busy = new BusyPartitions();
-        this.partitions = new PartitionReconciler(state, workers, busy, rules, now);
+        this.partitions = new PartitionReconciler(state, workers, rules, now);
         this.upgrades = new Upgrades(state, workers, controllers, rules);
         this.migration = new LevelMigration(state, controllers, settings.heartbeatTimeoutMillis());
         this.watermarks = new Watermarks(state);
@@ -144,10 +142,8 @@ final class ActiveController {
 
         this.drains = new Drains(state, workers);
         this.adminRequests = new AdminRequests(state, settingRequests, upgrades, drains, salvage);
-        this.initialPlacement =
-                new InitialPlacement(state, workers, partitions.replacement(), settings.expectedWorkers(), now);
-        this.balancer = new Balancer(
-                state, workers, partitions.index(), partitions.replacement(), busy, partitions::tracker, settings, now);
+        this.initialPlacement = new InitialPlacement(partitions.replacement(), settings.expectedWorkers(), now);
+        this.balancer = new Balancer(partitions.replacement(), partitions::tracker, settings, now);
         this.mapSender = new MapSender(state, workers, maps);
         this.events = new RecentEvents(settings.id(), state, now);
         this.votes = new Votes(settings.id(), epoch, state, workers, events, rules);

@@ -56,13 +56,13 @@ final class PartitionReconciler {
 
     private int unsettledCount;
 
-    PartitionReconciler(ClusterState state, Workers workers, BusyPartitions busy, ControllerRules rules, Now now) {
+    PartitionReconciler(ClusterState state, Workers workers, ControllerRules rules, Now now) {
         this.state = state;
         this.workers = workers;
         this.index = new PartitionIndex(state);
         this.election = new Election(state, workers, rules);
         this.leaderMonitor = new LeaderMonitor(state, workers, election);
-        this.replacement = new Replacement(state, workers, index, busy, rules);
+        this.replacement = new Replacement(state, workers, index, new BusyPartitions(), rules);
         int unestablished = index.unestablished().cardinality();
         state.partitions().values().forEach(partition -> track(partition, unestablished, now));
     }

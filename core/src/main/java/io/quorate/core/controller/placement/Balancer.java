@@ -58,24 +58,17 @@ public final class Balancer {
     private boolean runsSoon = true;
 
     public Balancer(
-            ClusterState state,
-            Workers workers,
-            PartitionIndex index,
-            Replacement replacement,
-            BusyPartitions busy,
-            IntFunction<PartitionTracker> trackers,
-            ControllerSettings settings,
-            Now now) {
-        this.state = state;
-        this.workers = workers;
-        this.index = index;
+            Replacement replacement, IntFunction<PartitionTracker> trackers, ControllerSettings settings, Now now) {
+        this.state = replacement.state;
+        this.workers = replacement.workers;
+        this.index = replacement.index;
         this.replacement = replacement;
-        this.busy = busy;
+        this.busy = replacement.busy;
         this.trackers = trackers;
         this.maxConcurrentMoves = settings.maxConcurrentMoves();
         this.intervalMillis = settings.checkIntervalMillis();
         this.lastRunNanos = now.monotonicNanos();
-        this.replicas = new ReplicaBalancer(state, workers, index, replacement, trackers, maxConcurrentMoves, busy);
+        this.replicas = new ReplicaBalancer(replacement, trackers, maxConcurrentMoves);
     }
 
     public BusyPartitions busy() {

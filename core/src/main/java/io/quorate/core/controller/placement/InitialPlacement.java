@@ -28,10 +28,9 @@ public final class InitialPlacement {
     private final int expectedWorkers;
     private long lastJoinNanos;
 
-    public InitialPlacement(
-            ClusterState state, Workers workers, Replacement replacement, int expectedWorkers, Now now) {
-        this.state = state;
-        this.workers = workers;
+    public InitialPlacement(Replacement replacement, int expectedWorkers, Now now) {
+        this.state = replacement.state;
+        this.workers = replacement.workers;
         this.replacement = replacement;
         this.expectedWorkers = expectedWorkers;
         this.lastJoinNanos = now.monotonicNanos();

@@ -51,10 +51,12 @@ public final class Replacement {
     /** Choosing a worker takes time in a large cluster, during which the controller handles no heartbeats. */
     private static final int MAX_MOVES_PER_COMMAND = 256;
 
-    private final ClusterState state;
-    private final Workers workers;
-    private final PartitionIndex index;
-    private final BusyPartitions busy;
+    // The other steps of placement work on the same data.
+    final ClusterState state;
+    final Workers workers;
+    final PartitionIndex index;
+    final BusyPartitions busy;
+
     private final ControllerRules rules;
     private Placement placement = new Placement(List.of(), List.of(), "");
 

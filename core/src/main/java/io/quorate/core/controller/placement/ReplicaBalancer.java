@@ -43,22 +43,15 @@ final class ReplicaBalancer {
     private final PlacementPenalty penalty;
     private final BusyPartitions busy;
 
-    ReplicaBalancer(
-            ClusterState state,
-            Workers workers,
-            PartitionIndex index,
-            Replacement replacement,
-            IntFunction<PartitionTracker> trackers,
-            int maxConcurrentMoves,
-            BusyPartitions busy) {
-        this.state = state;
-        this.workers = workers;
-        this.index = index;
+    ReplicaBalancer(Replacement replacement, IntFunction<PartitionTracker> trackers, int maxConcurrentMoves) {
+        this.state = replacement.state;
+        this.workers = replacement.workers;
+        this.index = replacement.index;
         this.replacement = replacement;
         this.trackers = trackers;
         this.maxConcurrentMoves = maxConcurrentMoves;
         this.penalty = new PlacementPenalty(workers.leaderRegion());
-        this.busy = busy;
+        this.busy = replacement.busy;
     }
 
     void propose(List<RegisteredWorker> stable, Now now, MetadataBatch batch) {
