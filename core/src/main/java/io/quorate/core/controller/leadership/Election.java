@@ -130,16 +130,11 @@ public final class Election {
 
     /** Prefers suitable members, then those that are not degraded, those in the leader region, then the configuration's order. */
     private Optional<Member> candidate(Configuration configuration, List<Member> upToDate, PartitionTracker tracker) {
-        List<Member> inOrder = configuration.members().stream()
+        return configuration.members().stream()
                 .filter(upToDate::contains)
-                .sorted(Comparator.<Member, Boolean>comparing(
-                                member -> workers.degraded().contains(member.worker()))
-                        .thenComparing(member -> !workers.inLeaderRegion(member)))
-                .toList();
-        return inOrder.stream()
-                .filter(member -> isSuitable(tracker, member))
-                .findFirst()
-                .or(() -> inOrder.stream().findFirst());
+                .min(Comparator.comparing((Member member) -> !isSuitable(tracker, member))
+                        .thenComparing(member -> workers.degraded().contains(member.worker()))
+                        .thenComparing(member -> !workers.inLeaderRegion(member)));
     }
 
     private boolean awaitsPreferredLeader(PartitionState partition, PartitionTracker tracker, long since, Now now) {
@@ -163,13 +158,9 @@ public final class Election {
 
     /** Returns the latest retained configuration with an up-to-date member, preferring one that can commit. */
     private Optional<Configuration> configurationOf(List<Member> upToDate, PartitionState partition) {
-        List<Configuration> candidates = partition.configurationsWithLeader().reversed().stream()
+        return partition.configurationsWithLeader().reversed().stream()
                 .filter(each -> upToDate.stream().anyMatch(each::contains))
-                .toList();
-        return candidates.stream()
-                .filter(workers::canCommit)
-                .findFirst()
-                .or(() -> candidates.stream().findFirst());
+                .min(Comparator.comparing(each -> !workers.canCommit(each)));
     }
 
     /** Starts a term with an older configuration if only that one can commit; returns whether it did. */
