@@ -152,12 +152,11 @@ public final class Balancer {
     private void moveToLeaderRegion(List<RegisteredWorker> inRegion, Now now, MetadataBatch batch) {
         for (PartitionState partition : state.partitions().values()) {
             PartitionTracker tracker = trackers.apply(partition.partition());
-            List<Member> members = partition.configuration().members();
             Optional<Member> remoteLeader = partition.leader().filter(leader -> !shouldLead(leader));
-            if ((remoteLeader.isPresent() || !shouldLead(members.getFirst()))
+            if ((remoteLeader.isPresent() || !shouldLead(preferredLeader(partition)))
                     && replicas.hasCapacity(batch, maxConcurrentTransfers())
                     && isSettled(partition, now)) {
-                members.stream()
+                partition.configuration().members().stream()
                         .filter(member -> contains(inRegion, member)
                                 && ReplicaBalancer.isNearlyCaughtUp(partition, member, tracker))
                         .findFirst()
@@ -232,17 +231,11 @@ public final class Balancer {
                 return;
             }
             Member preferred = preferredLeader(partition);
-            PartitionTracker tracker = trackers.apply(partition.partition());
-            if (partition.move().isEmpty()
-                    && mayLead(partition, preferred, tracker, now)
+            if (mayLead(partition, preferred, now)
                     && contains(stable, preferred)
                     && isWarmEnough(preferred, missing.getOrDefault(preferred, 0), now)) {
                 missing.merge(preferred, -1, Integer::sum);
-                batch.startTerm(
-                        partition,
-                        tracker.termOnDisk,
-                        partition.configuration(),
-                        "leadership returns to the preferred leader");
+                makePreferred(partition, preferred, "leadership returns to the preferred leader", batch);
             }
         }
     }
@@ -268,10 +261,11 @@ public final class Balancer {
         return workers.stream().anyMatch(worker -> worker.member().equals(member));
     }
 
-    /** Whether the member is intact and fully caught up, and the term is old enough. */
-    private static boolean mayLead(PartitionState partition, Member member, PartitionTracker tracker, Now now) {
+    /** Whether the member is intact and fully caught up, and the partition is settled. */
+    private boolean mayLead(PartitionState partition, Member member, Now now) {
+        PartitionTracker tracker = trackers.apply(partition.partition());
         return !tracker.isCorrupted(member)
-                && now.hasElapsed(tracker.termSinceNanos, TRANSFER_INTERVAL_MILLIS)
+                && isSettled(partition, now)
                 && tracker.leaderReport(partition)
                         .filter(report -> report.peers().stream()
                                 .anyMatch(peer -> peer.member().equals(member)
@@ -306,12 +300,9 @@ public final class Balancer {
     }
 
     private boolean canBecomePreferred(PartitionState partition, Member from, Member to, Now now) {
-        List<Member> members = partition.configuration().members();
-        PartitionTracker tracker = trackers.apply(partition.partition());
-        return members.getFirst().equals(from)
-                && members.contains(to)
+        return preferredLeader(partition).equals(from)
                 && partition.move().isEmpty()
-                && (partition.isLedBy(to) || mayLead(partition, to, tracker, now));
+                && (partition.isLedBy(to) || mayLead(partition, to, now));
     }
 
     private void makePreferred(PartitionState partition, Member first, String reason, MetadataBatch batch) {
