@@ -40,12 +40,8 @@ final class Placement {
         this.ring = new HashRing(workers);
     }
 
-    List<RegisteredWorker> workers() {
-        return workers;
-    }
-
-    List<Location> locations() {
-        return locations;
+    boolean isFor(List<RegisteredWorker> eligible, List<Location> theirLocations) {
+        return workers.equals(eligible) && locations.equals(theirLocations);
     }
 
     /**
@@ -69,7 +65,7 @@ final class Placement {
                 loads[next]++;
             }
         }
-        PlacementBalancer balancer = new PlacementBalancer(workers, locations, proposal, penalty);
+        PlacementBalancer balancer = new PlacementBalancer(processes, locations, proposal, penalty);
         balancer.balanceReplicas();
         balancer.balanceLeaders();
         return Arrays.stream(proposal).map(this::members).toList();
@@ -137,6 +133,6 @@ final class Placement {
     }
 
     private int fairShare(int total) {
-        return workers.isEmpty() ? 0 : (total + workers.size() - 1) / workers.size();
+        return workers.isEmpty() ? 0 : Math.ceilDiv(total, workers.size());
     }
 }

@@ -1,11 +1,11 @@
 package io.quorate.core.controller.placement;
 
 import io.quorate.core.cluster.Location;
-import io.quorate.core.cluster.LoopId;
-import io.quorate.core.controller.state.RegisteredWorker;
+import io.quorate.core.cluster.ProcessId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -19,7 +19,7 @@ final class PlacementBalancer {
 
     private static final int NOT_FOUND = -1;
 
-    private final List<RegisteredWorker> workers;
+    private final List<ProcessId> processes;
     private final List<Location> locations;
     private final int[][] proposal;
     private final PlacementPenalty penalty;
@@ -30,13 +30,12 @@ final class PlacementBalancer {
     /**
      * @param proposal the members of each partition, changed in place
      */
-    PlacementBalancer(
-            List<RegisteredWorker> workers, List<Location> locations, int[][] proposal, PlacementPenalty penalty) {
+    PlacementBalancer(List<ProcessId> processes, List<Location> locations, int[][] proposal, PlacementPenalty penalty) {
         this.locations = locations;
         this.penalty = penalty;
-        this.workers = workers;
+        this.processes = processes;
         this.proposal = proposal;
-        workers.forEach(_ -> partitions.add(new TreeSet<>()));
+        processes.forEach(_ -> partitions.add(new TreeSet<>()));
         for (int partition = 0; partition < proposal.length; partition++) {
             for (int member : proposal[partition]) {
                 partitions.get(member).add(partition);
@@ -46,12 +45,7 @@ final class PlacementBalancer {
 
     /** Moves replicas between workers whose counts differ by two or more, where zones allow. */
     void balanceReplicas() {
-        int[] loads = new int[workers.size()];
-        for (int[] members : proposal) {
-            for (int member : members) {
-                loads[member]++;
-            }
-        }
+        int[] loads = partitions.stream().mapToInt(Set::size).toArray();
         balance(loads, (members, from, to) -> {
             int position = indexOf(members, from);
             boolean fits =
@@ -65,7 +59,7 @@ final class PlacementBalancer {
 
     /** Reorders members until preferred-leader counts differ by at most one, where possible. */
     void balanceLeaders() {
-        int[] loads = new int[workers.size()];
+        int[] loads = new int[processes.size()];
         for (int[] members : proposal) {
             loads[members[0]]++;
         }
@@ -83,7 +77,7 @@ final class PlacementBalancer {
     }
 
     private void balance(int[] loads, Change change) {
-        int rounds = proposal.length * workers.size();
+        int rounds = proposal.length * loads.length;
         for (int round = 0; round < rounds && oneStep(loads, change); round++) {
             // Each step reduces the imbalance, so the limit is only a safeguard.
         }
@@ -129,9 +123,7 @@ final class PlacementBalancer {
 
     private boolean processesAllow(int[] members, int from, int to) {
         return IntStream.of(members)
-                .noneMatch(member -> member != from
-                        && LoopId.shareProcess(
-                                workers.get(member).id(), workers.get(to).id()));
+                .noneMatch(member -> member != from && processes.get(member).equals(processes.get(to)));
     }
 
     private boolean locationsAllow(int[] members, int from, int to) {
@@ -143,7 +135,7 @@ final class PlacementBalancer {
     }
 
     private String zone(int worker) {
-        return workers.get(worker).zone();
+        return locations.get(worker).zone();
     }
 
     private static int indexOf(int[] members, int worker) {

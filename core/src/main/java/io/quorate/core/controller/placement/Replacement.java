@@ -82,7 +82,7 @@ public final class Replacement {
         List<Location> locations = healthy.stream()
                 .map(worker -> workers.location(worker.id()).declared())
                 .toList();
-        if (!healthy.equals(placement.workers()) || !locations.equals(placement.locations())) {
+        if (!placement.isFor(healthy, locations)) {
             placement = new Placement(healthy, locations, workers.leaderRegion());
         }
         return placement;
