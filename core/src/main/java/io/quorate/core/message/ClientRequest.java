@@ -30,7 +30,19 @@ import java.util.stream.Stream;
 
 /** A client's request to a partition's leader. */
 public sealed interface ClientRequest {
-    int partition(Partitioning partitioning);
+    default int partition(Partitioning partitioning) {
+        return switch (this) {
+            case Redis redis -> redis.request().partition();
+            case Read read -> partitioning.of(read.request().key());
+            case Write write -> partitioning.of(write.request().key());
+            case Transact transact -> partitioning.of(transact.request().key());
+            case Step step -> step.partition();
+            case Scan scan -> scan.request().partition();
+            case Count count -> count.partition();
+            case Watch watch -> watch.request().partition();
+            case Feed feed -> feed.request().partition();
+        };
+    }
 
     default boolean isAllowedBy(Permissions permissions) {
         return switch (this) {
@@ -101,11 +113,6 @@ public sealed interface ClientRequest {
 
     record Write(WriteRequest request) implements ClientRequest {
         @Override
-        public int partition(Partitioning partitioning) {
-            return partitioning.of(request.key());
-        }
-
-        @Override
         public boolean isSinglePartition(Partitioning partitioning) {
             return !request.isAtomic()
                     || request.commands().stream()
@@ -127,12 +134,7 @@ public sealed interface ClientRequest {
     }
 
     /** Gateway → leader: a write with keys in several partitions. */
-    record Transact(WriteRequest request) implements ClientRequest {
-        @Override
-        public int partition(Partitioning partitioning) {
-            return partitioning.of(request.key());
-        }
-    }
+    record Transact(WriteRequest request) implements ClientRequest {}
 
     /**
      * A step of a transaction. Only the client's request is authorized, because a revoked permission
@@ -140,28 +142,13 @@ public sealed interface ClientRequest {
      *
      * @param round the latest backup round that the sender knows
      */
-    record Step(int partition, RoundId round, TransactionRequest request) implements ClientRequest {
-        @Override
-        public int partition(Partitioning partitioning) {
-            return partition;
-        }
-    }
+    record Step(int partition, RoundId round, TransactionRequest request) implements ClientRequest {}
 
     /** A leader serves a read as linearizable even if the client requested weaker consistency. */
-    record Read(ReadRequest request) implements ClientRequest {
-        @Override
-        public int partition(Partitioning partitioning) {
-            return partitioning.of(request.key());
-        }
-    }
+    record Read(ReadRequest request) implements ClientRequest {}
 
     /** Redis commands. The leader checks the permissions for each key when a command uses it. */
-    record Redis(RedisBatch request) implements ClientRequest {
-        @Override
-        public int partition(Partitioning partitioning) {
-            return request.partition();
-        }
-    }
+    record Redis(RedisBatch request) implements ClientRequest {}
 
     /**
      * A linearizable scan of one partition.
@@ -187,11 +174,6 @@ public sealed interface ClientRequest {
         public Scan(ScanRequest request) {
             this(request, false);
         }
-
-        @Override
-        public int partition(Partitioning partitioning) {
-            return request.partition();
-        }
     }
 
     /**
@@ -206,26 +188,11 @@ public sealed interface ClientRequest {
                 throw new IllegalArgumentException("there is no database " + database);
             }
         }
-
-        @Override
-        public int partition(Partitioning partitioning) {
-            return partition;
-        }
     }
 
     /** A long poll for changes in one partition. */
-    record Watch(WatchRequest request) implements ClientRequest {
-        @Override
-        public int partition(Partitioning partitioning) {
-            return request.partition();
-        }
-    }
+    record Watch(WatchRequest request) implements ClientRequest {}
 
     /** Reads pub/sub messages for all subscribers of a worker, which checks the permissions of each at delivery. */
-    record Feed(FeedRequest request) implements ClientRequest {
-        @Override
-        public int partition(Partitioning partitioning) {
-            return request.partition();
-        }
-    }
+    record Feed(FeedRequest request) implements ClientRequest {}
 }
