@@ -7,27 +7,22 @@ public sealed interface FeedRequest {
 
     int partition();
 
+    /** How long the leader may wait for something to report. */
+    int waitMillis();
+
     /** The timeout with which the request must be submitted. */
-    long timeoutMillis();
+    default long timeoutMillis() {
+        return (long) waitMillis() + REPLY_TIMEOUT_MILLIS;
+    }
 
     /** A long poll for the messages after an entry. */
-    record Poll(int partition, long afterIndex, int waitMillis) implements FeedRequest {
-        @Override
-        public long timeoutMillis() {
-            return (long) waitMillis + REPLY_TIMEOUT_MILLIS;
-        }
-    }
+    record Poll(int partition, long afterIndex, int waitMillis) implements FeedRequest {}
 
     /**
      * A long poll for the keys that change after an entry. Each is the channel of an empty message. The
      * position is gone if keys were flushed.
      */
-    record ChangedKeys(int partition, long afterIndex, int waitMillis) implements FeedRequest {
-        @Override
-        public long timeoutMillis() {
-            return (long) waitMillis + REPLY_TIMEOUT_MILLIS;
-        }
-    }
+    record ChangedKeys(int partition, long afterIndex, int waitMillis) implements FeedRequest {}
 
     /**
      * A linearizable read of the end of the committed log.
@@ -36,8 +31,8 @@ public sealed interface FeedRequest {
      */
     record FindEnd(int partition, long agoMillis) implements FeedRequest {
         @Override
-        public long timeoutMillis() {
-            return REPLY_TIMEOUT_MILLIS;
+        public int waitMillis() {
+            return 0;
         }
     }
 }
