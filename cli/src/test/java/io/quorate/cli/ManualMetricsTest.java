@@ -106,8 +106,7 @@ class ManualMetricsTest {
     private static String scrape() {
         try (Telemetry telemetry = new Telemetry(new Software("1.2.3", 1))) {
             new ControllerMeters(telemetry.registry())
-                    .update(new ControllerMetrics(
-                            true,
+                    .update(Optional.of(new ControllerMetrics(
                             4,
                             4,
                             64,
@@ -122,7 +121,7 @@ class ManualMetricsTest {
                             List.of(DEGRADED),
                             List.of(new AdminApi.Database(
                                     1, Optional.of(0), Optional.of(1L), Optional.of(1L), 1 << 20, "noeviction")),
-                            Survival.EMPTY));
+                            Survival.EMPTY)));
             WorkerMeters.bind(telemetry, () -> WorkerStats.NONE);
             telemetry.certificate(Instant::now);
             telemetry.open(() -> true);

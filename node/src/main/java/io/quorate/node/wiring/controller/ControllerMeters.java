@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.core.port.Survival;
@@ -12,6 +13,7 @@ import io.quorate.http.controller.AdminApi;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToIntFunction;
@@ -26,7 +28,7 @@ public final class ControllerMeters {
     private final MultiGauge degraded;
     private final MultiGauge databaseBytes;
     private final MultiGauge databaseLimits;
-    private ControllerMetrics latest = ControllerMetrics.STANDBY;
+    private Optional<ControllerMetrics> latest = Optional.empty();
 
     public ControllerMeters(MeterRegistry registry) {
         this.registry = registry;
@@ -39,20 +41,20 @@ public final class ControllerMeters {
         this.databaseLimits = MultiGauge.builder("quorate.redis.database.limit.bytes")
                 .description("Size limit of each Redis database that has one.")
                 .register(registry);
-        gauge("quorate.controller.active", "1 if this controller is the active one.", now -> now.active() ? 1 : 0);
+        gauge("quorate.controller.active", "1 if this controller is the active one.", _ -> 1);
     }
 
-    /** Sets the values for the next scrape. */
-    public synchronized void update(ControllerMetrics metrics) {
+    /** Sets the values for the next scrape; empty on a standby. */
+    public synchronized void update(Optional<ControllerMetrics> metrics) {
         latest = metrics;
-        degraded.register(metrics.workers().stream()
+        degraded.register(metrics.map(ControllerMetrics::workers).orElse(List.of()).stream()
                 .filter(worker -> worker.degraded().isPresent()
                         && LoopId.of(worker.worker()).isFirst())
                 .map(worker -> MultiGauge.Row.of(
                         Tags.of("worker", worker.worker(), "cause", worker.diskIsSlow() ? "disk" : "network"), 1))
                 .toList());
-        updateDatabases(metrics.databases());
-        if (!metrics.active()) {
+        updateDatabases(metrics.map(ControllerMetrics::databases).orElse(List.of()));
+        if (metrics.isEmpty()) {
             clusterMeters.forEach(registry::remove);
             clusterMeters.clear();
         } else if (clusterMeters.isEmpty()) {
@@ -101,13 +103,12 @@ public final class ControllerMeters {
     private void addSurvivalMeters(String guarantee, Function<Survival, Failures> failures) {
         Map.<String, ToIntFunction<Failures>>of(
                         "node", Failures::nodes, "machine", Failures::machines, "zone", Failures::zones)
-                .forEach((domain, count) -> clusterMeters.add(Gauge.builder(
-                                "quorate.failures.tolerated",
-                                () -> count.applyAsInt(failures.apply(latest().survival())))
-                        .description(
-                                "Nodes, machines or zones that may fail now while the cluster stays available, or durable.")
-                        .tags("domain", domain, "guarantee", guarantee)
-                        .register(registry)));
+                .forEach((domain, count) -> add(
+                        "quorate.failures.tolerated",
+                        "Nodes, machines or zones that may fail now while the cluster stays available, or durable.",
+                        now -> count.applyAsInt(failures.apply(now.survival())),
+                        Tag.of("domain", domain),
+                        Tag.of("guarantee", guarantee)));
     }
 
     private void addMaintenanceMeters() {
@@ -154,17 +155,19 @@ public final class ControllerMeters {
                 now -> now.maintenance().awaitsSalvage() ? 1 : 0);
     }
 
-    private void add(String name, String description, ToDoubleFunction<ControllerMetrics> value) {
-        clusterMeters.add(gauge(name, description, value));
+    private void add(String name, String description, ToDoubleFunction<ControllerMetrics> value, Tag... tags) {
+        clusterMeters.add(gauge(name, description, value, tags));
     }
 
-    private Gauge gauge(String name, String description, ToDoubleFunction<ControllerMetrics> value) {
-        return Gauge.builder(name, () -> value.applyAsDouble(latest()))
+    /** The gauge is 0 on a standby. */
+    private Gauge gauge(String name, String description, ToDoubleFunction<ControllerMetrics> value, Tag... tags) {
+        return Gauge.builder(name, () -> latest().map(value::applyAsDouble).orElse(0.0))
                 .description(description)
+                .tags(List.of(tags))
                 .register(registry);
     }
 
-    private synchronized ControllerMetrics latest() {
+    private synchronized Optional<ControllerMetrics> latest() {
         return latest;
     }
 }

@@ -9,16 +9,16 @@ import io.quorate.core.port.Survival;
 import io.quorate.http.controller.AdminApi;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * A snapshot of the cluster's metrics. On a standby, all values are zero.
+ * A snapshot of the cluster's metrics, which only the active controller has.
  *
  * @param leaderless the number of partitions without a serving leader
  * @param controllersUp the number of controllers that responded to the last probe
  * @param clockSkewMillis the largest clock difference between a live worker and this controller
  */
 public record ControllerMetrics(
-        boolean active,
         int workersRegistered,
         int workersUp,
         int partitions,
@@ -33,34 +33,17 @@ public record ControllerMetrics(
         List<ControllerService.WorkerView> workers,
         List<AdminApi.Database> databases,
         Survival survival) {
-    public static final ControllerMetrics STANDBY = new ControllerMetrics(
-            false,
-            0,
-            0,
-            0,
-            0,
-            0,
-            0,
-            0,
-            0,
-            0,
-            ControllerService.Maintenance.NONE,
-            BackupService.Status.NONE,
-            List.of(),
-            List.of(),
-            Survival.EMPTY);
 
-    /** Must be called on the controller's event loop. */
-    static ControllerMetrics of(
+    /** Returns empty on a standby. Must be called on the controller's event loop. */
+    static Optional<ControllerMetrics> of(
             ControllerService controller, BackupService backups, List<AdminApi.Database> databases) {
         ControllerStatus status = controller.status();
         if (!status.active()) {
-            return STANDBY;
+            return Optional.empty();
         }
         List<ControllerService.WorkerView> workers = controller.workers();
         ClusterView view = controller.partitions();
-        return new ControllerMetrics(
-                true,
+        return Optional.of(new ControllerMetrics(
                 status.workersRegistered(),
                 status.workersUp(),
                 view.partitions().size(),
@@ -79,6 +62,6 @@ public record ControllerMetrics(
                 backups.status(),
                 workers,
                 databases,
-                controller.survival(view).orElseThrow());
+                controller.survival(view).orElseThrow()));
     }
 }

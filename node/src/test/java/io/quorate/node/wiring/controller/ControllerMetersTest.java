@@ -8,6 +8,7 @@ import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.Survival;
 import io.quorate.node.telemetry.Telemetry;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests the cluster metrics of a controller. */
@@ -19,8 +20,7 @@ class ControllerMetersTest {
             assertThat(telemetry.scrape())
                     .contains("quorate_controller_active 0.0")
                     .doesNotContain("quorate_workers_up", "quorate_partitions");
-            meters.update(new ControllerMetrics(
-                    true,
+            meters.update(Optional.of(new ControllerMetrics(
                     4,
                     3,
                     64,
@@ -35,7 +35,7 @@ class ControllerMetersTest {
                     BackupService.Status.NONE,
                     List.of(),
                     List.of(),
-                    new Survival("", new Survival.Failures(1, 0, 0), new Survival.Failures(2, 1, 0))));
+                    new Survival("", new Survival.Failures(1, 0, 0), new Survival.Failures(2, 1, 0)))));
             assertThat(telemetry.scrape())
                     .contains(
                             "quorate_controller_active 1.0",
@@ -54,7 +54,7 @@ class ControllerMetersTest {
                             "quorate_partitions_under_replicated 16.0",
                             "quorate_partitions_leaderless 2.0",
                             "quorate_partitions_moving 1.0");
-            meters.update(ControllerMetrics.STANDBY);
+            meters.update(Optional.empty());
             assertThat(telemetry.scrape()).doesNotContain("quorate_workers_up", "quorate_partitions");
         }
     }
