@@ -5,6 +5,7 @@ import io.quorate.core.controller.MetadataLog.Listener;
 import java.util.Optional;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -22,7 +23,7 @@ final class LeadershipNotifier {
     private final Listener listener;
     private final ListenerThread listenerThread;
     private final String controllerId;
-    private volatile Optional<DivisionInfo> division = Optional.empty();
+    private volatile @Nullable DivisionInfo division;
     private volatile long readyEpoch = -1;
     private volatile Activity announced = new Activity(false, 0, Optional.empty());
 
@@ -38,7 +39,7 @@ final class LeadershipNotifier {
 
     /** Called once the Raft server is running. */
     void joined(DivisionInfo info) {
-        division = Optional.of(info);
+        division = info;
         changed();
     }
 
@@ -88,14 +89,10 @@ final class LeadershipNotifier {
     }
 
     private Activity lookUp() {
-        return division.map(this::activityOf).orElseGet(this::announcedInactive);
-    }
-
-    private Activity announcedInactive() {
-        return new Activity(false, announced.epoch(), Optional.empty());
-    }
-
-    private Activity activityOf(DivisionInfo info) {
+        DivisionInfo info = division;
+        if (info == null) {
+            return new Activity(false, announced.epoch(), Optional.empty());
+        }
         long epoch = info.getCurrentTerm();
         boolean active = info.isLeader() && epoch == readyEpoch;
         Optional<String> leader = Optional.ofNullable(info.getLeaderId()).map(RaftPeerId::toString);
