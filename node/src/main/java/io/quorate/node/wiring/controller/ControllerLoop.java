@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.cluster.AlignedTicks;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.controller.ControllerCore;
 import io.quorate.core.controller.ControllerInput;
 import io.quorate.core.controller.MetadataLog;
@@ -170,7 +171,9 @@ final class ControllerLoop {
 
     private void execute(ControllerEffect effect) {
         switch (effect) {
-            case ControllerEffect.Propose propose -> propose(propose);
+            case ControllerEffect.Propose(long proposal, Bytes command) ->
+                Objects.requireNonNull(metadata)
+                        .propose(command, outcome -> post(new ControllerInput.ProposalCompleted(proposal, outcome)));
             case ControllerEffect.SendDirectives send -> send(send.worker(), send.directives());
             case ControllerEffect.SendMap send -> {
                 Bytes map = MessageCodecV1.encode(send.map());
@@ -181,7 +184,7 @@ final class ControllerLoop {
             case ControllerEffect.HeartbeatReply reply -> complete(heartbeats.remove(reply.requestId()), reply.reply());
             case ControllerEffect.AdminReply reply ->
                 complete(adminRequests.remove(reply.requestId()), reply.problem());
-            case ControllerEffect.Connect connect -> connect(connect);
+            case ControllerEffect.Connect connect -> connect(connect.workers());
             // These deliver further inputs, and the core is not reentrant.
             case ControllerEffect.AddVoter add -> run(() -> group().addVoter(add));
             case ControllerEffect.RemoveVoter remove -> run(() -> group().removeVoter(remove));
@@ -193,14 +196,6 @@ final class ControllerLoop {
     private static <T> void complete(@Nullable Consumer<T> callback, T result) {
         if (callback != null) {
             callback.accept(result);
-        }
-    }
-
-    private void propose(ControllerEffect.Propose propose) {
-        if (metadata != null) {
-            metadata.propose(
-                    propose.command(),
-                    outcome -> post(new ControllerInput.ProposalCompleted(propose.proposal(), outcome)));
         }
     }
 
@@ -221,14 +216,10 @@ final class ControllerLoop {
         }
     }
 
-    private void connect(ControllerEffect.Connect connect) {
+    private void connect(Map<String, WorkerAddress> workers) {
         Map<String, HostPort> peers = new TreeMap<>();
-        connect.workers()
-                .forEach(
-                        (worker, address) -> HostPort.parse(address.peer()).ifPresent(peer -> peers.put(worker, peer)));
-        if (links != null) {
-            links.addresses(peers);
-        }
+        workers.forEach((id, address) -> HostPort.parse(address.peer()).ifPresent(peer -> peers.put(id, peer)));
+        Objects.requireNonNull(links).addresses(peers);
     }
 
     private static void log(ControllerEffect.Log entry) {
