@@ -35,13 +35,8 @@ final class AdminPassword {
 
     private String loggedProblem = "";
 
-    private AdminPassword(String password, boolean requiresAuth) {
-        this.password = password;
+    AdminPassword(Path file, boolean requiresAuth) throws StartupException {
         this.requiresAuth = requiresAuth;
-    }
-
-    static AdminPassword read(Path file, boolean requiresAuth) throws StartupException {
-        String password;
         try {
             password = TextDecoding.decode(Bytes.wrap(Files.readAllBytes(file))).strip();
         } catch (CharacterCodingException malformed) {
@@ -56,7 +51,6 @@ final class AdminPassword {
         if (problem.isPresent()) {
             throw new StartupException("ADMIN_PASSWORD_FILE, " + file + ", cannot be used. " + problem.get());
         }
-        return new AdminPassword(password, requiresAuth);
     }
 
     /** Called on every controller when the rules change. */

@@ -92,7 +92,7 @@ public final class ControllerNode implements Supervisor.Instance {
         Optional<Path> password = config.security().adminPasswordFile();
         this.adminPassword = password.isPresent()
                 ? Optional.of(
-                        AdminPassword.read(password.get(), config.security().requiresAuth()))
+                        new AdminPassword(password.get(), config.security().requiresAuth()))
                 : Optional.empty();
         DataDirectory directory = options.node().directory();
         NewCluster newCluster = new NewCluster(UUID.randomUUID(), Predecessor.read(directory));

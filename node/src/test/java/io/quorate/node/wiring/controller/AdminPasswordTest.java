@@ -20,6 +20,6 @@ class AdminPasswordTest {
             throws IOException {
         Path file = Files.writeString(directory.resolve("password"), password, Charset.forName(encoding));
 
-        assertThatThrownBy(() -> AdminPassword.read(file, false)).hasMessageContainingAll(file.toString(), reason);
+        assertThatThrownBy(() -> new AdminPassword(file, false)).hasMessageContainingAll(file.toString(), reason);
     }
 }
