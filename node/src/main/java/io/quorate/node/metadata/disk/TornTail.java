@@ -12,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -168,12 +169,7 @@ public final class TornTail {
     }
 
     private static boolean containsEntry(byte[] file, int from) {
-        for (int offset = from; offset < file.length; offset++) {
-            if (isEntry(file, offset)) {
-                return true;
-            }
-        }
-        return false;
+        return IntStream.range(from, file.length).anyMatch(offset -> isEntry(file, offset));
     }
 
     /** Whether a range is all zeros. Bytes beyond the end of the file count as zeros. */
