@@ -19,6 +19,8 @@ import java.util.UUID;
 /**
  * One change to the cluster state. A record identifies the state that it was based on, and {@link ClusterState#apply}
  * ignores it if that state is outdated. {@link MetadataCodec} has the byte layouts.
+ *
+ * <p>A record is only encoded or applied, and the state copies what it keeps, so the lists need no defensive copies.
  */
 public sealed interface MetadataRecord {
     /** Returns the feature level that the cluster must have before this record is written. */
@@ -59,66 +61,38 @@ public sealed interface MetadataRecord {
     record RedisAdvertised(String worker, RedisEndpoints endpoints) implements MetadataRecord {}
 
     record TermsStarted(List<Start> starts) implements MetadataRecord {
-        public TermsStarted {
-            starts = List.copyOf(starts);
-        }
-
         /** Starts {@code term}, if {@code previousTerm} is lower and is still the current term (0 for none). */
         public record Start(int partition, long previousTerm, long term, Configuration configuration) {}
     }
 
     record LeadersElected(List<Election> elections) implements MetadataRecord {
-        public LeadersElected {
-            elections = List.copyOf(elections);
-        }
-
         /** Elects a leader, if {@code term} is the current term and has no leader yet. */
         public record Election(int partition, long term, ElectedLeader elected) {}
     }
 
     record LeadersEstablished(List<Establishment> establishments) implements MetadataRecord {
-        public LeadersEstablished {
-            establishments = List.copyOf(establishments);
-        }
-
         /** Records that the leader has committed its barrier, if {@code term} is the current term. */
         public record Establishment(int partition, long term) {}
     }
 
     /** Starts or aborts replica moves. */
     record LearnersChanged(List<LearnerChange> changes) implements MetadataRecord {
-        public LearnersChanged {
-            changes = List.copyOf(changes);
-        }
-
         /**
          * Replaces the learners, if {@code term} is the current term.
          *
          * @param move the move that needs the learners; empty to abort a move
          */
-        public record LearnerChange(int partition, long term, List<Member> learners, Optional<Move> move) {
-            public LearnerChange {
-                learners = List.copyOf(learners);
-            }
-        }
+        public record LearnerChange(int partition, long term, List<Member> learners, Optional<Move> move) {}
     }
 
     /** Raises the cluster's feature level, which every node must support from now on. */
     record LevelRaised(int level) implements MetadataRecord {}
 
     /** Removes workers permanently. A worker that a partition still needs is skipped. */
-    record WorkersForgotten(List<String> workers) implements MetadataRecord {
-        public WorkersForgotten {
-            workers = List.copyOf(workers);
-        }
-    }
+    record WorkersForgotten(List<String> workers) implements MetadataRecord {}
 
     /** Starts or cancels the drain of workers. */
-    record WorkersDrained(List<String> workers, boolean draining) implements MetadataRecord {
-        public WorkersDrained {
-            workers = List.copyOf(workers);
-        }
-    }
+    record WorkersDrained(List<String> workers, boolean draining) implements MetadataRecord {}
 
     /**
      * Continues with the surviving replicas, if the map version is still {@code basedOn}.
@@ -135,13 +109,7 @@ public sealed interface MetadataRecord {
             List<PartitionState> partitions,
             long mapVersion,
             long accessVersion)
-            implements MetadataRecord {
-
-        public Salvaged {
-            survivors = List.copyOf(survivors);
-            partitions = List.copyOf(partitions);
-        }
-    }
+            implements MetadataRecord {}
 
     /** Records the watermarks that disks have reported. A watermark is never lowered. */
     record WatermarksRaised(SortedMap<Member, Watermark> watermarks) implements MetadataRecord {
@@ -154,11 +122,7 @@ public sealed interface MetadataRecord {
      * Registers workers although their disks are stale. It precedes the {@link Salvaged} record that restarts all their
      * partitions, and takes effect under the same condition.
      */
-    record StaleDisksAccepted(long basedOn, List<RegisteredWorker> workers) implements MetadataRecord {
-        public StaleDisksAccepted {
-            workers = List.copyOf(workers);
-        }
-    }
+    record StaleDisksAccepted(long basedOn, List<RegisteredWorker> workers) implements MetadataRecord {}
 
     /** Replaces the access rules, if the new version directly follows the current one. */
     record AccessChanged(AccessRules rules) implements MetadataRecord {}
