@@ -80,10 +80,6 @@ public record RedisConfig(
         return limits.stream().mapToInt(limit -> limit.policy().level()).reduce(FeatureLevel.OLDEST_PEER, Math::max);
     }
 
-    public boolean hasDefaultLimit() {
-        return entry(0).isPresent();
-    }
-
     /** Replaces the parts of the default limit that are present. */
     public RedisConfig withDefaultLimit(Optional<Long> maxBytes, Optional<SizeLimit.Policy> policy) {
         SizeLimit before = defaultLimit();
