@@ -7,7 +7,6 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.PartitionRoute;
 import io.quorate.core.controller.state.StateChanges;
 import io.quorate.core.log.Entry;
-import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.Message;
 import io.quorate.core.replica.context.Effect;
 import io.quorate.core.worker.WorkerCore;
@@ -96,11 +95,6 @@ final class Simulation implements Observer {
 
     Clients clients() {
         return clients;
-    }
-
-    @Override
-    public void onResponse(long requestId, ClientReply response) {
-        clients.onResponse(requestId, response);
     }
 
     @Override

@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -46,16 +45,14 @@ final class BlockingPops {
     }
 
     private final SimulatedCluster cluster;
-    private final LongSupplier requestIds;
     private final Map<Long, Waiter> waiting = new TreeMap<>();
     private final List<Waiter> withoutOutcome = new ArrayList<>();
     private final Set<Long> unblocked = new HashSet<>();
     private int pausing;
     private boolean isEnding;
 
-    BlockingPops(SimulatedCluster cluster, LongSupplier requestIds) {
+    BlockingPops(SimulatedCluster cluster) {
         this.cluster = cluster;
-        this.requestIds = requestIds;
     }
 
     /** Starts a consumer at this worker if there are too few. Sometimes interrupts one, just when a push may wake it. */
@@ -99,7 +96,8 @@ final class BlockingPops {
     }
 
     private void send(Waiter waiter) {
-        long requestId = requestIds.getAsLong();
+        long requestId = cluster.requests.nextId();
+        cluster.requests.expect(requestId, response -> onResponse(requestId, waiter, response));
         waiting.put(requestId, waiter);
         RedisBatch request = new RedisBatch(
                 waiter.log().partition,
@@ -111,12 +109,8 @@ final class BlockingPops {
         waiter.worker().block(requestId, request, RedisConnections.TIMEOUT_NANOS);
     }
 
-    /** Returns false if the request is that of another client. */
-    boolean onResponse(long requestId, ClientReply response) {
-        Waiter waiter = waiting.remove(requestId);
-        if (waiter == null) {
-            return false;
-        }
+    private void onResponse(long requestId, Waiter waiter, ClientReply response) {
+        waiting.remove(requestId);
         if (response instanceof ClientReply.Executed(RedisOutcome.Done done)) {
             answered(waiter, done, unblocked.contains(requestId));
         } else {
@@ -125,7 +119,6 @@ final class BlockingPops {
                 withoutOutcome.add(waiter);
             }
         }
-        return true;
     }
 
     private void answered(Waiter waiter, RedisOutcome.Done done, boolean wasUnblocked) {

@@ -7,7 +7,6 @@ import io.quorate.api.Partitioning;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.ReadRequest;
 import io.quorate.api.Revision;
-import io.quorate.api.ScanOutcome;
 import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.cluster.Now;
@@ -23,9 +22,8 @@ import io.quorate.simulation.copy.ChangeFollower;
 import io.quorate.simulation.copy.Exports;
 import io.quorate.simulation.copy.WriteBlocks;
 import io.quorate.simulation.limit.CacheClients;
-import io.quorate.simulation.machine.Invariant;
+import io.quorate.simulation.machine.Requests;
 import io.quorate.simulation.machine.Timeline;
-import io.quorate.simulation.machine.Violation;
 import io.quorate.simulation.queue.QueueClients;
 import io.quorate.simulation.transaction.RestorePoints;
 import io.quorate.simulation.transaction.TransactionCalls;
@@ -36,7 +34,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.LongSupplier;
 
 /** Simulated clients that write and read through any worker, and retry idempotent writes. */
 public final class Clients {
@@ -51,7 +48,6 @@ public final class Clients {
     private static final double READS = 0.4;
     private static final double BURSTS = 0.01;
     private static final int MAX_BURST = 8;
-    private static final long GRACE_NANOS = 1_000 * Now.NANOS_PER_MILLI;
 
     private final SimulatedCluster cluster;
     private final ReplicaChecks invariants;
@@ -71,7 +67,6 @@ public final class Clients {
     private final Map<Long, PendingCall> inFlight = new TreeMap<>();
     private final Map<Bytes, Revision> acknowledged = new HashMap<>();
     private final Set<Long> unappliedProbes = new TreeSet<>();
-    private long lastRequestId;
     private int applied;
     private int served;
     private int operations;
@@ -85,23 +80,22 @@ public final class Clients {
         this.retries = new Retries(cluster, invariants);
         this.reads = new ReadCalls(cluster);
         this.scans = new ScanCalls(cluster, invariants, workload, partitions);
-        this.watches = new WatchCalls(cluster, invariants, partitions, () -> ++lastRequestId);
+        this.watches = new WatchCalls(cluster, invariants, partitions);
         this.sessions = new SessionCalls(cluster);
-        LongSupplier requestIds = () -> ++lastRequestId;
-        this.transactions = new TransactionCalls(cluster, invariants, requestIds, this::anyWorker);
+        this.transactions = new TransactionCalls(cluster, invariants, this::anyWorker);
         this.features = List.of(
                 transactions,
-                new QueueClients(cluster, invariants, requestIds),
-                new LargeWrites(cluster, requestIds),
-                new Documents(cluster, requestIds),
-                new SearchClients(cluster, invariants, requestIds),
-                new WatchedKeys(cluster, requestIds),
-                new Exports(cluster, invariants, requestIds),
-                new ChangeFollower(cluster, invariants, requestIds),
-                new WriteBlocks(cluster, invariants, requestIds),
-                new CacheClients(cluster, invariants, requestIds),
-                new CollectionCalls(cluster, invariants, durability, requestIds),
-                new RedisConnections(cluster, invariants, durability, requestIds));
+                new QueueClients(cluster, invariants),
+                new LargeWrites(cluster),
+                new Documents(cluster),
+                new SearchClients(cluster, invariants),
+                new WatchedKeys(cluster),
+                new Exports(cluster, invariants),
+                new ChangeFollower(cluster, invariants),
+                new WriteBlocks(cluster, invariants),
+                new CacheClients(cluster, invariants),
+                new CollectionCalls(cluster, invariants, durability),
+                new RedisConnections(cluster, invariants, durability));
         this.restorePoints = new RestorePoints(cluster, invariants, transactions, features);
         this.recorder = new CallRecorder(partitioning);
     }
@@ -143,12 +137,12 @@ public final class Clients {
         }
         if (time.chance(SCANS)) {
             operations++;
-            scans.send(++lastRequestId, worker, faultFree, TIMEOUT_NANOS);
+            scans.send(worker, faultFree, TIMEOUT_NANOS);
             return;
         }
         Bytes key = workload.key();
         int partition = partitioning.of(key);
-        sessions.ensureSession(worker, key, partition, ++lastRequestId, TIMEOUT_NANOS);
+        sessions.ensureSession(worker, key, partition, cluster.requests.nextId(), TIMEOUT_NANOS);
         int calls = 1;
         if (time.chance(BURSTS)) {
             calls = time.random().nextInt(2, MAX_BURST + 1);
@@ -179,7 +173,7 @@ public final class Clients {
 
     private void operate(SimulatedWorker worker, Bytes key, int partition, boolean faultFree) {
         Timeline time = cluster.time;
-        long requestId = ++lastRequestId;
+        long requestId = cluster.requests.nextId();
         double kind = time.random().nextDouble();
         Revision last = acknowledged.getOrDefault(key, Revision.NONE);
         Optional<WriteRequest> write = kind < READS
@@ -214,13 +208,14 @@ public final class Clients {
         long now = cluster.time.nanos();
         unappliedProbes.clear();
         workers.forEach(worker -> keys.forEach((partition, key) -> {
-            unappliedProbes.add(++lastRequestId);
+            long requestId = cluster.requests.nextId();
+            unappliedProbes.add(requestId);
             operations++;
             send(new PendingCall(
-                    lastRequestId,
+                    requestId,
                     key,
                     partition,
-                    Optional.of(WriteRequest.of(new Command.Put(key, Value.json("value-" + lastRequestId)))),
+                    Optional.of(WriteRequest.of(new Command.Put(key, Value.json("value-" + requestId)))),
                     ReadRequest.linearizable(key),
                     worker,
                     worker.processEpoch(),
@@ -245,13 +240,13 @@ public final class Clients {
 
     private void send(PendingCall call) {
         inFlight.put(call.requestId(), call);
-        SimulatedWorker worker = call.worker();
         ClientRequest request = call.write()
                 .<ClientRequest>map(ClientRequest.Write::new)
                 .orElseGet(() -> new ClientRequest.Read(call.read()));
-        worker.request(call.requestId(), request, TIMEOUT_NANOS);
+        cluster.requests.expect(call.requestId(), response -> onResponse(call, response));
+        call.worker().requireResponse(call.requestId(), request, TIMEOUT_NANOS, () -> "no response: " + call);
         if (call.isIdempotent()) {
-            cluster.time.after(TIMEOUT_NANOS + GRACE_NANOS, () -> retryIfWorkerLost(call));
+            cluster.time.after(TIMEOUT_NANOS + Requests.GRACE_NANOS, () -> retryIfWorkerLost(call));
         }
     }
 
@@ -280,40 +275,26 @@ public final class Clients {
                 300_000,
                 () -> anyWorker()
                         .ifPresentOrElse(
-                                worker -> send(call.retry(++lastRequestId, worker, cluster.time.nanos())),
+                                worker -> send(call.retry(cluster.requests.nextId(), worker, cluster.time.nanos())),
                                 () -> scheduleRetry(call)));
     }
 
-    public void onResponse(long requestId, ClientReply response) {
-        if (features.stream().anyMatch(client -> client.onResponse(requestId, response))) {
-            return;
-        }
-        switch (response) {
-            case ClientReply.Executed _, ClientReply.Polled _ ->
-                throw new IllegalStateException("request " + requestId + " has two responses");
-            case ClientReply.Written(Outcome outcome) -> written(requestId, outcome);
-            case ClientReply.Read(ReadOutcome outcome) -> read(requestId, outcome);
-            case ClientReply.Scanned(ScanOutcome outcome) -> scans.onResponse(requestId, outcome);
-            case ClientReply.Counted counted -> scans.onResponse(requestId, counted);
-            case ClientReply.Stepped _ -> {}
-            case ClientReply.Watched watched -> watches.onResponse(requestId, watched);
+    private void onResponse(PendingCall call, ClientReply response) {
+        inFlight.remove(call.requestId());
+        if (response instanceof ClientReply.Written(Outcome outcome)) {
+            written(call, outcome);
+        } else {
+            read(call, ((ClientReply.Read) response).outcome());
         }
     }
 
-    private void written(long requestId, Outcome outcome) {
-        if (sessions.opened(requestId, outcome)) {
-            return;
-        }
-        PendingCall call = inFlight.remove(requestId);
-        if (call == null) {
-            return;
-        }
+    private void written(PendingCall call, Outcome outcome) {
         if (outcome instanceof Outcome.Applied done) {
             applied++;
             if (cluster.has(Feature.CRC16)) {
                 cluster.coverage().used(Feature.CRC16);
             }
-            unappliedProbes.remove(requestId);
+            unappliedProbes.remove(call.requestId());
             scans.acknowledged(call.partition(), done.revision().index());
             reads.acknowledged(call.partition(), done.revision());
             call.commands().stream()
@@ -337,11 +318,7 @@ public final class Clients {
         acknowledged.merge(key, revision, (one, other) -> one.index() > other.index() ? one : other);
     }
 
-    private void read(long requestId, ReadOutcome outcome) {
-        PendingCall call = inFlight.remove(requestId);
-        if (call == null) {
-            return;
-        }
+    private void read(PendingCall call, ReadOutcome outcome) {
         if (!(outcome instanceof ReadOutcome.NotServed)) {
             served++;
         }
@@ -360,17 +337,8 @@ public final class Clients {
      * Checks at the end of a run that no call hangs, no rejected write was applied, and the history is linearizable.
      */
     public void check() {
-        long now = cluster.time.nanos();
-        inFlight.values().forEach(call -> {
-            boolean due = now - call.sentNanos() > TIMEOUT_NANOS + GRACE_NANOS;
-            if (due && call.worker().processEpoch() == call.processEpoch()) {
-                throw new Violation(Invariant.ANSWERED_IN_TIME, "no response: " + call);
-            }
-            if (!retries.isDuplicate(call)) {
-                recorder.recordPending(call);
-            }
-        });
-        scans.check(TIMEOUT_NANOS + GRACE_NANOS);
+        cluster.requests.check();
+        inFlight.values().stream().filter(call -> !retries.isDuplicate(call)).forEach(recorder::recordPending);
         responses.checkRejected();
         features.forEach(FeatureClient::check);
         for (int partition = 0; partition < cluster.topology().partitions(); partition++) {

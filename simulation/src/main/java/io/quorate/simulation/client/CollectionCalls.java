@@ -27,8 +27,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.LongSupplier;
 
 /**
  * Sends calls on the collections of two databases, and checks their replies against the {@link CollectionLog}. The
@@ -59,20 +57,17 @@ final class CollectionCalls implements FeatureClient {
 
     private final SimulatedCluster cluster;
     private final DurabilityCheck durability;
-    private final LongSupplier requestIds;
     private final CollectionWorkload workload;
     private final BlockingPops blocking;
     private final List<CollectionLog> logs = new ArrayList<>();
-    private final Map<Long, Request> inFlight = new TreeMap<>();
+    private final List<Request> inFlight = new ArrayList<>();
 
     /** The calls that must never run. */
     private final Map<CollectionCall, CollectionLog> rejected = new LinkedHashMap<>();
 
-    CollectionCalls(
-            SimulatedCluster cluster, ReplicaChecks invariants, DurabilityCheck durability, LongSupplier requestIds) {
+    CollectionCalls(SimulatedCluster cluster, ReplicaChecks invariants, DurabilityCheck durability) {
         this.cluster = cluster;
         this.durability = durability;
-        this.requestIds = requestIds;
         this.workload = new CollectionWorkload(cluster.time.random());
         Partitioning partitioning = cluster.topology().partitioning();
         List<Integer> databases = cluster.has(Feature.COLLECTIONS) ? RedisWorkload.databases(partitioning) : List.of();
@@ -80,7 +75,7 @@ final class CollectionCalls implements FeatureClient {
             int partition = RedisWorkload.partitionOf(partitioning, database);
             logs.add(new CollectionLog(database, partition, invariants.committed(partition)));
         }
-        this.blocking = new BlockingPops(cluster, requestIds);
+        this.blocking = new BlockingPops(cluster);
     }
 
     @Override
@@ -92,7 +87,7 @@ final class CollectionCalls implements FeatureClient {
     public void operate(SimulatedWorker worker, boolean faultFree) {
         CollectionLog log = logs.get(cluster.time.random().nextInt(logs.size()));
         blocking.maintain(log, worker, faultFree);
-        inFlight.values().removeIf(request -> !request.isOpen());
+        inFlight.removeIf(request -> !request.isOpen());
         if (faultFree || inFlight.size() < MAX_IN_FLIGHT) {
             boolean isHttp = log.database == 0 && cluster.time.chance(HTTP_WRITES);
             send(log, isHttp ? List.of(workload.httpWrite()) : workload.pipeline(log), worker, faultFree);
@@ -101,11 +96,9 @@ final class CollectionCalls implements FeatureClient {
 
     private void send(CollectionLog log, List<CollectionCall> calls, SimulatedWorker worker, boolean faultFree) {
         calls.forEach(log::sent);
-        long requestId = requestIds.getAsLong();
         long now = cluster.time.nanos();
-        inFlight.put(
-                requestId,
-                new Request(log, calls, worker, worker.processEpoch(), log.last(), log.log.last(), now, faultFree));
+        var sent = new Request(log, calls, worker, worker.processEpoch(), log.last(), log.log.last(), now, faultFree);
+        inFlight.add(sent);
         ClientRequest request = calls.getFirst().form() == CollectionCall.Form.HTTP
                 ? new ClientRequest.Write(httpWrite(calls.getFirst()))
                 : new ClientRequest.Redis(new RedisBatch(
@@ -122,7 +115,9 @@ final class CollectionCalls implements FeatureClient {
                         Optional.empty(),
                         Optional.empty(),
                         false));
-        worker.request(requestId, request, RedisConnections.TIMEOUT_NANOS);
+        long requestId = cluster.requests.expect(response -> onResponse(sent, response));
+        worker.requireResponse(
+                requestId, request, RedisConnections.TIMEOUT_NANOS, () -> log.describe("no response: " + calls));
     }
 
     private static WriteRequest httpWrite(CollectionCall call) {
@@ -140,12 +135,8 @@ final class CollectionCalls implements FeatureClient {
                         List.of(new Command.Retime(key, ttl, Condition.ALWAYS), storeToken), Optional.empty());
     }
 
-    @Override
-    public boolean onResponse(long requestId, ClientReply response) {
-        Request request = inFlight.remove(requestId);
-        if (request == null) {
-            return blocking.onResponse(requestId, response);
-        }
+    private void onResponse(Request request, ClientReply response) {
+        inFlight.remove(request);
         switch (response) {
             case ClientReply.Executed(RedisOutcome.Done done) -> checkReplies(request, done.replies());
             case ClientReply.Written(Outcome.Applied _) ->
@@ -157,7 +148,6 @@ final class CollectionCalls implements FeatureClient {
             }
             default -> requireFaults(request, response);
         }
-        return true;
     }
 
     private void checkReplies(Request request, List<Reply> replies) {
@@ -224,15 +214,9 @@ final class CollectionCalls implements FeatureClient {
         blocking.awaitEnd((log, worker) -> send(log, List.of(workload.refill(BlockingPops.MAX_WAITERS)), worker, true));
     }
 
-    /** Checks at the end of a run that no request hangs, no rejected call has run, and every pop is accounted for. */
+    /** Checks at the end of a run that no rejected call has run, and every pop is accounted for. */
     @Override
     public void check() {
-        long dueNanos = cluster.time.nanos() - RedisConnections.TIMEOUT_NANOS - RedisConnections.GRACE_NANOS;
-        for (Request request : inFlight.values()) {
-            if (request.isOpen() && request.sentNanos() < dueNanos) {
-                throw request.log().violation(Invariant.ANSWERED_IN_TIME, "no response: " + request.calls());
-            }
-        }
         rejected.forEach((call, log) -> log.stepOf(call).ifPresent(step -> {
             throw log.violation(
                     Invariant.REFUSED_IS_NOT_APPLIED,

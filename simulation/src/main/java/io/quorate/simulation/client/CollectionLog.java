@@ -234,6 +234,10 @@ final class CollectionLog {
     }
 
     Violation violation(Invariant invariant, String what) {
-        return new Violation(invariant, "partition " + partition + ": " + what.replace(CollectionCall.PADDING, ""));
+        return new Violation(invariant, describe(what));
+    }
+
+    String describe(String what) {
+        return "partition " + partition + ": " + what.replace(CollectionCall.PADDING, "");
     }
 }

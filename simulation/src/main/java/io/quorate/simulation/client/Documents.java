@@ -2,7 +2,6 @@ package io.quorate.simulation.client;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
-import io.quorate.core.message.ClientReply;
 import io.quorate.core.redis.Reply;
 import io.quorate.simulation.cluster.Feature;
 import io.quorate.simulation.cluster.FeatureClient;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -38,9 +36,9 @@ final class Documents implements FeatureClient {
 
     private int lastToken;
 
-    Documents(SimulatedCluster cluster, LongSupplier requestIds) {
+    Documents(SimulatedCluster cluster) {
         this.cluster = cluster;
-        this.databases = RedisDatabase.all(cluster, requestIds);
+        this.databases = RedisDatabase.all(cluster);
     }
 
     @Override
@@ -103,10 +101,5 @@ final class Documents implements FeatureClient {
                     .map(Record::value)
                     .ifPresent(value -> check(database, value.isDocument() ? value.bytes() : Bytes.EMPTY));
         }
-    }
-
-    @Override
-    public boolean onResponse(long requestId, ClientReply response) {
-        return databases.stream().anyMatch(database -> database.onResponse(requestId, response));
     }
 }

@@ -2,7 +2,6 @@ package io.quorate.simulation.client;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
-import io.quorate.core.message.ClientReply;
 import io.quorate.core.redis.Reply;
 import io.quorate.simulation.cluster.Feature;
 import io.quorate.simulation.cluster.FeatureClient;
@@ -15,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -43,10 +41,10 @@ final class LargeWrites implements FeatureClient {
     private final List<RedisDatabase> databases;
     private int lastToken;
 
-    LargeWrites(SimulatedCluster cluster, LongSupplier requestIds) {
+    LargeWrites(SimulatedCluster cluster) {
         this.cluster = cluster;
         this.time = cluster.time;
-        this.databases = RedisDatabase.all(cluster, requestIds);
+        this.databases = RedisDatabase.all(cluster);
     }
 
     @Override
@@ -111,10 +109,5 @@ final class LargeWrites implements FeatureClient {
                     Invariant.LARGE_WRITES_ARE_ATOMIC,
                     reader + " has a part of a write: " + values.toString().replace(PADDING, ""));
         }
-    }
-
-    @Override
-    public boolean onResponse(long requestId, ClientReply response) {
-        return databases.stream().anyMatch(database -> database.onResponse(requestId, response));
     }
 }

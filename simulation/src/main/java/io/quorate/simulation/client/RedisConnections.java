@@ -7,7 +7,6 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Publication;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
-import io.quorate.core.message.FeedOutcome;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
@@ -26,8 +25,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -48,8 +45,6 @@ final class RedisConnections implements FeatureClient {
 
     /** Long enough for several retries, and short enough that some requests time out. */
     static final long TIMEOUT_NANOS = 6_000 * Now.NANOS_PER_MILLI;
-
-    static final long GRACE_NANOS = 1_000 * Now.NANOS_PER_MILLI;
 
     private static final class Connection {
         final SimulatedWorker worker;
@@ -73,21 +68,14 @@ final class RedisConnections implements FeatureClient {
     }
 
     private record Request(
-            Connection connection,
-            int partition,
-            List<RedisCall> calls,
-            long committedAtStart,
-            long sentNanos,
-            boolean faultFree) {}
+            Connection connection, int partition, List<RedisCall> calls, long committedAtStart, boolean faultFree) {}
 
     private final SimulatedCluster cluster;
     private final DurabilityCheck durability;
-    private final LongSupplier requestIds;
     private final RedisWorkload workload;
     private final RedisSubscriber subscriber;
     private final List<RedisEffects> effects = new ArrayList<>();
     private final List<Connection> connections = new ArrayList<>();
-    private final Map<Long, Request> inFlight = new TreeMap<>();
 
     /** The calls that must never have an effect, with their partitions. */
     private final Map<RedisCall, Integer> withoutEffect = new LinkedHashMap<>();
@@ -95,11 +83,9 @@ final class RedisConnections implements FeatureClient {
     /** The flushes that were sent and not rejected. */
     private int flushes;
 
-    RedisConnections(
-            SimulatedCluster cluster, ReplicaChecks invariants, DurabilityCheck durability, LongSupplier requestIds) {
+    RedisConnections(SimulatedCluster cluster, ReplicaChecks invariants, DurabilityCheck durability) {
         this.cluster = cluster;
         this.durability = durability;
-        this.requestIds = requestIds;
         int partitions = cluster.topology().partitions();
         for (int partition = 0; partition < partitions; partition++) {
             effects.add(new RedisEffects(
@@ -109,7 +95,7 @@ final class RedisConnections implements FeatureClient {
         }
         this.workload =
                 new RedisWorkload(cluster.time, invariants, cluster.topology().partitioning());
-        this.subscriber = new RedisSubscriber(cluster, effects, requestIds);
+        this.subscriber = new RedisSubscriber(cluster, effects);
     }
 
     @Override
@@ -160,24 +146,14 @@ final class RedisConnections implements FeatureClient {
                 false);
         connection.lastMessage.ifPresent(last -> calls.forEach(call -> subscriber.expectAfter(call.token(), last)));
         long committed = effects.get(partition).log().last();
-        long requestId = requestIds.getAsLong();
-        inFlight.put(requestId, new Request(connection, partition, calls, committed, cluster.time.nanos(), faultFree));
-        connection.worker.request(requestId, new ClientRequest.Redis(batch), TIMEOUT_NANOS);
+        var request = new Request(connection, partition, calls, committed, faultFree);
+        long requestId = cluster.requests.expect(reply -> ended(request, ((ClientReply.Executed) reply).outcome()));
+        connection.worker.requireResponse(
+                requestId, new ClientRequest.Redis(batch), TIMEOUT_NANOS, () -> "no response: " + calls);
     }
 
     private static boolean has(List<RedisCall> calls, RedisCall.Kind kind) {
         return calls.stream().anyMatch(call -> call.kind() == kind);
-    }
-
-    @Override
-    public boolean onResponse(long requestId, ClientReply response) {
-        if (response instanceof ClientReply.Polled(FeedOutcome outcome)) {
-            subscriber.onResponse(requestId, outcome);
-            return true;
-        }
-        Optional<Request> request = Optional.ofNullable(inFlight.remove(requestId));
-        request.ifPresent(found -> ended(found, ((ClientReply.Executed) response).outcome()));
-        return request.isPresent();
     }
 
     private void ended(Request request, RedisOutcome outcome) {
@@ -261,15 +237,9 @@ final class RedisConnections implements FeatureClient {
         }
     }
 
-    /** Checks at the end of a run that no request hangs, and that no call had an effect that its reply denied. */
+    /** Checks at the end of a run that no call had an effect that its reply denied. */
     @Override
     public void check() {
-        for (Request request : inFlight.values()) {
-            if (request.connection().isOpen()
-                    && cluster.time.nanos() - request.sentNanos() > TIMEOUT_NANOS + GRACE_NANOS) {
-                throw new Violation(Invariant.ANSWERED_IN_TIME, "no response: " + request.calls());
-            }
-        }
         withoutEffect.forEach((call, partition) -> effects.get(partition)
                 .positionOf(call.token())
                 .ifPresent(at -> {

@@ -15,12 +15,10 @@ import io.quorate.simulation.cluster.SimulatedRedis;
 import io.quorate.simulation.cluster.SimulatedWorker;
 import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Violation;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** Sends single atomic commands to a database that the pipelines and the collections use too. */
@@ -29,21 +27,18 @@ final class RedisDatabase {
     static final String TAG = RedisWorkload.HASH_TAG;
 
     private final SimulatedCluster cluster;
-    private final LongSupplier requestIds;
     private final int number;
     private final int partition;
-    private final Map<Long, Consumer<RedisOutcome>> inFlight = new HashMap<>();
 
-    private RedisDatabase(SimulatedCluster cluster, LongSupplier requestIds, int number) {
+    private RedisDatabase(SimulatedCluster cluster, int number) {
         this.cluster = cluster;
-        this.requestIds = requestIds;
         this.number = number;
         this.partition = RedisWorkload.partitionOf(cluster.topology().partitioning(), number);
     }
 
-    static List<RedisDatabase> all(SimulatedCluster cluster, LongSupplier requestIds) {
+    static List<RedisDatabase> all(SimulatedCluster cluster) {
         return RedisWorkload.databases(cluster.topology().partitioning()).stream()
-                .map(number -> new RedisDatabase(cluster, requestIds, number))
+                .map(number -> new RedisDatabase(cluster, number))
                 .toList();
     }
 
@@ -68,8 +63,8 @@ final class RedisDatabase {
     /** Passes the reply to the callback, unless the command fails. That is a violation if it is sent without faults. */
     void send(SimulatedWorker worker, AtomicCommand command, boolean writes, Consumer<Reply> callback) {
         boolean faultFree = cluster.isFaultFree();
-        long requestId = requestIds.getAsLong();
-        inFlight.put(requestId, outcome -> {
+        long requestId = cluster.requests.expect(response -> {
+            RedisOutcome outcome = ((ClientReply.Executed) response).outcome();
             if (outcome instanceof RedisOutcome.Done done && !(done.replies().getFirst() instanceof Reply.ErrorReply)) {
                 callback.accept(done.replies().getFirst());
             } else if (faultFree) {
@@ -84,13 +79,6 @@ final class RedisDatabase {
                 writes,
                 List.of(command));
         worker.request(requestId, new ClientRequest.Redis(batch), RedisConnections.TIMEOUT_NANOS);
-    }
-
-    /** Returns false if the request is that of another client. */
-    boolean onResponse(long requestId, ClientReply response) {
-        Optional<Consumer<RedisOutcome>> callback = Optional.ofNullable(inFlight.remove(requestId));
-        callback.ifPresent(found -> found.accept(((ClientReply.Executed) response).outcome()));
-        return callback.isPresent();
     }
 
     Violation violation(Invariant invariant, String what) {

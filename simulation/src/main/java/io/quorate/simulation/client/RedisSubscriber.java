@@ -1,6 +1,7 @@
 package io.quorate.simulation.client;
 
 import io.quorate.core.cluster.Now;
+import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.FeedOutcome;
 import io.quorate.core.message.FeedRequest;
@@ -16,8 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,12 +30,8 @@ final class RedisSubscriber {
     private static final long RETRY_NANOS = 100 * Now.NANOS_PER_MILLI;
     private static final int END_POLLS = 150;
 
-    private record Poll(MessageFeed feed, FeedRequest request) {}
-
     private final SimulatedCluster cluster;
     private final List<RedisEffects> effects;
-    private final LongSupplier requestIds;
-    private final Map<Long, Poll> inFlight = new TreeMap<>();
 
     /** For each token, the last message that was acknowledged to its connection before it was sent. */
     private final Map<String, MessageFeed.Delivery> predecessors = new HashMap<>();
@@ -52,10 +47,9 @@ final class RedisSubscriber {
     /** For each partition, the last committed entry when the subscription was acknowledged; empty until then. */
     private List<Long> subscribedAfter = List.of();
 
-    RedisSubscriber(SimulatedCluster cluster, List<RedisEffects> effects, LongSupplier requestIds) {
+    RedisSubscriber(SimulatedCluster cluster, List<RedisEffects> effects) {
         this.cluster = cluster;
         this.effects = effects;
-        this.requestIds = requestIds;
         this.passed = new int[effects.size()];
         this.feed = new MessageFeed(effects.size());
     }
@@ -84,9 +78,10 @@ final class RedisSubscriber {
     }
 
     private void poll() {
+        MessageFeed polled = feed;
         for (FeedRequest request : feed.nextRequests(nowMillis())) {
-            long requestId = requestIds.getAsLong();
-            inFlight.put(requestId, new Poll(feed, request));
+            long requestId = cluster.requests.expect(
+                    reply -> onResponse(polled, request, ((ClientReply.Polled) reply).outcome()));
             Objects.requireNonNull(worker)
                     .request(requestId, new ClientRequest.Feed(request), request.timeoutMillis() * Now.NANOS_PER_MILLI);
         }
@@ -96,12 +91,11 @@ final class RedisSubscriber {
         return Objects.requireNonNull(worker).now().monotonicNanos() / Now.NANOS_PER_MILLI;
     }
 
-    void onResponse(long requestId, FeedOutcome outcome) {
-        Poll poll = inFlight.remove(requestId);
-        if (poll == null || poll.feed() != feed) {
+    private void onResponse(MessageFeed polled, FeedRequest request, FeedOutcome outcome) {
+        if (polled != feed) {
             return;
         }
-        feed.onReply(poll.request(), outcome, nowMillis());
+        feed.onReply(request, outcome, nowMillis());
         for (Optional<MessageFeed.Delivery> next = feed.next(); next.isPresent(); next = feed.next()) {
             deliver(next.get());
         }
@@ -111,7 +105,7 @@ final class RedisSubscriber {
         }
         boolean hasFailed = outcome instanceof FeedOutcome.NotServed;
         cluster.time.after(hasFailed ? RETRY_NANOS : 1, () -> {
-            if (poll.feed() == feed && isConnected()) {
+            if (polled == feed && isConnected()) {
                 if (hasFailed) {
                     feed.retry();
                 }

@@ -49,22 +49,13 @@ final class ScanCalls {
      *
      * @param acknowledgedIndex the partition's last index acknowledged to any client
      */
-    record Scan(
-            ScanRequest request,
-            Bytes pattern,
-            SimulatedWorker worker,
-            long processEpoch,
-            long sentNanos,
-            long acknowledgedIndex,
-            long establishedTerm,
-            boolean faultFree) {}
+    record Scan(ScanRequest request, Bytes pattern, long acknowledgedIndex, long establishedTerm, boolean faultFree) {}
 
     private final SimulatedCluster cluster;
     private final ReplicaChecks invariants;
     private final Workload workload;
     private final int partitions;
     private final Map<Integer, Long> acknowledged = new TreeMap<>();
-    private final Map<Long, Scan> inFlight = new TreeMap<>();
 
     ScanCalls(SimulatedCluster cluster, ReplicaChecks invariants, Workload workload, int partitions) {
         this.cluster = cluster;
@@ -77,7 +68,7 @@ final class ScanCalls {
         acknowledged.merge(partition, index, Math::max);
     }
 
-    void send(long requestId, SimulatedWorker worker, boolean faultFree, long timeoutNanos) {
+    void send(SimulatedWorker worker, boolean faultFree, long timeoutNanos) {
         RandomGenerator random = cluster.time.random();
         int partition = random.nextInt(partitions);
         ScanRequest request = new ScanRequest(
@@ -91,31 +82,38 @@ final class ScanCalls {
                 && request.limit() == MAX_KEYS / 2
                 && !request.prefix().isEmpty();
         Bytes pattern = matches ? PATTERN : Bytes.EMPTY;
-        inFlight.put(
-                requestId,
-                new Scan(
-                        request,
-                        pattern,
-                        worker,
-                        worker.processEpoch(),
-                        cluster.time.nanos(),
-                        acknowledged.getOrDefault(partition, 0L),
-                        invariants.establishedTerm(partition),
-                        faultFree));
+        long acknowledgedIndex = acknowledged.getOrDefault(partition, 0L);
+        Scan scan = new Scan(request, pattern, acknowledgedIndex, invariants.establishedTerm(partition), faultFree);
         boolean counts = worker.isConfirmed() && request.limit() <= MAX_KEYS / 3;
         // A count that waits for a long write can time out without any fault.
         boolean awaitsLocks = request.limit() == 1 && !(faultFree && cluster.has(Feature.LONG_REQUESTS));
-        worker.request(
+        long requestId = cluster.requests.nextId();
+        cluster.requests.expect(requestId, response -> onResponse(requestId, scan, response));
+        worker.requireResponse(
                 requestId,
                 counts
                         ? new ClientRequest.Count(partition, 0, awaitsLocks)
                         : new ClientRequest.Scan(request, false, pattern),
-                timeoutNanos);
+                timeoutNanos,
+                () -> "no response: " + scan);
     }
 
-    void onResponse(long requestId, ClientReply.Counted counted) {
-        Scan scan = inFlight.remove(requestId);
-        if (scan == null || counted.counts().isEmpty()) {
+    private void onResponse(long requestId, Scan scan, ClientReply response) {
+        switch (response) {
+            case ClientReply.Counted counted -> check(scan, counted);
+            case ClientReply.Scanned(ScanOutcome.Page page) -> check(scan, page);
+            case ClientReply.Scanned(ScanOutcome.NotServed failure) -> {
+                if (scan.faultFree() && !cluster.longLockWaits().explain(requestId, failure.problem())) {
+                    throw new Violation(
+                            Invariant.CALM_SUCCEEDS, "without faults, %s returned %s".formatted(scan, failure));
+                }
+            }
+            default -> throw new IllegalStateException(scan + " returned " + response);
+        }
+    }
+
+    private void check(Scan scan, ClientReply.Counted counted) {
+        if (counted.counts().isEmpty()) {
             return;
         }
         CommittedLog log = invariants.committed(scan.request().partition());
@@ -137,22 +135,6 @@ final class ScanCalls {
                     "%s returned %s, but the log implies %s".formatted(scan, counted, expected.counts()));
         }
         checkFreshness(scan, counted.applied(), counted);
-    }
-
-    void onResponse(long requestId, ScanOutcome outcome) {
-        Scan scan = inFlight.remove(requestId);
-        if (scan == null) {
-            return;
-        }
-        switch (outcome) {
-            case ScanOutcome.Page page -> check(scan, page);
-            case ScanOutcome.NotServed failure -> {
-                if (scan.faultFree() && !cluster.longLockWaits().explain(requestId, failure.problem())) {
-                    throw new Violation(
-                            Invariant.CALM_SUCCEEDS, "without faults, %s returned %s".formatted(scan, failure));
-                }
-            }
-        }
     }
 
     private void check(Scan scan, ScanOutcome.Page page) {
@@ -242,14 +224,5 @@ final class ScanCalls {
             return StoredCollection.summarize(record);
         }
         return OmittedValues.of(record);
-    }
-
-    void check(long graceNanos) {
-        for (Scan scan : inFlight.values()) {
-            boolean due = cluster.time.nanos() - scan.sentNanos() > graceNanos;
-            if (due && scan.worker().processEpoch() == scan.processEpoch()) {
-                throw new Violation(Invariant.ANSWERED_IN_TIME, "no response: " + scan);
-            }
-        }
     }
 }

@@ -21,7 +21,6 @@ import io.quorate.simulation.machine.StateKey;
 import io.quorate.simulation.queue.DatabaseClient;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -53,8 +52,8 @@ final class SearchClients extends DatabaseClient {
     private long committedNanos;
     private int lastToken;
 
-    SearchClients(SimulatedCluster cluster, ReplicaChecks invariants, LongSupplier requestIds) {
-        super(cluster, invariants, requestIds);
+    SearchClients(SimulatedCluster cluster, ReplicaChecks invariants) {
+        super(cluster, invariants);
         this.databases = IntStream.range(neighbor + 1, Databases.COUNT)
                 .filter(database -> cluster.topology().partitioning().of(Databases.prefix(database)) == partition)
                 .limit(2)

@@ -9,13 +9,13 @@ import io.quorate.api.SessionSequence;
 import io.quorate.api.WriteName;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedWorker;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** A client with one session per partition. It opens sessions, assigns sequence numbers and tracks completed writes. */
@@ -37,7 +37,6 @@ final class SessionCalls {
 
     private final SimulatedCluster cluster;
     private final Map<Integer, Sequencer> current = new HashMap<>();
-    private final Map<Long, Integer> openings = new TreeMap<>();
 
     SessionCalls(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -50,23 +49,17 @@ final class SessionCalls {
                 && (sequencer.session.isPresent() || cluster.time.nanos() - sequencer.sentNanos < OPENING_NANOS);
         if (!waits || cluster.time.chance(ABANDON_PROBABILITY)) {
             current.put(partition, new Sequencer(cluster.time.nanos()));
-            openings.put(requestId, partition);
+            cluster.requests.expect(requestId, reply -> opened(partition, ((ClientReply.Written) reply).outcome()));
             worker.request(
                     requestId, new ClientRequest.Write(WriteRequest.of(new Command.OpenSession(key))), timeoutNanos);
         }
     }
 
-    /** Handles the outcome of opening a session. Returns false if the request was something else. */
-    boolean opened(long requestId, Outcome outcome) {
-        Integer partition = openings.remove(requestId);
-        if (partition == null) {
-            return false;
-        }
+    private void opened(int partition, Outcome outcome) {
         Sequencer sequencer = current.get(partition);
         if (sequencer != null && outcome instanceof Outcome.Applied applied && sequencer.session.isEmpty()) {
             sequencer.session = Optional.of(new Session(partition, applied.revision()));
         }
-        return true;
     }
 
     /** Returns the ID of the next write, if a session is open and has a free sequence number. */

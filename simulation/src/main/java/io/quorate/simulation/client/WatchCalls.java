@@ -12,11 +12,8 @@ import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Violation;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.LongSupplier;
 
 /** Runs the watchers. Each polls one worker, and resumes from its position when it reconnects to another. */
 final class WatchCalls {
@@ -27,20 +24,15 @@ final class WatchCalls {
     private static final int END_POLLS = 40;
     private static final long END_PAUSE_NANOS = 250 * Now.NANOS_PER_MILLI;
 
-    private record Poll(Watcher watcher, long connection, int partition) {}
-
     private final SimulatedCluster cluster;
     private final ReplicaChecks invariants;
     private final int partitions;
-    private final LongSupplier requestIds;
     private final List<Watcher> watchers = new ArrayList<>();
-    private final Map<Long, Poll> inFlight = new TreeMap<>();
 
-    WatchCalls(SimulatedCluster cluster, ReplicaChecks invariants, int partitions, LongSupplier requestIds) {
+    WatchCalls(SimulatedCluster cluster, ReplicaChecks invariants, int partitions) {
         this.cluster = cluster;
         this.invariants = invariants;
         this.partitions = partitions;
-        this.requestIds = requestIds;
     }
 
     /** Reconnects the watchers that lost their worker, and a few others at random. */
@@ -59,22 +51,22 @@ final class WatchCalls {
 
     private void poll(Watcher watcher) {
         for (WatchRequest request : watcher.nextRequests()) {
-            long requestId = requestIds.getAsLong();
-            inFlight.put(requestId, new Poll(watcher, watcher.connection(), request.partition()));
+            long connection = watcher.connection();
+            long requestId = cluster.requests.expect(
+                    reply -> onResponse(watcher, connection, request.partition(), (ClientReply.Watched) reply));
             long timeoutNanos = request.waitMillis() * Now.NANOS_PER_MILLI + SLACK_NANOS;
             watcher.worker().request(requestId, new ClientRequest.Watch(request), timeoutNanos);
         }
     }
 
-    void onResponse(long requestId, ClientReply.Watched reply) {
-        Poll poll = inFlight.remove(requestId);
-        if (poll == null || poll.watcher().connection() != poll.connection()) {
+    private void onResponse(Watcher watcher, long connection, int partition, ClientReply.Watched reply) {
+        if (watcher.connection() != connection) {
             return;
         }
-        poll.watcher().onResponse(poll.partition(), reply);
+        watcher.onResponse(partition, reply);
         cluster.time.within(1_000, 40_000, () -> {
-            if (poll.watcher().connection() == poll.connection()) {
-                poll(poll.watcher());
+            if (watcher.connection() == connection) {
+                poll(watcher);
             }
         });
     }

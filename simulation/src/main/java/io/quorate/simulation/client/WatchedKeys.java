@@ -1,7 +1,6 @@
 package io.quorate.simulation.client;
 
 import io.quorate.api.Revision;
-import io.quorate.core.message.ClientReply;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Reply;
 import io.quorate.simulation.cluster.Coverage;
@@ -13,7 +12,6 @@ import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Timeline;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongSupplier;
 
 /**
  * Watches an absent key with WATCH, has it created and removed again, and checks that EXEC fails. Both the change and EXEC
@@ -30,10 +28,10 @@ final class WatchedKeys implements FeatureClient {
     private final Timeline time;
     private final List<RedisDatabase> databases;
 
-    WatchedKeys(SimulatedCluster cluster, LongSupplier requestIds) {
+    WatchedKeys(SimulatedCluster cluster) {
         this.cluster = cluster;
         this.time = cluster.time;
-        this.databases = RedisDatabase.all(cluster, requestIds);
+        this.databases = RedisDatabase.all(cluster);
     }
 
     @Override
@@ -93,10 +91,5 @@ final class WatchedKeys implements FeatureClient {
 
     private boolean isLong() {
         return cluster.has(Feature.LONG_REQUESTS) && time.chance(0.5);
-    }
-
-    @Override
-    public boolean onResponse(long requestId, ClientReply response) {
-        return databases.stream().anyMatch(database -> database.onResponse(requestId, response));
     }
 }

@@ -2,7 +2,6 @@ package io.quorate.simulation.cluster;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
-import io.quorate.core.message.ClientReply;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -16,9 +15,6 @@ public interface FeatureClient {
 
     /** Sends some requests to the worker. If {@code faultFree}, they must succeed. */
     void operate(SimulatedWorker worker, boolean faultFree);
-
-    /** Returns false if the request is that of another client. */
-    boolean onResponse(long requestId, ClientReply response);
 
     /** Checks a restore. The function returns the record of a stored key, even if it has expired. */
     default void checkRestored(Function<Bytes, Optional<Record>> restored) {}

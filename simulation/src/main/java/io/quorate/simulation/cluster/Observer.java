@@ -2,15 +2,12 @@ package io.quorate.simulation.cluster;
 
 import io.quorate.core.controller.state.StateChanges;
 import io.quorate.core.log.Entry;
-import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.Message;
 import io.quorate.core.replica.context.Effect;
 import io.quorate.core.worker.WorkerCore;
 
 /** Receives the events of a simulated cluster on behalf of the clients, checks and fault injector. */
 public interface Observer {
-    default void onResponse(long requestId, ClientReply response) {}
-
     default void onEntryWritten(int partition, Entry entry) {}
 
     /** A worker has handled its inputs, and the resulting effects have not been executed yet. */

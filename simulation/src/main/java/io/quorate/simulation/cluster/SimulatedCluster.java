@@ -15,6 +15,7 @@ import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.controller.state.RetainedConfiguration;
 import io.quorate.core.log.LogRecord;
 import io.quorate.core.replica.rules.Rules;
+import io.quorate.simulation.machine.Requests;
 import io.quorate.simulation.machine.SimulatedClock;
 import io.quorate.simulation.machine.SimulatedNetwork;
 import io.quorate.simulation.machine.SnapshotChunks;
@@ -36,6 +37,7 @@ public final class SimulatedCluster {
 
     public final Timeline time;
     public final SimulatedNetwork network;
+    public final Requests requests;
     private final long seed;
     private final Topology topology;
     private final boolean drift;
@@ -73,6 +75,7 @@ public final class SimulatedCluster {
         this.rules = bug.<Rules>map(BuggyRules::new).orElse(Rules.STANDARD);
         this.time = new Timeline(seed);
         this.network = new SimulatedNetwork(time);
+        this.requests = new Requests(time);
         this.longLockWaits = new LongLockWaits(
                 time,
                 topology.partitioning(),

@@ -32,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -430,13 +431,20 @@ public final class SimulatedWorker implements SimulatedLogWriter.Host {
         submit(_ -> connections().request(requestId, request, timeoutNanos));
     }
 
+    /** Sends a request that must get a response unless this process stops. The message reports that it got none. */
+    public void requireResponse(long requestId, ClientRequest request, long timeoutNanos, Supplier<String> message) {
+        long sentIn = processEpoch;
+        cluster.requests.require(requestId, timeoutNanos, () -> sentIn == processEpoch, message);
+        request(requestId, request, timeoutNanos);
+    }
+
     private SimulatedConnections connections() {
         return Objects.requireNonNull(connections);
     }
 
     private void respond(long requestId, ClientReply reply) {
         time.publish(new Event.ResponseSent(requestId, reply));
-        cluster.observer().onResponse(requestId, reply);
+        cluster.requests.respond(requestId, reply);
         cluster.longLockWaits().ended(requestId);
     }
 

@@ -16,7 +16,6 @@ import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.queue.DatabaseClient;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 
 /** Asks for the changed keys of a database, as a reverse migration does. A leader names them all, or says that it cannot. */
 public final class ChangeFollower extends DatabaseClient {
@@ -24,8 +23,8 @@ public final class ChangeFollower extends DatabaseClient {
 
     private Revision position = Revision.NONE;
 
-    public ChangeFollower(SimulatedCluster cluster, ReplicaChecks invariants, LongSupplier requestIds) {
-        super(cluster, invariants, requestIds);
+    public ChangeFollower(SimulatedCluster cluster, ReplicaChecks invariants) {
+        super(cluster, invariants);
     }
 
     @Override

@@ -36,7 +36,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /** Reads a database or its whole partition from a snapshot, page by page and through any workers. */
@@ -52,8 +51,8 @@ public final class Exports extends DatabaseClient {
     private int lastId;
     private int running;
 
-    public Exports(SimulatedCluster cluster, ReplicaChecks invariants, LongSupplier requestIds) {
-        super(cluster, invariants, requestIds);
+    public Exports(SimulatedCluster cluster, ReplicaChecks invariants) {
+        super(cluster, invariants);
     }
 
     @Override

@@ -24,7 +24,6 @@ import io.quorate.simulation.queue.Jobs;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 
 /**
  * Makes one database at a time read-only for a few seconds, as a cutover that is then canceled does. The other clients keep
@@ -42,8 +41,8 @@ public final class WriteBlocks extends DatabaseClient {
     /** Whether a command that lifts a block may still take effect, because its outcome is unknown. */
     private boolean mayBeLifted;
 
-    public WriteBlocks(SimulatedCluster cluster, ReplicaChecks invariants, LongSupplier requestIds) {
-        super(cluster, invariants, requestIds);
+    public WriteBlocks(SimulatedCluster cluster, ReplicaChecks invariants) {
+        super(cluster, invariants);
     }
 
     @Override

@@ -26,10 +26,8 @@ import io.quorate.simulation.history.Result;
 import io.quorate.simulation.recording.PartitionRecorder;
 import io.quorate.simulation.recording.Recording;
 import io.quorate.simulation.recording.RecordingBuilder;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -51,11 +49,9 @@ final class QuorateModel implements Model, Observer {
     private final String shownKey;
     private final LabNetwork links;
     private final PartitionRecorder recorder;
-    private final Map<Long, Consumer<ClientReply>> waiting = new HashMap<>();
     private final Set<String> poweredOff = new HashSet<>();
     private final Set<String> restored = new HashSet<>();
-    private long lastRequestId;
-    private long watchRequestId;
+    private long lastPoll;
     private Optional<Revision> watched = Optional.empty();
 
     QuorateModel(long seed, Optional<InjectedBug> bug, List<String> keys, String shownKey) {
@@ -207,27 +203,23 @@ final class QuorateModel implements Model, Observer {
     /** Polls again after each response, and switches to the next worker on a timeout. */
     @Override
     public void watch(String worker) {
-        long requestId = lastRequestId + 1;
-        waiting.remove(watchRequestId);
-        watchRequestId = requestId;
+        long poll = ++lastPoll;
         request(
                 worker,
                 new ClientRequest.Watch(new WatchRequest(0, NAME, watched, 0, WatchRequest.MAX_BYTES, WATCH_MILLIS)),
                 response -> {
-                    if (response instanceof ClientReply.Watched(WatchOutcome.Changes changes, var _)) {
+                    if (poll == lastPoll
+                            && response instanceof ClientReply.Watched(WatchOutcome.Changes changes, var _)) {
                         deliver(worker, changes);
-                        watchLater(requestId, worker, 2 * links.nanos(worker, Recording.CLIENT));
+                        watchLater(poll, worker, 2 * links.nanos(worker, Recording.CLIENT));
                     }
                 });
-        watchLater(
-                requestId,
-                Click.WORKERS.get((Click.WORKERS.indexOf(worker) + 1) % Click.WORKERS.size()),
-                TIMEOUT_NANOS);
+        watchLater(poll, Click.WORKERS.get((Click.WORKERS.indexOf(worker) + 1) % Click.WORKERS.size()), TIMEOUT_NANOS);
     }
 
-    private void watchLater(long requestId, String worker, long nanos) {
+    private void watchLater(long poll, String worker, long nanos) {
         cluster.time.after(nanos, () -> {
-            if (watchRequestId == requestId) {
+            if (poll == lastPoll) {
                 watch(worker);
             }
         });
@@ -248,12 +240,6 @@ final class QuorateModel implements Model, Observer {
     }
 
     private void request(String worker, ClientRequest request, Consumer<ClientReply> response) {
-        waiting.put(++lastRequestId, response);
-        cluster.worker(worker).request(lastRequestId, request, TIMEOUT_NANOS);
-    }
-
-    @Override
-    public void onResponse(long requestId, ClientReply response) {
-        Optional.ofNullable(waiting.remove(requestId)).ifPresent(caller -> caller.accept(response));
+        cluster.worker(worker).request(cluster.requests.expect(response), request, TIMEOUT_NANOS);
     }
 }

@@ -32,7 +32,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.LongSupplier;
 
 /**
  * Fills one database beyond its size limit, with commands, scripts, long requests and HTTP writes. The other database has no
@@ -67,8 +66,8 @@ public final class CacheClients extends DatabaseClient {
 
     private int lastToken;
 
-    public CacheClients(SimulatedCluster cluster, ReplicaChecks invariants, LongSupplier requestIds) {
-        super(cluster, invariants, requestIds);
+    public CacheClients(SimulatedCluster cluster, ReplicaChecks invariants) {
+        super(cluster, invariants);
         SizeLimit.Policy policy = cluster.has(Feature.SIZE_LIMITS)
                 ? any(List.of(SizeLimit.Policy.values()))
                 : SizeLimit.Policy.NOEVICTION;

@@ -25,13 +25,11 @@ import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Timeline;
 import io.quorate.simulation.machine.Violation;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -56,10 +54,8 @@ public abstract class DatabaseClient implements FeatureClient {
     public final int neighbor;
 
     private final ReplicaChecks invariants;
-    private final LongSupplier requestIds;
-    private final Map<Long, Consumer<ClientReply>> inFlight = new HashMap<>();
 
-    protected DatabaseClient(SimulatedCluster cluster, ReplicaChecks invariants, LongSupplier requestIds) {
+    protected DatabaseClient(SimulatedCluster cluster, ReplicaChecks invariants) {
         Partitioning partitioning = cluster.topology().partitioning();
         this.cluster = cluster;
         this.time = cluster.time;
@@ -70,17 +66,6 @@ public abstract class DatabaseClient implements FeatureClient {
                 .orElseThrow();
         this.log = invariants.committed(partition);
         this.invariants = invariants;
-        this.requestIds = requestIds;
-    }
-
-    @Override
-    public final boolean onResponse(long requestId, ClientReply response) {
-        Consumer<ClientReply> callback = inFlight.remove(requestId);
-        if (callback != null) {
-            // The client acts after the worker's iteration has ended.
-            time.after(1, () -> callback.accept(response));
-        }
-        return callback != null;
     }
 
     /** Sends a command to {@link #DATABASE}. */
@@ -130,17 +115,20 @@ public abstract class DatabaseClient implements FeatureClient {
     }
 
     private long register(SimulatedWorker worker, ClientReply lost, Consumer<ClientReply> callback) {
-        long requestId = requestIds.getAsLong();
-        inFlight.put(requestId, callback);
+        // The client acts after the worker's iteration has ended.
+        long requestId = cluster.requests.expect(response -> time.after(1, () -> callback.accept(response)));
         watch(requestId, worker, worker.processEpoch(), lost);
         return requestId;
     }
 
     private void watch(long requestId, SimulatedWorker worker, long processEpoch, ClientReply lost) {
         after(1_000, () -> {
+            if (!cluster.requests.isPending(requestId)) {
+                return;
+            }
             if (worker.processEpoch() != processEpoch) {
-                onResponse(requestId, lost);
-            } else if (inFlight.containsKey(requestId)) {
+                cluster.requests.respond(requestId, lost);
+            } else {
                 watch(requestId, worker, processEpoch, lost);
             }
         });

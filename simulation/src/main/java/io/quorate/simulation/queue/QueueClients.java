@@ -5,7 +5,6 @@ import io.quorate.simulation.check.ReplicaChecks;
 import io.quorate.simulation.cluster.Feature;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedWorker;
-import java.util.function.LongSupplier;
 
 /** The clients of one Redis database that has long requests and redelivery. */
 public final class QueueClients extends DatabaseClient {
@@ -20,8 +19,8 @@ public final class QueueClients extends DatabaseClient {
     private final Sequence sequence = new Sequence(this);
     private final Jobs jobs = new Jobs(this, DATABASE);
 
-    public QueueClients(SimulatedCluster cluster, ReplicaChecks invariants, LongSupplier requestIds) {
-        super(cluster, invariants, requestIds);
+    public QueueClients(SimulatedCluster cluster, ReplicaChecks invariants) {
+        super(cluster, invariants);
     }
 
     @Override

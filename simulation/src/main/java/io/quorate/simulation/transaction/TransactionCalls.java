@@ -44,7 +44,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -54,7 +53,6 @@ import java.util.function.Supplier;
 public final class TransactionCalls implements FeatureClient {
     private static final double SHARE = 0.1;
     private static final long TIMEOUT_NANOS = 4_000 * Now.NANOS_PER_MILLI;
-    private static final long GRACE_NANOS = 1_000 * Now.NANOS_PER_MILLI;
     private static final int MAX_BURST = 4;
     private static final long BURST_MICROS = 8_000;
     private static final int MAX_ATTEMPTS = 3;
@@ -65,34 +63,26 @@ public final class TransactionCalls implements FeatureClient {
     /** How often a key of a call is read as soon as the call has committed. */
     private static final double PROBES = 0.3;
 
-    private record Pending(SimulatedWorker worker, long processEpoch, long sentNanos, Consumer<ClientReply> callback) {}
-
     /** @param start the state of the history when the call was first sent */
     private record Sent(TransactionCall call, int start, int attempt, boolean faultFree) {}
 
     private final SimulatedCluster cluster;
 
     private final Timeline time;
-    private final LongSupplier requestIds;
     private final Supplier<Optional<SimulatedWorker>> workers;
     private final int partitions;
     private final Partitioning partitioning;
     private final SerialHistory history;
     private final RestoredTransactions restored;
     private final StepChecks steps;
-    private final Map<Long, Pending> inFlight = new TreeMap<>();
     private final List<TransactionCall> rejected = new ArrayList<>();
 
     /** @param workers returns any running worker */
     public TransactionCalls(
-            SimulatedCluster cluster,
-            ReplicaChecks invariants,
-            LongSupplier requestIds,
-            Supplier<Optional<SimulatedWorker>> workers) {
+            SimulatedCluster cluster, ReplicaChecks invariants, Supplier<Optional<SimulatedWorker>> workers) {
         this.cluster = cluster;
 
         this.time = cluster.time;
-        this.requestIds = requestIds;
         this.workers = workers;
         this.partitions = cluster.topology().partitions();
         this.partitioning = cluster.topology().partitioning();
@@ -141,7 +131,7 @@ public final class TransactionCalls implements FeatureClient {
         for (SimulatedWorker deposed : cluster.workers()) {
             if (deposed != from && leadsBefore(deposed, step.partition(), term)) {
                 var request = new ForwardedRequest(
-                        requestIds.getAsLong(), step.partition(), TIMEOUT_NANOS / Now.NANOS_PER_MILLI, 0, step);
+                        cluster.requests.nextId(), step.partition(), TIMEOUT_NANOS / Now.NANOS_PER_MILLI, 0, step);
                 time.after(1, () -> deposed.receive(from.id, new Message.Forward(request)));
             }
         }
@@ -167,7 +157,7 @@ public final class TransactionCalls implements FeatureClient {
                     list(worker, faultFree);
                     return;
                 }
-                var call = TransactionCall.random("transaction-" + requestIds.getAsLong(), time.random());
+                var call = TransactionCall.random("transaction-" + cluster.requests.nextId(), time.random());
                 history.sent(call);
                 send(worker, new Sent(call, history.now(), 1, faultFree));
             });
@@ -193,16 +183,8 @@ public final class TransactionCalls implements FeatureClient {
     }
 
     private void request(SimulatedWorker worker, ClientRequest request, Consumer<ClientReply> callback) {
-        long requestId = requestIds.getAsLong();
-        inFlight.put(requestId, new Pending(worker, worker.processEpoch(), time.nanos(), callback));
-        worker.request(requestId, request, TIMEOUT_NANOS);
-    }
-
-    @Override
-    public boolean onResponse(long requestId, ClientReply response) {
-        Optional<Pending> pending = Optional.ofNullable(inFlight.remove(requestId));
-        pending.ifPresent(found -> found.callback().accept(response));
-        return pending.isPresent();
+        long requestId = cluster.requests.expect(callback);
+        worker.requireResponse(requestId, request, TIMEOUT_NANOS, () -> "no response to request " + requestId);
     }
 
     private void send(SimulatedWorker worker, Sent sent) {
@@ -428,16 +410,9 @@ public final class TransactionCalls implements FeatureClient {
         }
     }
 
-    /** Checks at the end of a run that no request hangs, no key is locked, and exactly the committed calls took effect. */
+    /** Checks at the end of a run that no key is locked, and exactly the committed calls took effect. */
     @Override
     public void check() {
-        for (Map.Entry<Long, Pending> each : inFlight.entrySet()) {
-            Pending pending = each.getValue();
-            if (pending.worker().processEpoch() == pending.processEpoch()
-                    && time.nanos() - pending.sentNanos() > TIMEOUT_NANOS + GRACE_NANOS) {
-                throw new Violation(Invariant.ANSWERED_IN_TIME, "no response to request " + each.getKey());
-            }
-        }
         for (int partition = 0; partition < partitions; partition++) {
             Optional<Record> open = steps.rows(partition).findFirst();
             if (open.isPresent()) {
