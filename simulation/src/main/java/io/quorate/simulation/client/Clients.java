@@ -154,7 +154,7 @@ public final class Clients {
     }
 
     private Optional<FeatureClient> chooseClient(SimulatedWorker worker) {
-        double requested = features.stream().mapToDouble(FeatureClient::share).sum();
+        double requested = features.stream().mapToDouble(client -> client.share).sum();
         double meanPauseSeconds = cluster.profile().maxCallPauseMicros() / 2e6;
         double allowed = Math.min(MAX_FEATURE_SHARE, MAX_FEATURE_RATE * meanPauseSeconds);
         double drawn = cluster.time.random().nextDouble() * Math.max(1, requested / allowed);
@@ -163,7 +163,7 @@ public final class Clients {
             return Optional.empty();
         }
         for (FeatureClient client : features) {
-            drawn -= client.share();
+            drawn -= client.share;
             if (drawn < 0) {
                 return Optional.of(client);
             }

@@ -32,7 +32,7 @@ import java.util.Optional;
  * Sends calls on the collections of two databases, and checks their replies against the {@link CollectionLog}. The
  * databases are flushed by the other clients.
  */
-final class CollectionCalls implements FeatureClient {
+final class CollectionCalls extends FeatureClient {
     private static final double SHARE = 0.12;
 
     private static final int MAX_IN_FLIGHT = 6;
@@ -55,7 +55,6 @@ final class CollectionCalls implements FeatureClient {
         }
     }
 
-    private final SimulatedCluster cluster;
     private final DurabilityCheck durability;
     private final CollectionWorkload workload;
     private final BlockingPops blocking;
@@ -66,9 +65,9 @@ final class CollectionCalls implements FeatureClient {
     private final Map<CollectionCall, CollectionLog> rejected = new LinkedHashMap<>();
 
     CollectionCalls(SimulatedCluster cluster, ReplicaChecks invariants, DurabilityCheck durability) {
-        this.cluster = cluster;
+        super(cluster, SHARE, Feature.COLLECTIONS);
         this.durability = durability;
-        this.workload = new CollectionWorkload(cluster.time.random());
+        this.workload = new CollectionWorkload(time.random());
         Partitioning partitioning = cluster.topology().partitioning();
         List<Integer> databases = cluster.has(Feature.COLLECTIONS) ? RedisWorkload.databases(partitioning) : List.of();
         for (int database : databases) {
@@ -79,24 +78,19 @@ final class CollectionCalls implements FeatureClient {
     }
 
     @Override
-    public double share() {
-        return cluster.has(Feature.COLLECTIONS) ? SHARE : 0;
-    }
-
-    @Override
     public void operate(SimulatedWorker worker, boolean faultFree) {
-        CollectionLog log = logs.get(cluster.time.random().nextInt(logs.size()));
+        CollectionLog log = logs.get(time.random().nextInt(logs.size()));
         blocking.maintain(log, worker, faultFree);
         inFlight.removeIf(request -> !request.isOpen());
         if (faultFree || inFlight.size() < MAX_IN_FLIGHT) {
-            boolean isHttp = log.database == 0 && cluster.time.chance(HTTP_WRITES);
+            boolean isHttp = log.database == 0 && time.chance(HTTP_WRITES);
             send(log, isHttp ? List.of(workload.httpWrite()) : workload.pipeline(log), worker, faultFree);
         }
     }
 
     private void send(CollectionLog log, List<CollectionCall> calls, SimulatedWorker worker, boolean faultFree) {
         calls.forEach(log::sent);
-        long now = cluster.time.nanos();
+        long now = time.nanos();
         var sent = new Request(log, calls, worker, worker.processEpoch(), log.last(), log.log.last(), now, faultFree);
         inFlight.add(sent);
         ClientRequest request = calls.getFirst().form() == CollectionCall.Form.HTTP

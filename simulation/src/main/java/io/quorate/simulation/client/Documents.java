@@ -22,13 +22,12 @@ import java.util.regex.Pattern;
  * Transactions that append a token to an array of a JSON document, and count it in a number. Another client may flush the
  * document, so its first token identifies it.
  */
-final class Documents implements FeatureClient {
+final class Documents extends FeatureClient {
     private static final double SHARE = 0.03;
     private static final double WRITES = 0.7;
     private static final String KEY = RedisDatabase.TAG + "document";
     private static final Pattern TEXT = Pattern.compile("\\{\"count\":(\\d+),\"tokens\":\\[([\\d,]+)]}");
 
-    private final SimulatedCluster cluster;
     private final List<RedisDatabase> databases;
 
     /** The most tokens that a client has seen in each document, by the first. */
@@ -37,19 +36,14 @@ final class Documents implements FeatureClient {
     private int lastToken;
 
     Documents(SimulatedCluster cluster) {
-        this.cluster = cluster;
+        super(cluster, SHARE, Feature.DOCUMENTS);
         this.databases = RedisDatabase.all(cluster);
     }
 
     @Override
-    public double share() {
-        return cluster.has(Feature.DOCUMENTS) ? SHARE : 0;
-    }
-
-    @Override
     public void operate(SimulatedWorker worker, boolean faultFree) {
-        RedisDatabase database = databases.get(cluster.time.random().nextInt(databases.size()));
-        boolean writes = cluster.time.chance(WRITES);
+        RedisDatabase database = databases.get(time.random().nextInt(databases.size()));
+        boolean writes = time.chance(WRITES);
         String token = Integer.toString(++lastToken);
         List<String> commands = new ArrayList<>();
         if (writes) {
@@ -59,7 +53,7 @@ final class Documents implements FeatureClient {
         }
         commands.add("JSON.GET " + KEY);
         int last = commands.size() - 1;
-        boolean isLong = cluster.has(Feature.LONG_REQUESTS) && cluster.time.chance(0.5);
+        boolean isLong = cluster.has(Feature.LONG_REQUESTS) && time.chance(0.5);
         Map<String, List<String>> before = Map.copyOf(longest);
         database.send(worker, RedisDatabase.transaction(commands, Map.of(), isLong), writes, reply -> {
             Reply read = ((Reply.Array) reply).items().get(last);

@@ -8,7 +8,6 @@ import io.quorate.simulation.cluster.FeatureClient;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedWorker;
 import io.quorate.simulation.machine.Invariant;
-import io.quorate.simulation.machine.Timeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +20,7 @@ import java.util.stream.IntStream;
  * different groups start together, and so follow each other without a pause. Reads and restores must find one token in a
  * group.
  */
-final class LargeWrites implements FeatureClient {
+final class LargeWrites extends FeatureClient {
     private static final double SHARE = 0.02;
     private static final int GROUPS = 2;
     private static final int KEYS = 3;
@@ -36,20 +35,12 @@ final class LargeWrites implements FeatureClient {
 
     private static final long MAX_READ_DELAY_MICROS = 100_000;
 
-    private final SimulatedCluster cluster;
-    private final Timeline time;
     private final List<RedisDatabase> databases;
     private int lastToken;
 
     LargeWrites(SimulatedCluster cluster) {
-        this.cluster = cluster;
-        this.time = cluster.time;
+        super(cluster, SHARE, Feature.LONG_REQUESTS);
         this.databases = RedisDatabase.all(cluster);
-    }
-
-    @Override
-    public double share() {
-        return cluster.has(Feature.LONG_REQUESTS) ? SHARE : 0;
     }
 
     @Override

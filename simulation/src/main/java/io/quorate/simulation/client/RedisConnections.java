@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * Simulated Redis connections. Each has one request in flight, and sends the calls that the leader did not reach again,
  * as a worker does for a real connection. Retries are left to the production gateway.
  */
-final class RedisConnections implements FeatureClient {
+final class RedisConnections extends FeatureClient {
     private static final double SHARE = 0.12;
 
     private static final int CONNECTIONS = 4;
@@ -70,7 +70,6 @@ final class RedisConnections implements FeatureClient {
     private record Request(
             Connection connection, int partition, List<RedisCall> calls, long committedAtStart, boolean faultFree) {}
 
-    private final SimulatedCluster cluster;
     private final DurabilityCheck durability;
     private final RedisWorkload workload;
     private final RedisSubscriber subscriber;
@@ -84,7 +83,7 @@ final class RedisConnections implements FeatureClient {
     private int flushes;
 
     RedisConnections(SimulatedCluster cluster, ReplicaChecks invariants, DurabilityCheck durability) {
-        this.cluster = cluster;
+        super(cluster, SHARE, Feature.PIPELINES);
         this.durability = durability;
         int partitions = cluster.topology().partitions();
         for (int partition = 0; partition < partitions; partition++) {
@@ -94,13 +93,8 @@ final class RedisConnections implements FeatureClient {
                     RedisWorkload.databases(cluster.topology().partitioning()).getLast()));
         }
         this.workload =
-                new RedisWorkload(cluster.time, invariants, cluster.topology().partitioning());
+                new RedisWorkload(time, invariants, cluster.topology().partitioning());
         this.subscriber = new RedisSubscriber(cluster, effects);
-    }
-
-    @Override
-    public double share() {
-        return cluster.has(Feature.PIPELINES) ? SHARE : 0;
     }
 
     @Override
@@ -117,12 +111,12 @@ final class RedisConnections implements FeatureClient {
             connections.add(new Connection(any));
         }
         List<Connection> sending = new ArrayList<>(connections);
-        if (cluster.time.chance(BURSTS)) {
+        if (time.chance(BURSTS)) {
             any.batchNextInputs();
             Stream.generate(() -> new Connection(any)).limit(BURST_CONNECTIONS).forEach(sending::add);
         }
         for (Connection connection : sending) {
-            if (connection.isIdle && cluster.time.chance(SENDS)) {
+            if (connection.isIdle && time.chance(SENDS)) {
                 RedisWorkload.Pipeline pipeline = workload.next();
                 send(connection, pipeline.partition(), pipeline.calls(), faultFree);
             }
@@ -190,7 +184,7 @@ final class RedisConnections implements FeatureClient {
         if (!rest.isEmpty()) {
             cluster.coverage().record(Coverage.RareEvent.REDIS_PIPELINE_SPLIT);
             connection.isIdle = false;
-            cluster.time.after(1, () -> {
+            time.after(1, () -> {
                 if (connection.isOpen()) {
                     send(connection, partition, rest, request.faultFree());
                 }

@@ -53,18 +53,13 @@ final class SearchClients extends DatabaseClient {
     private int lastToken;
 
     SearchClients(SimulatedCluster cluster, ReplicaChecks invariants) {
-        super(cluster, invariants);
+        super(cluster, invariants, SHARE, Feature.SEARCH);
         this.databases = IntStream.range(neighbor + 1, Databases.COUNT)
                 .filter(database -> cluster.topology().partitioning().of(Databases.prefix(database)) == partition)
                 .limit(2)
                 .boxed()
                 .toList();
         invariants.onCommitted((_, of) -> committedNanos = of == partition ? time.nanos() : committedNanos);
-    }
-
-    @Override
-    public double share() {
-        return cluster.has(Feature.SEARCH) ? SHARE : 0;
     }
 
     @Override

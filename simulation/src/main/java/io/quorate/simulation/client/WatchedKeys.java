@@ -9,7 +9,6 @@ import io.quorate.simulation.cluster.FeatureClient;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedWorker;
 import io.quorate.simulation.machine.Invariant;
-import io.quorate.simulation.machine.Timeline;
 import java.util.List;
 import java.util.Map;
 
@@ -17,27 +16,18 @@ import java.util.Map;
  * Watches an absent key with WATCH, has it created and removed again, and checks that EXEC fails. Both the change and EXEC
  * may be long requests.
  */
-final class WatchedKeys implements FeatureClient {
+final class WatchedKeys extends FeatureClient {
     private static final double SHARE = 0.015;
     private static final int KEYS = 3;
 
     /** Lets a key expire, or a fault happen, before EXEC. */
     private static final long MAX_PAUSE_MICROS = 200_000;
 
-    private final SimulatedCluster cluster;
-    private final Timeline time;
     private final List<RedisDatabase> databases;
 
     WatchedKeys(SimulatedCluster cluster) {
-        this.cluster = cluster;
-        this.time = cluster.time;
+        super(cluster, SHARE, Feature.LONG_REQUESTS, Feature.PIPELINES);
         this.databases = RedisDatabase.all(cluster);
-    }
-
-    @Override
-    public double share() {
-        boolean isOn = cluster.has(Feature.LONG_REQUESTS) || cluster.has(Feature.PIPELINES);
-        return isOn ? SHARE : 0;
     }
 
     @Override

@@ -2,26 +2,38 @@ package io.quorate.simulation.cluster;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import io.quorate.simulation.machine.Timeline;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The clients of one or more {@link Feature features}, with the checks of their responses. */
-public interface FeatureClient {
+public abstract class FeatureClient {
+    public final SimulatedCluster cluster;
+    public final Timeline time;
+
     /**
-     * Returns the share of a run's operations that these clients ask for; 0 if their features are off. If many features are
-     * on, all clients get proportionally less.
+     * The share of a run's operations that these clients ask for; 0 if their features are off. If many features are on, all
+     * clients get proportionally less.
      */
-    double share();
+    public final double share;
+
+    /** @param features any one of them switches these clients on */
+    protected FeatureClient(SimulatedCluster cluster, double share, Feature... features) {
+        this.cluster = cluster;
+        this.time = cluster.time;
+        this.share = Stream.of(features).anyMatch(cluster::has) ? share : 0;
+    }
 
     /** Sends some requests to the worker. If {@code faultFree}, they must succeed. */
-    void operate(SimulatedWorker worker, boolean faultFree);
+    public abstract void operate(SimulatedWorker worker, boolean faultFree);
 
     /** Checks a restore. The function returns the record of a stored key, even if it has expired. */
-    default void checkRestored(Function<Bytes, Optional<Record>> restored) {}
+    public void checkRestored(Function<Bytes, Optional<Record>> restored) {}
 
     /** Lets time pass, without faults, until the work of these clients is done. It is called in every run. */
-    default void awaitEnd() {}
+    public void awaitEnd() {}
 
     /** Checks the whole run, after all clients have ended. It is called in every run. */
-    default void check() {}
+    public void check() {}
 }

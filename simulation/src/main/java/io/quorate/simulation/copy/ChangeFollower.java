@@ -24,12 +24,7 @@ public final class ChangeFollower extends DatabaseClient {
     private Revision position = Revision.NONE;
 
     public ChangeFollower(SimulatedCluster cluster, ReplicaChecks invariants) {
-        super(cluster, invariants);
-    }
-
-    @Override
-    public double share() {
-        return cluster.has(Feature.READ_ONLY_DATABASES) ? SHARE : 0;
+        super(cluster, invariants, SHARE, Feature.READ_ONLY_DATABASES);
     }
 
     @Override

@@ -52,12 +52,7 @@ public final class Exports extends DatabaseClient {
     private int running;
 
     public Exports(SimulatedCluster cluster, ReplicaChecks invariants) {
-        super(cluster, invariants);
-    }
-
-    @Override
-    public double share() {
-        return cluster.has(Feature.EXPORT_SNAPSHOTS) ? SHARE : 0;
+        super(cluster, invariants, SHARE, Feature.EXPORT_SNAPSHOTS);
     }
 
     @Override

@@ -42,12 +42,7 @@ public final class WriteBlocks extends DatabaseClient {
     private boolean mayBeLifted;
 
     public WriteBlocks(SimulatedCluster cluster, ReplicaChecks invariants) {
-        super(cluster, invariants);
-    }
-
-    @Override
-    public double share() {
-        return cluster.has(Feature.READ_ONLY_DATABASES) ? SHARE : 0;
+        super(cluster, invariants, SHARE, Feature.READ_ONLY_DATABASES);
     }
 
     /** Without faults, the writes of the other clients must succeed. */

@@ -67,7 +67,7 @@ public final class CacheClients extends DatabaseClient {
     private int lastToken;
 
     public CacheClients(SimulatedCluster cluster, ReplicaChecks invariants) {
-        super(cluster, invariants);
+        super(cluster, invariants, SHARE, Feature.SIZE_LIMITS, Feature.EXPORT_SNAPSHOTS, Feature.READ_ONLY_DATABASES);
         SizeLimit.Policy policy = cluster.has(Feature.SIZE_LIMITS)
                 ? any(List.of(SizeLimit.Policy.values()))
                 : SizeLimit.Policy.NOEVICTION;
@@ -84,14 +84,6 @@ public final class CacheClients extends DatabaseClient {
                 .mapToInt(core -> core.level())
                 .max()
                 .orElseThrow();
-    }
-
-    @Override
-    public double share() {
-        boolean isNeeded = cluster.has(Feature.SIZE_LIMITS)
-                || cluster.has(Feature.EXPORT_SNAPSHOTS)
-                || cluster.has(Feature.READ_ONLY_DATABASES);
-        return isNeeded ? SHARE : 0;
     }
 
     @Override

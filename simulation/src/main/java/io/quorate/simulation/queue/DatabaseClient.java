@@ -16,13 +16,13 @@ import io.quorate.core.redis.Reply;
 import io.quorate.redis.LeaderCommands;
 import io.quorate.simulation.check.CommittedLog;
 import io.quorate.simulation.check.ReplicaChecks;
+import io.quorate.simulation.cluster.Feature;
 import io.quorate.simulation.cluster.FeatureClient;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedRedis;
 import io.quorate.simulation.cluster.SimulatedWorker;
 import io.quorate.simulation.machine.Event;
 import io.quorate.simulation.machine.Invariant;
-import io.quorate.simulation.machine.Timeline;
 import io.quorate.simulation.machine.Violation;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  * Clients of two Redis databases in one partition. Queues, size limits and copies all use these two, so that they meet.
  * Every request ends with its callback: the outcome is unknown if its worker has stopped.
  */
-public abstract class DatabaseClient implements FeatureClient {
+public abstract class DatabaseClient extends FeatureClient {
     public static final int DATABASE = 9;
 
     private static final long TIMEOUT_NANOS = 6_000 * Now.NANOS_PER_MILLI;
@@ -45,8 +45,6 @@ public abstract class DatabaseClient implements FeatureClient {
     private static final long MAX_WAIT_MILLIS = 30_000;
     private static final int MAX_VALUE_BYTES = 4_096;
 
-    public final SimulatedCluster cluster;
-    public final Timeline time;
     public final CommittedLog log;
     public final int partition;
 
@@ -55,10 +53,9 @@ public abstract class DatabaseClient implements FeatureClient {
 
     private final ReplicaChecks invariants;
 
-    protected DatabaseClient(SimulatedCluster cluster, ReplicaChecks invariants) {
+    protected DatabaseClient(SimulatedCluster cluster, ReplicaChecks invariants, double share, Feature... features) {
+        super(cluster, share, features);
         Partitioning partitioning = cluster.topology().partitioning();
-        this.cluster = cluster;
-        this.time = cluster.time;
         this.partition = partitioning.of(Databases.prefix(DATABASE));
         this.neighbor = IntStream.range(DATABASE + 1, Databases.COUNT)
                 .filter(database -> partitioning.of(Databases.prefix(database)) == partition)

@@ -20,24 +20,19 @@ public final class QueueClients extends DatabaseClient {
     private final Jobs jobs = new Jobs(this, DATABASE);
 
     public QueueClients(SimulatedCluster cluster, ReplicaChecks invariants) {
-        super(cluster, invariants);
-    }
-
-    @Override
-    public double share() {
-        return (cluster.has(Feature.LONG_REQUESTS) || cluster.has(Feature.REDELIVERY)) ? SHARE : 0;
+        super(cluster, invariants, SHARE, Feature.LONG_REQUESTS, Feature.REDELIVERY);
     }
 
     @Override
     public void operate(SimulatedWorker worker, boolean faultFree) {
         if (!cluster.has(Feature.LONG_REQUESTS)) {
             jobs.operate(worker);
-        } else if (cluster.time.chance(COUNTERS)) {
+        } else if (time.chance(COUNTERS)) {
             counters.operate(worker, faultFree);
-            if (cluster.time.chance(OVERLAPS)) {
+            if (time.chance(OVERLAPS)) {
                 counters.operate(worker, faultFree);
             }
-        } else if (cluster.time.chance(SEQUENCES)) {
+        } else if (time.chance(SEQUENCES)) {
             sequence.operate(worker);
             sequence.operate(worker);
         } else if (cluster.has(Feature.REDELIVERY)) {

@@ -35,7 +35,6 @@ import io.quorate.simulation.cluster.FeatureClient;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedWorker;
 import io.quorate.simulation.machine.Invariant;
-import io.quorate.simulation.machine.Timeline;
 import io.quorate.simulation.machine.Violation;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +49,7 @@ import java.util.function.Supplier;
  * Sends concurrent calls on a few keys of all partitions, as atomic writes, Redis transactions, single-key calls and
  * listings, and checks their responses against the {@link SerialHistory}.
  */
-public final class TransactionCalls implements FeatureClient {
+public final class TransactionCalls extends FeatureClient {
     private static final double SHARE = 0.1;
     private static final long TIMEOUT_NANOS = 4_000 * Now.NANOS_PER_MILLI;
     private static final int MAX_BURST = 4;
@@ -66,9 +65,6 @@ public final class TransactionCalls implements FeatureClient {
     /** @param start the state of the history when the call was first sent */
     private record Sent(TransactionCall call, int start, int attempt, boolean faultFree) {}
 
-    private final SimulatedCluster cluster;
-
-    private final Timeline time;
     private final Supplier<Optional<SimulatedWorker>> workers;
     private final int partitions;
     private final Partitioning partitioning;
@@ -80,9 +76,8 @@ public final class TransactionCalls implements FeatureClient {
     /** @param workers returns any running worker */
     public TransactionCalls(
             SimulatedCluster cluster, ReplicaChecks invariants, Supplier<Optional<SimulatedWorker>> workers) {
-        this.cluster = cluster;
+        super(cluster, SHARE, Feature.TRANSACTIONS);
 
-        this.time = cluster.time;
         this.workers = workers;
         this.partitions = cluster.topology().partitions();
         this.partitioning = cluster.topology().partitioning();
@@ -141,11 +136,6 @@ public final class TransactionCalls implements FeatureClient {
         return worker.inspect(partition)
                 .filter(replica -> replica.leads() && replica.term() < term)
                 .isPresent();
-    }
-
-    @Override
-    public double share() {
-        return cluster.has(Feature.TRANSACTIONS) ? SHARE : 0;
     }
 
     /** Starts some calls within a few milliseconds, at any workers. */
