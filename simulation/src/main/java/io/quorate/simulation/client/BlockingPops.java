@@ -99,14 +99,8 @@ final class BlockingPops {
         long requestId = cluster.requests.nextId();
         cluster.requests.expect(requestId, response -> onResponse(requestId, waiter, response));
         waiting.put(requestId, waiter);
-        RedisBatch request = new RedisBatch(
-                waiter.log().partition,
-                cluster.topology().partitions(),
-                waiter.log().database,
-                RedisConnections.MAX_VALUE_BYTES,
-                true,
-                List.of(CollectionCall.arguments(waiter.command())));
-        waiter.worker().block(requestId, request, RedisConnections.TIMEOUT_NANOS);
+        RedisBatch request = waiter.log().database.batch(CollectionCall.arguments(waiter.command()), true);
+        waiter.worker().block(requestId, request, RedisDatabase.TIMEOUT_NANOS);
     }
 
     private void onResponse(long requestId, Waiter waiter, ClientReply response) {
@@ -166,7 +160,7 @@ final class BlockingPops {
         isEnding = true;
         awaitNone(waiter -> !waiter.log().elements(waiter.command().get(1)).isEmpty());
         Map<Integer, Waiter> byDatabase = new TreeMap<>();
-        waiting.values().forEach(waiter -> byDatabase.put(waiter.log().database, waiter));
+        waiting.values().forEach(waiter -> byDatabase.put(waiter.log().database.number, waiter));
         byDatabase.values().forEach(waiter -> refill.accept(waiter.log(), waiter.worker()));
         awaitNone(_ -> true);
     }

@@ -5,14 +5,12 @@ import io.quorate.api.Command;
 import io.quorate.api.Condition;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Outcome;
-import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
-import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
 import io.quorate.simulation.check.DurabilityCheck;
@@ -39,7 +37,7 @@ final class CollectionCalls extends FeatureClient {
     private static final double HTTP_WRITES = 0.1;
 
     /** Receives the token of an HTTP write that stores no value. */
-    private static final Bytes TOKEN_KEY = Bytes.utf8(RedisWorkload.HASH_TAG + "token");
+    private static final Bytes TOKEN_KEY = Bytes.utf8(RedisDatabase.HASH_TAG + "token");
 
     private record Request(
             CollectionLog log,
@@ -68,11 +66,10 @@ final class CollectionCalls extends FeatureClient {
         super(cluster, SHARE, Feature.COLLECTIONS);
         this.durability = durability;
         this.workload = new CollectionWorkload(time.random());
-        Partitioning partitioning = cluster.topology().partitioning();
-        List<Integer> databases = cluster.has(Feature.COLLECTIONS) ? RedisWorkload.databases(partitioning) : List.of();
-        for (int database : databases) {
-            int partition = RedisWorkload.partitionOf(partitioning, database);
-            logs.add(new CollectionLog(database, partition, invariants.committed(partition)));
+        if (cluster.has(Feature.COLLECTIONS)) {
+            for (RedisDatabase database : RedisDatabase.all(cluster)) {
+                logs.add(new CollectionLog(database, invariants.committed(database.partition)));
+            }
         }
         this.blocking = new BlockingPops(cluster);
     }
@@ -83,7 +80,7 @@ final class CollectionCalls extends FeatureClient {
         blocking.maintain(log, worker, faultFree);
         inFlight.removeIf(request -> !request.isOpen());
         if (faultFree || inFlight.size() < MAX_IN_FLIGHT) {
-            boolean isHttp = log.database == 0 && time.chance(HTTP_WRITES);
+            boolean isHttp = log.database.number == 0 && time.chance(HTTP_WRITES);
             send(log, isHttp ? List.of(workload.httpWrite()) : workload.pipeline(log), worker, faultFree);
         }
     }
@@ -95,23 +92,16 @@ final class CollectionCalls extends FeatureClient {
         inFlight.add(sent);
         ClientRequest request = calls.getFirst().form() == CollectionCall.Form.HTTP
                 ? new ClientRequest.Write(httpWrite(calls.getFirst()))
-                : new ClientRequest.Redis(new RedisBatch(
-                        log.partition,
-                        cluster.topology().partitions(),
-                        log.database,
-                        RedisConnections.MAX_VALUE_BYTES,
-                        calls.stream().anyMatch(call -> call.form() != CollectionCall.Form.READ),
+                : new ClientRequest.Redis(log.database.batch(
                         calls.stream().map(CollectionCall::atomicCommand).toList(),
+                        calls.stream().anyMatch(call -> call.form() != CollectionCall.Form.READ),
                         calls.stream().anyMatch(call -> call.form() == CollectionCall.Form.SCRIPT)
                                 ? List.of(CollectionCall.SCRIPT)
                                 : List.of(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        false));
+                        Optional.empty()));
         long requestId = cluster.requests.expect(response -> onResponse(sent, response));
         worker.requireResponse(
-                requestId, request, RedisConnections.TIMEOUT_NANOS, () -> log.describe("no response: " + calls));
+                requestId, request, RedisDatabase.TIMEOUT_NANOS, () -> log.describe("no response: " + calls));
     }
 
     private static WriteRequest httpWrite(CollectionCall call) {
@@ -183,7 +173,7 @@ final class CollectionCalls extends FeatureClient {
         }
         long term = log.log.at(step.index()).orElseThrow().term();
         cluster.coverage().used(Feature.COLLECTIONS);
-        durability.acknowledged(log.partition, new Revision(term, step.index()));
+        durability.acknowledged(log.database.partition, new Revision(term, step.index()));
         return step;
     }
 

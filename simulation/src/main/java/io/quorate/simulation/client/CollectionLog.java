@@ -8,7 +8,6 @@ import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.FieldTimes;
 import io.quorate.core.log.SystemKeys;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.RetryRecord;
 import io.quorate.core.wire.RedisCodecV1;
@@ -46,8 +45,7 @@ final class CollectionLog {
 
     private record Attempt(long gateway, long sequence) {}
 
-    final int database;
-    final int partition;
+    final RedisDatabase database;
     final CommittedLog log;
     private final Map<String, CollectionCall> sent = new HashMap<>();
     private final Map<String, Step> stepsByToken = new HashMap<>();
@@ -59,9 +57,8 @@ final class CollectionLog {
 
     private long scanned;
 
-    CollectionLog(int database, int partition, CommittedLog log) {
+    CollectionLog(RedisDatabase database, CommittedLog log) {
         this.database = database;
-        this.partition = partition;
         this.log = log;
     }
 
@@ -127,7 +124,7 @@ final class CollectionLog {
 
     /** The stored hash has more fields than the model exactly while one of them is due for the sweep. */
     private void compareFields(CollectionModel.@Nullable Stored modelled) {
-        Optional<Record> hash = log.visible(stored(CollectionWorkload.EXPIRING_FIELDS), scanned);
+        Optional<Record> hash = log.visible(database.stored(CollectionWorkload.EXPIRING_FIELDS), scanned);
         long surplus =
                 hash.map(record -> StoredCollection.lengthOf(record.value())).orElse(0L)
                         - (modelled == null ? 0 : modelled.elements().size());
@@ -157,7 +154,7 @@ final class CollectionLog {
             }
             case Change.Clear clear -> {
                 CollectionModel model = model(steps.getLast(), scanned);
-                model.keys().keySet().removeIf(key -> clear.keys().contains(stored(key)));
+                model.keys().keySet().removeIf(key -> clear.keys().contains(database.stored(key)));
                 add(model, List.of());
             }
             default -> {}
@@ -217,7 +214,7 @@ final class CollectionLog {
         record Summary(CollectionSummary value, long expiresMillis) {}
         Optional<Summary> expected = modelled.map(stored -> new Summary(
                 new CollectionSummary(stored.type(), stored.elements().size()), stored.expiresMillis()));
-        Optional<Summary> actual = log.visible(stored(key), scanned)
+        Optional<Summary> actual = log.visible(database.stored(key), scanned)
                 .map(StoredCollection::summarize)
                 .map(record -> new Summary(
                         CollectionSummary.of(record.value()).orElse(new CollectionSummary("string", 0)),
@@ -229,15 +226,11 @@ final class CollectionLog {
         }
     }
 
-    private Bytes stored(String key) {
-        return Databases.stored(database, Bytes.utf8(key));
-    }
-
     Violation violation(Invariant invariant, String what) {
         return new Violation(invariant, describe(what));
     }
 
     String describe(String what) {
-        return "partition " + partition + ": " + what.replace(CollectionCall.PADDING, "");
+        return "partition " + database.partition + ": " + what.replace(CollectionCall.PADDING, "");
     }
 }

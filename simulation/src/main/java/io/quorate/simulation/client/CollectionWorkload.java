@@ -21,7 +21,7 @@ final class CollectionWorkload {
     static final String TAKEN = key(Type.LIST, 1);
 
     /** A hash whose fields expire. One field does not, so that the key's existence does not depend on the sweep. */
-    static final String EXPIRING_FIELDS = RedisWorkload.HASH_TAG + "fields";
+    static final String EXPIRING_FIELDS = RedisDatabase.HASH_TAG + "fields";
 
     private static final double FIELD_CALLS = 0.15;
     private static final int MAX_CALLS = 4;
@@ -63,7 +63,7 @@ final class CollectionWorkload {
     }
 
     private static String key(Type type, int number) {
-        return RedisWorkload.HASH_TAG + type.name().toLowerCase(Locale.ROOT) + "-" + number;
+        return RedisDatabase.HASH_TAG + type.name().toLowerCase(Locale.ROOT) + "-" + number;
     }
 
     /** Returns calls that mostly use one type, so that their changes merge. */

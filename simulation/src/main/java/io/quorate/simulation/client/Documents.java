@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 final class Documents extends FeatureClient {
     private static final double SHARE = 0.03;
     private static final double WRITES = 0.7;
-    private static final String KEY = RedisDatabase.TAG + "document";
+    private static final String KEY = RedisDatabase.HASH_TAG + "document";
     private static final Pattern TEXT = Pattern.compile("\\{\"count\":(\\d+),\"tokens\":\\[([\\d,]+)]}");
 
     private final List<RedisDatabase> databases;

@@ -55,13 +55,13 @@ final class LargeWrites extends FeatureClient {
 
     private static List<String> keys(int group) {
         return IntStream.range(0, KEYS)
-                .mapToObj(number -> RedisDatabase.TAG + "large-" + group + "-" + number)
+                .mapToObj(number -> RedisDatabase.HASH_TAG + "large-" + group + "-" + number)
                 .toList();
     }
 
     private List<String> write(int group) {
         String value = "large-" + ++lastToken + PADDING;
-        String list = RedisDatabase.TAG + "large-" + group;
+        String list = RedisDatabase.HASH_TAG + "large-" + group;
         List<String> commands = new ArrayList<>();
         keys(group).forEach(key -> commands.add("SET " + key + " " + value));
         commands.add("DEL " + list);

@@ -3,7 +3,6 @@ package io.quorate.simulation.client;
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.api.Revision;
-import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Publication;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
@@ -35,16 +34,12 @@ final class RedisConnections extends FeatureClient {
     private static final double SHARE = 0.12;
 
     private static final int CONNECTIONS = 4;
-    static final int MAX_VALUE_BYTES = 1_024;
     private static final double SENDS = 0.5;
 
     /** How often short-lived connections send to one worker in one iteration, so that it merges their requests. */
     private static final double BURSTS = 0.1;
 
     private static final int BURST_CONNECTIONS = 5;
-
-    /** Long enough for several retries, and short enough that some requests time out. */
-    static final long TIMEOUT_NANOS = 6_000 * Now.NANOS_PER_MILLI;
 
     private static final class Connection {
         final SimulatedWorker worker;
@@ -85,15 +80,11 @@ final class RedisConnections extends FeatureClient {
     RedisConnections(SimulatedCluster cluster, ReplicaChecks invariants, DurabilityCheck durability) {
         super(cluster, SHARE, Feature.PIPELINES);
         this.durability = durability;
-        int partitions = cluster.topology().partitions();
-        for (int partition = 0; partition < partitions; partition++) {
-            effects.add(new RedisEffects(
-                    partition,
-                    invariants.committed(partition),
-                    RedisWorkload.databases(cluster.topology().partitioning()).getLast()));
+        int flushed = RedisDatabase.all(cluster).getLast().number;
+        for (int partition = 0; partition < cluster.topology().partitions(); partition++) {
+            effects.add(new RedisEffects(partition, invariants.committed(partition), flushed));
         }
-        this.workload =
-                new RedisWorkload(time, invariants, cluster.topology().partitioning());
+        this.workload = new RedisWorkload(cluster, invariants);
         this.subscriber = new RedisSubscriber(cluster, effects);
     }
 
@@ -126,24 +117,18 @@ final class RedisConnections extends FeatureClient {
     private void send(Connection connection, int partition, List<RedisCall> calls, boolean faultFree) {
         connection.isIdle = false;
         flushes += has(calls, RedisCall.Kind.FLUSH) ? 1 : 0;
-        RedisBatch batch = new RedisBatch(
-                partition,
-                effects.size(),
-                calls.getFirst().database(),
-                MAX_VALUE_BYTES,
-                calls.stream().anyMatch(call -> call.kind() != RedisCall.Kind.GET),
+        var database = new RedisDatabase(cluster, calls.getFirst().database(), partition);
+        RedisBatch batch = database.batch(
                 calls.stream().map(RedisCall::atomicCommand).toList(),
+                calls.stream().anyMatch(call -> call.kind() != RedisCall.Kind.GET),
                 has(calls, RedisCall.Kind.SCRIPT) ? List.of(RedisCall.SCRIPT) : List.of(),
-                connection.lastPublished,
-                Optional.empty(),
-                Optional.empty(),
-                false);
+                connection.lastPublished);
         connection.lastMessage.ifPresent(last -> calls.forEach(call -> subscriber.expectAfter(call.token(), last)));
         long committed = effects.get(partition).log().last();
         var request = new Request(connection, partition, calls, committed, faultFree);
         long requestId = cluster.requests.expect(reply -> ended(request, ((ClientReply.Executed) reply).outcome()));
         connection.worker.requireResponse(
-                requestId, new ClientRequest.Redis(batch), TIMEOUT_NANOS, () -> "no response: " + calls);
+                requestId, new ClientRequest.Redis(batch), RedisDatabase.TIMEOUT_NANOS, () -> "no response: " + calls);
     }
 
     private static boolean has(List<RedisCall> calls, RedisCall.Kind kind) {

@@ -1,7 +1,11 @@
 package io.quorate.simulation.client;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Partitioner;
+import io.quorate.api.Partitioning;
 import io.quorate.api.Revision;
+import io.quorate.core.cluster.Now;
+import io.quorate.core.log.Publication;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Arguments;
@@ -21,25 +25,33 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Sends single atomic commands to a database that the pipelines and the collections use too. */
+/** The part of a Redis database that is in one partition. The pipelines, the collections and other clients share two. */
 final class RedisDatabase {
-    /** Keeps the keys of database 0 in one partition. */
-    static final String TAG = RedisWorkload.HASH_TAG;
+    /** The keys of database 0 share this hash tag, which maps to another partition than the other database. */
+    static final String HASH_TAG = "{redis}";
 
+    /** Long enough for several retries, and short enough that some requests time out. */
+    static final long TIMEOUT_NANOS = 6_000 * Now.NANOS_PER_MILLI;
+
+    private static final int MAX_VALUE_BYTES = 1_024;
+
+    final int number;
+    final int partition;
     private final SimulatedCluster cluster;
-    private final int number;
-    private final int partition;
 
-    private RedisDatabase(SimulatedCluster cluster, int number) {
+    RedisDatabase(SimulatedCluster cluster, int number, int partition) {
         this.cluster = cluster;
         this.number = number;
-        this.partition = RedisWorkload.partitionOf(cluster.topology().partitioning(), number);
+        this.partition = partition;
     }
 
+    /** Returns two databases in different partitions, because a retry record does not name its database. */
     static List<RedisDatabase> all(SimulatedCluster cluster) {
-        return RedisWorkload.databases(cluster.topology().partitioning()).stream()
-                .map(number -> new RedisDatabase(cluster, number))
-                .toList();
+        Partitioning partitioning = cluster.topology().partitioning();
+        int other = partitioning.partitioner() == Partitioner.CRC16 ? 2 : 1;
+        return List.of(
+                new RedisDatabase(cluster, 0, partitioning.of(Bytes.utf8(HASH_TAG))),
+                new RedisDatabase(cluster, other, partitioning.of(Databases.prefix(other))));
     }
 
     Bytes stored(String key) {
@@ -51,7 +63,7 @@ final class RedisDatabase {
         return AtomicCommand.transaction(
                 Stream.concat(
                                 commands.stream().map(RedisDatabase::parse),
-                                Stream.of(SimulatedRedis.longWith(TAG)).filter(_ -> isLong))
+                                Stream.of(SimulatedRedis.longWith(HASH_TAG)).filter(_ -> isLong))
                         .toList(),
                 watched);
     }
@@ -71,14 +83,30 @@ final class RedisDatabase {
                 throw violation(Invariant.CALM_SUCCEEDS, "without faults, %s returned %s".formatted(command, outcome));
             }
         });
-        var batch = new RedisBatch(
+        worker.request(requestId, new ClientRequest.Redis(batch(command, writes)), TIMEOUT_NANOS);
+    }
+
+    RedisBatch batch(AtomicCommand command, boolean writes) {
+        return batch(List.of(command), writes, List.of(), Optional.empty());
+    }
+
+    RedisBatch batch(
+            List<AtomicCommand> commands,
+            boolean writes,
+            List<RedisBatch.Script> scripts,
+            Optional<Publication.Predecessor> after) {
+        return new RedisBatch(
                 partition,
                 cluster.topology().partitions(),
                 number,
-                RedisConnections.MAX_VALUE_BYTES,
+                MAX_VALUE_BYTES,
                 writes,
-                List.of(command));
-        worker.request(requestId, new ClientRequest.Redis(batch), RedisConnections.TIMEOUT_NANOS);
+                commands,
+                scripts,
+                after,
+                Optional.empty(),
+                Optional.empty(),
+                false);
     }
 
     Violation violation(Invariant invariant, String what) {

@@ -1,13 +1,10 @@
 package io.quorate.simulation.client;
 
-import io.quorate.api.Bytes;
-import io.quorate.api.Partitioner;
-import io.quorate.api.Partitioning;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
-import io.quorate.core.redis.Databases;
 import io.quorate.simulation.check.CommittedLog;
 import io.quorate.simulation.check.ReplicaChecks;
+import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.machine.Timeline;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,36 +22,34 @@ final class RedisWorkload {
     /** More keys than a leader loads at a time. */
     private static final int ABSENT_KEYS = 70;
 
-    /** The keys of database 0 share this hash tag, which maps to another partition than the other database. */
-    static final String HASH_TAG = "{redis}";
-
     /** Calls for one partition and database. */
     record Pipeline(int partition, List<RedisCall> calls) {}
 
     private final Timeline time;
     private final ReplicaChecks invariants;
     private final int partitions;
-    private final Partitioning partitioning;
+    private final List<RedisDatabase> databases;
     private long tokens;
 
-    RedisWorkload(Timeline time, ReplicaChecks invariants, Partitioning partitioning) {
-        this.time = time;
+    RedisWorkload(SimulatedCluster cluster, ReplicaChecks invariants) {
+        this.time = cluster.time;
         this.invariants = invariants;
-        this.partitions = partitioning.partitions();
-        this.partitioning = partitioning;
+        this.partitions = cluster.topology().partitions();
+        this.databases = RedisDatabase.all(cluster);
     }
 
     Pipeline next() {
+        RedisDatabase first = databases.getFirst();
         if (time.chance(MESSAGES)) {
-            return new Pipeline(time.random().nextInt(partitions), List.of(call(RedisCall.Kind.PUBLISH, 0, "news")));
+            return new Pipeline(time.random().nextInt(partitions), List.of(call(RedisCall.Kind.PUBLISH, first, "news")));
         }
         if (time.chance(FLUSHES)) {
-            int flushed = databases(partitioning).getLast();
-            return new Pipeline(partitionOf(flushed), List.of(call(RedisCall.Kind.FLUSH, flushed, "")));
+            RedisDatabase flushed = databases.getLast();
+            return new Pipeline(flushed.partition, List.of(call(RedisCall.Kind.FLUSH, flushed, "")));
         }
-        int database = databases(partitioning).get(time.random().nextInt(2));
+        RedisDatabase database = databases.get(time.random().nextInt(2));
         if (time.chance(SETTINGS)) {
-            return new Pipeline(partitionOf(database), List.of(call(RedisCall.Kind.CONFIGURE, 0, "")));
+            return new Pipeline(database.partition, List.of(call(RedisCall.Kind.CONFIGURE, first, "")));
         }
         List<RedisCall> calls = new ArrayList<>();
         int absentKeys = time.chance(WIDE) ? ABSENT_KEYS : 0;
@@ -64,10 +59,10 @@ final class RedisWorkload {
         for (int i = time.random().nextInt(MAX_CALLS); i >= 0; i--) {
             calls.add(anyCall(database));
         }
-        return new Pipeline(partitionOf(database), calls);
+        return new Pipeline(database.partition, calls);
     }
 
-    private RedisCall anyCall(int database) {
+    private RedisCall anyCall(RedisDatabase database) {
         return switch (time.random().nextInt(12)) {
             case 0, 1 -> call(RedisCall.Kind.GET, database, "value");
             case 2 -> call(RedisCall.Kind.GET, database, time.chance(0.5) ? "count" : "lock");
@@ -80,26 +75,13 @@ final class RedisWorkload {
         };
     }
 
-    private RedisCall call(RedisCall.Kind kind, int database, String name) {
-        String key = database == 0 ? HASH_TAG + name : name;
-        CommittedLog log = invariants.committed(partitionOf(database));
-        Revision watched = log.visible(Databases.stored(database, Bytes.utf8(key)), log.last())
+    private RedisCall call(RedisCall.Kind kind, RedisDatabase database, String name) {
+        String key = database.number == 0 ? RedisDatabase.HASH_TAG + name : name;
+        CommittedLog log = invariants.committed(database.partition);
+        Revision watched = log.visible(database.stored(key), log.last())
                 .map(Record::revision)
                 .orElse(Revision.NONE);
         long ttlMillis = 1L + time.random().nextInt(MAX_TTL_MILLIS);
-        return new RedisCall(kind, database, key, RedisCall.TOKEN_PREFIX + ++tokens, ttlMillis, watched);
-    }
-
-    /** Returns two databases in different partitions, because a retry record does not name its database. */
-    static List<Integer> databases(Partitioning partitioning) {
-        return List.of(0, partitioning.partitioner() == Partitioner.CRC16 ? 2 : 1);
-    }
-
-    private int partitionOf(int database) {
-        return partitionOf(partitioning, database);
-    }
-
-    static int partitionOf(Partitioning partitioning, int database) {
-        return partitioning.of(database == 0 ? Bytes.utf8(HASH_TAG) : Databases.prefix(database));
+        return new RedisCall(kind, database.number, key, RedisCall.TOKEN_PREFIX + ++tokens, ttlMillis, watched);
     }
 }

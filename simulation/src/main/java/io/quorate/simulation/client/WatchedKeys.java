@@ -33,7 +33,7 @@ final class WatchedKeys extends FeatureClient {
     @Override
     public void operate(SimulatedWorker worker, boolean faultFree) {
         RedisDatabase database = databases.get(time.random().nextInt(databases.size()));
-        String key = RedisDatabase.TAG + "watched-" + time.random().nextInt(KEYS);
+        String key = RedisDatabase.HASH_TAG + "watched-" + time.random().nextInt(KEYS);
         database.send(worker, RedisDatabase.parse("WATCH " + key), false, reply -> {
             List<Reply> numbers = ((Reply.Array) reply).items();
             var watched =
@@ -67,7 +67,7 @@ final class WatchedKeys extends FeatureClient {
     }
 
     private void exec(RedisDatabase database, SimulatedWorker worker, String key, Revision watched) {
-        List<String> commands = List.of("SET " + RedisDatabase.TAG + "guarded value");
+        List<String> commands = List.of("SET " + RedisDatabase.HASH_TAG + "guarded value");
         AtomicCommand exec = RedisDatabase.transaction(commands, Map.of(database.stored(key), watched), isLong());
         database.send(worker, exec, true, reply -> {
             if (!(reply instanceof Reply.NullArray)) {
