@@ -10,6 +10,7 @@ import io.quorate.simulation.cluster.Coverage;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedWorker;
 import io.quorate.simulation.machine.Invariant;
+import io.quorate.simulation.queue.DatabaseClient;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -99,7 +100,7 @@ final class BlockingPops {
         long requestId = cluster.requests.nextId();
         cluster.requests.expect(requestId, response -> onResponse(requestId, waiter, response));
         waiting.put(requestId, waiter);
-        RedisBatch request = waiter.log().database.batch(CollectionCall.arguments(waiter.command()), true);
+        RedisBatch request = waiter.log().database.batch(DatabaseClient.arguments(waiter.command()), true);
         waiter.worker().block(requestId, request, RedisDatabase.TIMEOUT_NANOS);
     }
 

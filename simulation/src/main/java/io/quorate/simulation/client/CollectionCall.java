@@ -1,10 +1,10 @@
 package io.quorate.simulation.client;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.Reply;
+import io.quorate.simulation.queue.DatabaseClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ record CollectionCall(Form form, String token, List<List<String>> commands) {
     static final String PADDING = "~";
 
     /** Publishes its first argument. The others are commands, each preceded by its number of arguments. */
-    static final RedisBatch.Script SCRIPT = RedisCall.script("""
+    static final RedisBatch.Script SCRIPT = DatabaseClient.script("""
             local replies, at = {redis.call('PUBLISH', 'changes', ARGV[1])}, 2
             while at <= #ARGV do
               replies[#replies + 1] = redis.pcall(unpack(ARGV, at + 1, at + ARGV[at]))
@@ -44,12 +44,12 @@ record CollectionCall(Form form, String token, List<List<String>> commands) {
 
     AtomicCommand atomicCommand() {
         if (form == Form.READ) {
-            return arguments(commands.getFirst());
+            return DatabaseClient.arguments(commands.getFirst());
         }
         if (form == Form.TRANSACTION) {
             Stream<List<String>> all =
                     Stream.concat(Stream.of(List.of("PUBLISH", "changes", token)), commands.stream());
-            return AtomicCommand.transaction(all.map(CollectionCall::arguments).toList(), Map.of());
+            return AtomicCommand.transaction(all.map(DatabaseClient::arguments).toList(), Map.of());
         }
         List<String> arguments =
                 new ArrayList<>(List.of("EVALSHA", SCRIPT.sha1().toString(), "0", token));
@@ -57,7 +57,7 @@ record CollectionCall(Form form, String token, List<List<String>> commands) {
             arguments.add(Integer.toString(command.size()));
             arguments.addAll(command);
         }
-        return arguments(arguments);
+        return DatabaseClient.arguments(arguments);
     }
 
     /** Runs the call on the model, and returns the expected reply. That of a write begins with the reply to PUBLISH. */
@@ -89,9 +89,5 @@ record CollectionCall(Form form, String token, List<List<String>> commands) {
 
     static boolean isElement(String argument) {
         return argument.startsWith(CollectionModel.ELEMENT_PREFIX);
-    }
-
-    static Arguments arguments(List<String> arguments) {
-        return new Arguments(arguments.stream().map(Bytes::utf8).toList());
     }
 }

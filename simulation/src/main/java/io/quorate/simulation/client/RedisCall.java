@@ -3,7 +3,6 @@ package io.quorate.simulation.client;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
-import io.quorate.core.Checksums;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Databases;
@@ -11,11 +10,11 @@ import io.quorate.core.redis.InternalCommands;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.Reply;
+import io.quorate.simulation.queue.DatabaseClient;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * A Redis command, transaction or script, with a model of it that is independent of the core.
@@ -29,7 +28,7 @@ record RedisCall(Kind kind, int database, String key, String token, long ttlMill
     static final String TOKEN_PREFIX = "call:";
 
     /** A rate limiter that also writes an undeclared key and publishes a message. */
-    static final RedisBatch.Script SCRIPT = script("""
+    static final RedisBatch.Script SCRIPT = DatabaseClient.script("""
         local count = redis.call('INCR', KEYS[1])
         if count == 1 then redis.call('PEXPIRE', KEYS[1], ARGV[2]) end
         local previous = redis.call('SET', KEYS[1] .. ':' .. count % 2, ARGV[1], 'GET')
@@ -136,11 +135,6 @@ record RedisCall(Kind kind, int database, String key, String token, long ttlMill
     }
 
     private static Arguments command(String... arguments) {
-        return new Arguments(Stream.of(arguments).map(Bytes::utf8).toList());
-    }
-
-    static RedisBatch.Script script(String source) {
-        return new RedisBatch.Script(
-                Bytes.utf8(Checksums.sha1Hex(Bytes.utf8(source))), Optional.of(Bytes.utf8(source)));
+        return DatabaseClient.arguments(List.of(arguments));
     }
 }

@@ -8,22 +8,20 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Publication;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
-import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
 import io.quorate.simulation.cluster.SimulatedCluster;
-import io.quorate.simulation.cluster.SimulatedRedis;
 import io.quorate.simulation.cluster.SimulatedWorker;
 import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Violation;
+import io.quorate.simulation.queue.DatabaseClient;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** The part of a Redis database that is in one partition. The pipelines, the collections and other clients share two. */
 final class RedisDatabase {
@@ -60,16 +58,7 @@ final class RedisDatabase {
 
     /** Returns a transaction of commands whose arguments are separated by spaces. */
     static AtomicCommand transaction(List<String> commands, Map<Bytes, Revision> watched, boolean isLong) {
-        return AtomicCommand.transaction(
-                Stream.concat(
-                                commands.stream().map(RedisDatabase::parse),
-                                Stream.of(SimulatedRedis.longWith(HASH_TAG)).filter(_ -> isLong))
-                        .toList(),
-                watched);
-    }
-
-    static Arguments parse(String command) {
-        return CollectionCall.arguments(List.of(command.split(" ", -1)));
+        return DatabaseClient.transaction(commands, watched, isLong, HASH_TAG);
     }
 
     /** Passes the reply to the callback, unless the command fails. That is a violation if it is sent without faults. */

@@ -9,6 +9,7 @@ import io.quorate.simulation.cluster.FeatureClient;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedWorker;
 import io.quorate.simulation.machine.Invariant;
+import io.quorate.simulation.queue.DatabaseClient;
 import java.util.List;
 import java.util.Map;
 
@@ -34,7 +35,7 @@ final class WatchedKeys extends FeatureClient {
     public void operate(SimulatedWorker worker, boolean faultFree) {
         RedisDatabase database = databases.get(time.random().nextInt(databases.size()));
         String key = RedisDatabase.HASH_TAG + "watched-" + time.random().nextInt(KEYS);
-        database.send(worker, RedisDatabase.parse("WATCH " + key), false, reply -> {
+        database.send(worker, DatabaseClient.parse("WATCH " + key), false, reply -> {
             List<Reply> numbers = ((Reply.Array) reply).items();
             var watched =
                     new Revision(((Reply.Int) numbers.getFirst()).number(), ((Reply.Int) numbers.getLast()).number());

@@ -20,14 +20,13 @@ import java.util.function.Supplier;
 /** Gives one process of a worker the production Lua engine, and a store whose reads often would block. */
 public final class SimulatedRedis implements RedisEnvironment {
 
-    /** Makes a transaction a long request, without the cost of a real one. */
-    public static final Arguments LONG = longWith("");
-
-    /** Does that for any command that names it. */
+    /** Makes any command that names it a long request, without the cost of a real one. */
     public static final String LONG_KEY = "long";
 
     /** The share of reads that are slow in a run with Redis clients. */
     static final double SLOW_READ_PROBABILITY = 0.3;
+
+    private static final Bytes EXISTS = Bytes.utf8("EXISTS");
 
     private final Supplier<List<SizeLimit>> limits;
     private final boolean forgetsReadOnly;
@@ -46,9 +45,9 @@ public final class SimulatedRedis implements RedisEnvironment {
         this.isSlow = isSlow;
     }
 
-    /** Returns {@link #LONG} for the partition of a hash tag. */
+    /** Returns a command that makes a transaction a long request, in the partition of a hash tag. */
     public static Arguments longWith(String hashTag) {
-        return new Arguments(List.of(Bytes.utf8("EXISTS"), Bytes.utf8(hashTag + LONG_KEY)));
+        return new Arguments(List.of(EXISTS, Bytes.utf8(hashTag + LONG_KEY)));
     }
 
     @Override
@@ -66,7 +65,7 @@ public final class SimulatedRedis implements RedisEnvironment {
     public boolean isLarge(AtomicCommand atomicCommand) {
         return atomicCommand.commands().stream()
                 .anyMatch(command -> command.argv().contains(Bytes.utf8(LONG_KEY))
-                        || (command.at(0).equals(LONG.at(0))
+                        || (command.at(0).equals(EXISTS)
                                 && command.at(1).toString().endsWith(LONG_KEY)));
     }
 

@@ -3,13 +3,12 @@ package io.quorate.simulation.queue;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.cluster.Now;
-import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
+import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
 import io.quorate.simulation.check.CommittedLog;
 import io.quorate.simulation.cluster.Feature;
-import io.quorate.simulation.cluster.SimulatedRedis;
 import io.quorate.simulation.cluster.SimulatedWorker;
 import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Timeline;
@@ -20,8 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Long and short transactions and scripts that increment two counters and the length of a list, which must stay equal. */
 final class Counters {
@@ -57,27 +54,23 @@ final class Counters {
         boolean isLong = time.chance(0.7) && (!faultFree || time.nanos() > longUntilNanos);
         longUntilNanos = isLong ? time.nanos() + 2_000 * Now.NANOS_PER_MILLI : longUntilNanos;
         String token = "long-" + ++lastToken;
-        Consumer<RedisOutcome> callback = outcome -> ended(worker, token, writes, faultFree, outcome);
-        if (writes && time.chance(SCRIPTS)) {
-            clients.call(worker, SCRIPT, "0 " + ELEMENT + " " + token, isLong, callback);
-            return;
-        }
-        List<Arguments> commands = new ArrayList<>(Stream.of(
-                        writes
-                                ? new String[] {"INCR first", "RPUSH list " + ELEMENT, "INCR last", "SET token " + token
-                                }
-                                : new String[] {"GET first", "LLEN list", "GET last"})
-                .map(QueueClients::parse)
-                .toList());
+        RedisBatch batch = writes && time.chance(SCRIPTS)
+                ? clients.script(QueueClients.DATABASE, SCRIPT, "0 " + ELEMENT + " " + token, isLong)
+                : clients.batch(QueueClients.DATABASE, transaction(token, writes, isLong), writes);
+        clients.send(worker, batch, outcome -> ended(worker, token, writes, faultFree, outcome));
+    }
+
+    private static AtomicCommand transaction(String token, boolean writes, boolean isLong) {
+        List<String> commands = new ArrayList<>(
+                writes
+                        ? List.of("INCR first", "RPUSH list " + ELEMENT, "INCR last", "SET token " + token)
+                        : List.of("GET first", "LLEN list", "GET last"));
         if (isLong && writes) {
             // A new collection, whose pages are logged before the decision.
-            commands.add(QueueClients.parse("DEL fresh"));
-            commands.add(QueueClients.parse("RPUSH fresh" + (" " + ELEMENT).repeat(FRESH_ELEMENTS)));
+            commands.add("DEL fresh");
+            commands.add("RPUSH fresh" + (" " + ELEMENT).repeat(FRESH_ELEMENTS));
         }
-        if (isLong) {
-            commands.add(SimulatedRedis.LONG);
-        }
-        clients.send(worker, AtomicCommand.transaction(commands, Map.of()), writes, callback);
+        return QueueClients.transaction(commands, isLong);
     }
 
     private void ended(SimulatedWorker worker, String token, boolean writes, boolean faultFree, RedisOutcome outcome) {
@@ -91,7 +84,8 @@ final class Counters {
                 throw clients.violation(Invariant.LARGE_WRITES_ARE_ATOMIC, "a transaction saw the counts " + counts);
             }
         } else if (QueueClients.isError(reply, "OOM") && clients.cluster.has(Feature.SIZE_LIMITS)) {
-            clients.send(worker, QueueClients.parse("DEL first list last token fresh"), true, _ -> {});
+            List<String> cleanup = List.of("DEL first list last token fresh");
+            clients.send(worker, clients.write(QueueClients.DATABASE, cleanup, false), _ -> {});
         } else if (faultFree) {
             throw clients.violation(Invariant.CALM_SUCCEEDS, "without faults, " + token + " returned " + outcome);
         }

@@ -2,6 +2,7 @@ package io.quorate.simulation.queue;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
+import io.quorate.api.Revision;
 import io.quorate.core.Checksums;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientReply;
@@ -63,17 +64,6 @@ public abstract class DatabaseClient extends FeatureClient {
                 .orElseThrow();
         this.log = invariants.committed(partition);
         this.invariants = invariants;
-    }
-
-    /** Sends a command to {@link #DATABASE}. */
-    void send(SimulatedWorker worker, AtomicCommand command, boolean writes, Consumer<RedisOutcome> callback) {
-        send(worker, batch(DATABASE, command, writes), callback);
-    }
-
-    /** Calls a script in {@link #DATABASE}. */
-    void call(
-            SimulatedWorker worker, String source, String arguments, boolean isLong, Consumer<RedisOutcome> callback) {
-        send(worker, script(DATABASE, source, arguments, isLong), callback);
     }
 
     /** Sends a batch through any running worker. */
@@ -175,24 +165,31 @@ public abstract class DatabaseClient extends FeatureClient {
 
     /** Returns a write of one command, or else a transaction. */
     public RedisBatch write(int database, List<String> commands, boolean isLong) {
-        List<Arguments> parsed = commands.stream().map(DatabaseClient::parse).toList();
-        return batch(database, parsed.size() == 1 && !isLong ? parsed.getFirst() : transaction(parsed, isLong), true);
+        boolean isSingle = commands.size() == 1 && !isLong;
+        return batch(database, isSingle ? parse(commands.getFirst()) : transaction(commands, isLong), true);
     }
 
     public RedisBatch script(int database, String source, String arguments, boolean isLong) {
-        Bytes text = Bytes.utf8(source);
-        var script = new RedisBatch.Script(Bytes.utf8(Checksums.sha1Hex(text)), Optional.of(text));
-        Arguments call = parse("EVALSHA " + script.sha1() + " " + arguments);
+        RedisBatch.Script script = script(source);
+        String call = "EVALSHA " + script.sha1() + " " + arguments;
         return batch(database, transaction(List.of(call), isLong), true, List.of(script));
     }
 
-    private static AtomicCommand transaction(List<Arguments> commands, boolean isLong) {
-        return AtomicCommand.transaction(
-                isLong
-                        ? Stream.concat(commands.stream(), Stream.of(SimulatedRedis.LONG))
-                                .toList()
-                        : commands,
-                Map.of());
+    public static RedisBatch.Script script(String source) {
+        Bytes text = Bytes.utf8(source);
+        return new RedisBatch.Script(Bytes.utf8(Checksums.sha1Hex(text)), Optional.of(text));
+    }
+
+    static AtomicCommand transaction(List<String> commands, boolean isLong) {
+        return transaction(commands, Map.of(), isLong, "");
+    }
+
+    /** @param hashTag that of the keys, for a database that spans partitions */
+    public static AtomicCommand transaction(
+            List<String> commands, Map<Bytes, Revision> watched, boolean isLong, String hashTag) {
+        Stream<Arguments> marker = isLong ? Stream.of(SimulatedRedis.longWith(hashTag)) : Stream.empty();
+        Stream<Arguments> parsed = commands.stream().map(DatabaseClient::parse);
+        return AtomicCommand.transaction(Stream.concat(parsed, marker).toList(), watched);
     }
 
     private RedisBatch batch(int database, AtomicCommand command, boolean writes, List<RedisBatch.Script> scripts) {
@@ -211,7 +208,11 @@ public abstract class DatabaseClient extends FeatureClient {
     }
 
     public static Arguments parse(String command) {
-        return new Arguments(Stream.of(command.split(" ", -1)).map(Bytes::utf8).toList());
+        return arguments(List.of(command.split(" ", -1)));
+    }
+
+    public static Arguments arguments(List<String> arguments) {
+        return new Arguments(arguments.stream().map(Bytes::utf8).toList());
     }
 
     /** Returns the first reply; null if the request has failed. */

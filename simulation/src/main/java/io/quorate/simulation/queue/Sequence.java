@@ -24,9 +24,10 @@ final class Sequence {
     }
 
     void operate(SimulatedWorker worker) {
-        String key = KEYS.get(clients.cluster.time.random().nextInt(KEYS.size()));
-        String declared = clients.cluster.time.chance(0.6) ? "1 " + key : "0";
-        clients.call(worker, SCRIPT, declared + " " + key, clients.cluster.time.chance(0.7), _ -> {});
+        String key = KEYS.get(clients.time.random().nextInt(KEYS.size()));
+        String declared = clients.time.chance(0.6) ? "1 " + key : "0";
+        boolean isLong = clients.time.chance(0.7);
+        clients.send(worker, clients.script(QueueClients.DATABASE, SCRIPT, declared + " " + key, isLong), _ -> {});
     }
 
     /** Checks that each number in the committed log follows the one before it. */
