@@ -28,10 +28,8 @@ import io.quorate.simulation.queue.DatabaseClient;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
  * Fills one database beyond its size limit, with commands, scripts, long requests and HTTP writes. The other database has no
@@ -60,9 +58,6 @@ public final class CacheClients extends DatabaseClient {
 
     private final SizeLimit limit;
     private final int other;
-
-    /** For each write with a known outcome, whether it was applied. */
-    private final Map<String, Boolean> outcomes = new TreeMap<>();
 
     private int lastToken;
 
@@ -217,13 +212,7 @@ public final class CacheClients extends DatabaseClient {
                 }
             }
         }
-        outcomes.forEach((token, wasApplied) -> {
-            if (committed.contains(token) != wasApplied) {
-                throw violation(
-                        wasApplied ? Invariant.ACKNOWLEDGED_IS_COMMITTED : Invariant.REFUSED_IS_NOT_APPLIED,
-                        "the log contradicts the outcome of " + token);
-            }
-        });
+        checkOutcomes(committed);
     }
 
     private void checkDeletion(long index, Bytes key, Record record) {

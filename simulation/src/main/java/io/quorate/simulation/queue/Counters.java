@@ -15,10 +15,8 @@ import io.quorate.simulation.machine.Timeline;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /** Long and short transactions and scripts that increment two counters and the length of a list, which must stay equal. */
 final class Counters {
@@ -36,9 +34,6 @@ final class Counters {
     private static final int FRESH_ELEMENTS = 4;
 
     private final QueueClients clients;
-
-    /** For each write with a known outcome, whether it was applied. */
-    private final Map<String, Boolean> outcomes = new TreeMap<>();
 
     private int lastToken;
     private long longUntilNanos;
@@ -76,7 +71,7 @@ final class Counters {
     private void ended(SimulatedWorker worker, String token, boolean writes, boolean faultFree, RedisOutcome outcome) {
         Reply reply = QueueClients.replyOf(outcome);
         if (writes && !(outcome instanceof RedisOutcome.Unknown)) {
-            outcomes.put(token, reply instanceof Reply.Array);
+            clients.outcomes.put(token, reply instanceof Reply.Array);
         }
         if (reply instanceof Reply.Array(List<Reply> items)) {
             List<Reply> counts = items.getFirst() instanceof Reply.Array(List<Reply> ofScript) ? ofScript : items;
@@ -122,13 +117,7 @@ final class Counters {
                         "the counter is %s after %d writes, in entry %d".formatted(first, count, version.getKey()));
             }
         }
-        outcomes.forEach((token, wasApplied) -> {
-            if (applied.contains(token) != wasApplied) {
-                throw clients.violation(
-                        wasApplied ? Invariant.ACKNOWLEDGED_IS_COMMITTED : Invariant.REFUSED_IS_NOT_APPLIED,
-                        "the log contradicts the outcome of " + token);
-            }
-        });
+        clients.checkOutcomes(applied);
         if (!log.staged(log.last()).isEmpty()) {
             throw clients.violation(
                     Invariant.LARGE_WRITES_ARE_ATOMIC, "without faults, parts remain: " + log.staged(log.last()));

@@ -29,6 +29,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -51,6 +53,9 @@ public abstract class DatabaseClient extends FeatureClient {
 
     /** The other database. */
     public final int neighbor;
+
+    /** For each write with a token and a known outcome, whether it was applied. */
+    public final Map<String, Boolean> outcomes = new TreeMap<>();
 
     private final ReplicaChecks invariants;
 
@@ -226,6 +231,17 @@ public abstract class DatabaseClient extends FeatureClient {
 
     public static Bytes key(int database, String name) {
         return Databases.stored(database, Bytes.utf8(name));
+    }
+
+    /** Checks the {@link #outcomes} against the tokens in the committed log. */
+    public void checkOutcomes(Set<String> committed) {
+        outcomes.forEach((token, wasApplied) -> {
+            if (committed.contains(token) != wasApplied) {
+                throw violation(
+                        wasApplied ? Invariant.ACKNOWLEDGED_IS_COMMITTED : Invariant.REFUSED_IS_NOT_APPLIED,
+                        "the log contradicts the outcome of " + token);
+            }
+        });
     }
 
     public Violation violation(Invariant invariant, String what) {
