@@ -109,7 +109,7 @@ final class BlockingPops {
         if (response instanceof ClientReply.Executed(RedisOutcome.Done done)) {
             answered(waiter, done, unblocked.contains(requestId));
         } else {
-            requireFaults(waiter, response);
+            waiter.log().requireFaults(waiter.faultFree(), waiter.command(), response);
             if (response instanceof ClientReply.Executed(RedisOutcome.Unknown _)) {
                 withoutOutcome.add(waiter);
             }
@@ -139,20 +139,11 @@ final class BlockingPops {
                 }
             });
         } else if (reply instanceof Reply.ErrorReply(String text) && text.startsWith(Problem.DISK_FULL.redisError())) {
-            requireFaults(waiter, text);
+            waiter.log().requireFaults(waiter.faultFree(), waiter.command(), text);
         } else if (reply instanceof Reply.ErrorReply(String text)
                 ? !text.startsWith("WRONGTYPE")
                 : waiter.command().getLast().equals("0") && !wasUnblocked) {
             throw waiter.log().violation(Invariant.WAITERS_ARE_SERVED, waiter.command() + " returned " + reply);
-        }
-    }
-
-    private static void requireFaults(Waiter waiter, Object response) {
-        if (waiter.faultFree()) {
-            throw waiter.log()
-                    .violation(
-                            Invariant.CALM_SUCCEEDS,
-                            "without faults, %s returned %s".formatted(waiter.command(), response));
         }
     }
 

@@ -182,14 +182,9 @@ final class CollectionCalls extends FeatureClient {
     }
 
     private void requireFaults(Request request, Object response) {
-        if (request.faultFree()
-                && !(response instanceof ClientReply.Written(Outcome outcome)
-                        && cluster.isBackpressure(outcome, request.sentNanos()))) {
-            throw request.log()
-                    .violation(
-                            Invariant.CALM_SUCCEEDS,
-                            "without faults, %s returned %s".formatted(request.calls(), response));
-        }
+        boolean isBackpressure = response instanceof ClientReply.Written(Outcome outcome)
+                && cluster.isBackpressure(outcome, request.sentNanos());
+        request.log().requireFaults(request.faultFree() && !isBackpressure, request.calls(), response);
     }
 
     /** Checks that, without faults, blocked clients get the elements that are there, and those that are added. */

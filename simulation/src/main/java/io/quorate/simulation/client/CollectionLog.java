@@ -226,6 +226,12 @@ final class CollectionLog {
         }
     }
 
+    void requireFaults(boolean faultFree, Object request, Object response) {
+        if (faultFree) {
+            throw violation(Invariant.CALM_SUCCEEDS, "without faults, %s returned %s".formatted(request, response));
+        }
+    }
+
     Violation violation(Invariant invariant, String what) {
         return new Violation(invariant, describe(what));
     }

@@ -140,12 +140,12 @@ final class RedisConnections extends FeatureClient {
         switch (outcome) {
             case RedisOutcome.Done done -> done(request, done);
             case RedisOutcome.NotServed _ -> {
-                requireFaults(request, outcome);
+                Violation.requireFaults(request.faultFree(), request.calls(), outcome);
                 flushes -= has(request.calls(), RedisCall.Kind.FLUSH) ? 1 : 0;
                 request.calls().forEach(call -> withoutEffect.put(call, request.partition()));
             }
             case RedisOutcome.Unknown _ -> {
-                requireFaults(request, outcome);
+                Violation.requireFaults(request.faultFree(), request.calls(), outcome);
                 cluster.coverage().record(Coverage.RareEvent.REDIS_TIMED_OUT);
             }
             case RedisOutcome.ScriptMissing _, RedisOutcome.Blocked _, RedisOutcome.Woken _ ->
@@ -185,7 +185,7 @@ final class RedisConnections extends FeatureClient {
             RedisCall call = request.calls().get(i);
             if (replies.get(i) instanceof Reply.ErrorReply(String text)
                     && text.startsWith(Problem.DISK_FULL.redisError())) {
-                requireFaults(request, text);
+                Violation.requireFaults(request.faultFree(), request.calls(), text);
                 withoutEffect.put(call, partition);
                 continue;
             }
@@ -206,13 +206,6 @@ final class RedisConnections extends FeatureClient {
             request.connection().lastMessage = committed.messages().reversed().stream()
                     .filter(message -> message.publication().message().equals(token))
                     .findFirst();
-        }
-    }
-
-    private static void requireFaults(Request request, Object response) {
-        if (request.faultFree()) {
-            throw new Violation(
-                    Invariant.CALM_SUCCEEDS, "without faults, %s returned %s".formatted(request.calls(), response));
         }
     }
 

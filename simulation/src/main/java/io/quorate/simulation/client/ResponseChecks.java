@@ -48,14 +48,8 @@ public final class ResponseChecks {
             when unknown.forgotten() -> cluster.coverage().record(Coverage.RareEvent.OUTCOME_DISCARDED);
             case Outcome.Unknown _ -> {
                 cluster.coverage().record(Coverage.RareEvent.OUTCOME_UNKNOWN);
-                requireFaults(call, outcome.toString());
+                Violation.requireFaults(call.faultFree(), call, outcome);
             }
-        }
-    }
-
-    private static void requireFaults(PendingCall call, String response) {
-        if (call.faultFree()) {
-            throw new Violation(Invariant.CALM_SUCCEEDS, "without faults, %s returned %s".formatted(call, response));
         }
     }
 
@@ -76,7 +70,7 @@ public final class ResponseChecks {
                 && !cluster.longLockWaits().explain(call.requestId(), rejection.problem())
                 && rejection.problem() != Problem.IDEMPOTENCY_FULL
                 && rejection.problem() != Problem.SESSION_ENDED) {
-            requireFaults(call, rejection.toString());
+            Violation.requireFaults(call.faultFree(), call, rejection);
         }
     }
 
@@ -112,7 +106,7 @@ public final class ResponseChecks {
                 && applied.acks() < applied.replicas()) {
             cluster.coverage().record(Coverage.RareEvent.TOO_FEW_ACKS);
             if (!isReplaced(call.partition(), applied.revision().term())) {
-                requireFaults(call, applied.toString());
+                Violation.requireFaults(call.faultFree(), call, applied);
             }
         }
         if (applied.explanation().isPresent()) {
@@ -179,7 +173,7 @@ public final class ResponseChecks {
             case ReadOutcome.Missing missing -> read(call, Optional.empty(), missing.served());
             case ReadOutcome.NotServed rejection -> {
                 if (!call.local() && !cluster.longLockWaits().explain(call.requestId(), rejection.problem())) {
-                    requireFaults(call, rejection.toString());
+                    Violation.requireFaults(call.faultFree(), call, rejection);
                 }
             }
         }

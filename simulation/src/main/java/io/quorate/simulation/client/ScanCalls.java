@@ -103,10 +103,8 @@ final class ScanCalls {
             case ClientReply.Counted counted -> check(scan, counted);
             case ClientReply.Scanned(ScanOutcome.Page page) -> check(scan, page);
             case ClientReply.Scanned(ScanOutcome.NotServed failure) -> {
-                if (scan.faultFree() && !cluster.longLockWaits().explain(requestId, failure.problem())) {
-                    throw new Violation(
-                            Invariant.CALM_SUCCEEDS, "without faults, %s returned %s".formatted(scan, failure));
-                }
+                boolean waitedForLocks = cluster.longLockWaits().explain(requestId, failure.problem());
+                Violation.requireFaults(scan.faultFree() && !waitedForLocks, scan, failure);
             }
             default -> throw new IllegalStateException(scan + " returned " + response);
         }

@@ -9,6 +9,13 @@ public final class Violation extends RuntimeException {
         this.invariant = invariant;
     }
 
+    /** Reports a request that has failed, if it had to succeed. */
+    public static void requireFaults(boolean faultFree, Object request, Object response) {
+        if (faultFree) {
+            throw new Violation(Invariant.CALM_SUCCEEDS, "without faults, %s returned %s".formatted(request, response));
+        }
+    }
+
     public Invariant invariant() {
         return invariant;
     }

@@ -394,10 +394,7 @@ public final class TransactionCalls extends FeatureClient {
     }
 
     private static void requireFaults(boolean faultFree, Object response) {
-        if (faultFree) {
-            throw new Violation(
-                    Invariant.CALM_SUCCEEDS, "without faults, a call of a transaction client returned " + response);
-        }
+        Violation.requireFaults(faultFree, "a call of a transaction client", response);
     }
 
     /** Checks at the end of a run that no key is locked, and exactly the committed calls took effect. */
