@@ -80,7 +80,7 @@ public final class Clients {
         this.retries = new Retries(cluster, invariants);
         this.reads = new ReadCalls(cluster);
         this.scans = new ScanCalls(cluster, invariants, workload, partitions);
-        this.watches = new WatchCalls(cluster, invariants, partitions);
+        this.watches = new WatchCalls(cluster, invariants);
         this.sessions = new SessionCalls(cluster);
         this.transactions = new TransactionCalls(cluster, invariants, this::anyWorker);
         this.features = List.of(

@@ -6,11 +6,13 @@ import io.quorate.api.Problem;
 import io.quorate.api.Revision;
 import io.quorate.api.WatchOutcome;
 import io.quorate.api.WatchRequest;
+import io.quorate.core.cluster.Now;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.Space;
 import io.quorate.core.message.ClientReply;
+import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.StagingKeys;
 import io.quorate.core.watch.ClusterWatch;
 import io.quorate.core.watch.WatchPosition;
@@ -24,13 +26,15 @@ import io.quorate.simulation.cluster.SimulatedWorker;
 import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Violation;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
 /** A watching client. It checks that it receives every committed change of its keys exactly once, in order. */
 final class Watcher {
+    private static final UUID CLUSTER = new UUID(0, 1);
     private static final int WAIT_MILLIS = 1_000;
+    private static final long SLACK_NANOS = 2_000 * Now.NANOS_PER_MILLI;
+    private static final double RECONNECT_PROBABILITY = 0.004;
     private static final double SLOW = 0.1;
     private static final double BUFFER_FULL = 0.02;
 
@@ -49,49 +53,33 @@ final class Watcher {
     private final Position[] delivered;
     private SimulatedWorker worker;
     private long processEpoch;
-    private long connection;
+
+    /** Each connection has its own. Responses on earlier connections are ignored. */
     private ClusterWatch watch;
 
-    Watcher(
-            SimulatedCluster cluster,
-            ReplicaChecks invariants,
-            UUID clusterId,
-            int partitions,
-            Bytes prefix,
-            SimulatedWorker worker) {
+    Watcher(SimulatedCluster cluster, ReplicaChecks invariants, Bytes prefix, SimulatedWorker worker) {
+        int partitions = cluster.topology().partitions();
         this.cluster = cluster;
         this.invariants = invariants;
-        this.scope = new WatchScope(clusterId, partitions, 0, partitions);
+        this.scope = new WatchScope(CLUSTER, partitions, 0, partitions);
         this.prefix = prefix;
         this.delivered = new Position[partitions];
-        this.worker = worker;
-        this.processEpoch = worker.processEpoch();
-        this.watch = new ClusterWatch(scope, prefix, Optional.empty(), WAIT_MILLIS);
+        start(worker, Optional.empty());
     }
 
-    SimulatedWorker worker() {
-        return worker;
+    /** Resumes. A watcher that has lost its worker, or any other by chance, first reconnects to this one. */
+    void maintain(SimulatedWorker any) {
+        if (worker.processEpoch() != processEpoch || cluster.time.chance(RECONNECT_PROBABILITY)) {
+            boolean hasPosition = watch.hasStarted() && watch.failure().isEmpty();
+            start(any, hasPosition ? Optional.of(watch.position().text()) : Optional.empty());
+        }
+        resume();
     }
 
-    /** Returns the number of the current connection. Responses on earlier connections are ignored. */
-    long connection() {
-        return connection;
-    }
-
-    boolean isConnected() {
-        return worker.processEpoch() == processEpoch;
-    }
-
-    /** Resumes at another worker, using only the text form of the position, if there is one. */
-    void reconnect(SimulatedWorker other) {
-        boolean hasPosition = watch.hasStarted() && watch.failure().isEmpty();
-        start(other, hasPosition ? Optional.of(watch.position().text()) : Optional.empty());
-    }
-
+    /** Connects to a worker, using only the text form of the position, if there is one. */
     private void start(SimulatedWorker other, Optional<String> position) {
         worker = other;
         processEpoch = other.processEpoch();
-        connection++;
         Optional<WatchPosition> from =
                 position.map(text -> WatchPosition.parse(text).orElseThrow());
         if (from.isEmpty()) {
@@ -100,25 +88,40 @@ final class Watcher {
         watch = new ClusterWatch(scope, prefix, from, WAIT_MILLIS);
     }
 
-    void retry() {
+    void resume() {
         if (watch.failure().isPresent()) {
             start(worker, Optional.empty());
         }
         watch.retry();
         consume();
+        poll();
     }
 
-    List<WatchRequest> nextRequests() {
-        return watch.nextRequests();
+    private void poll() {
+        ClusterWatch polled = watch;
+        for (WatchRequest request : polled.nextRequests()) {
+            long requestId = cluster.requests.expect(
+                    reply -> onResponse(polled, request.partition(), (ClientReply.Watched) reply));
+            long timeoutNanos = request.waitMillis() * Now.NANOS_PER_MILLI + SLACK_NANOS;
+            worker.request(requestId, new ClientRequest.Watch(request), timeoutNanos);
+        }
     }
 
-    void onResponse(int partition, ClientReply.Watched reply) {
+    private void onResponse(ClusterWatch polled, int partition, ClientReply.Watched reply) {
+        if (polled != watch) {
+            return;
+        }
         watch.onReply(partition, reply, !cluster.time.chance(BUFFER_FULL));
         consume();
         switch (reply.outcome()) {
             case WatchOutcome.Changes _ -> checkPosition(partition);
             case WatchOutcome.NotServed failure -> checkFailure(partition, failure);
         }
+        cluster.time.within(1_000, 40_000, () -> {
+            if (polled == watch) {
+                poll();
+            }
+        });
     }
 
     /** Consumes the available changes. A slow client sometimes stops in the middle of an entry. */
@@ -217,15 +220,13 @@ final class Watcher {
             return Optional.empty();
         }
         CommittedLog log = invariants.committed(partition);
-        for (long index = after.index(); index <= Math.min(upTo, log.last()); index++) {
-            if (index > 0) {
-                Entry entry = log.at(index).orElseThrow();
-                int from = index == after.index() ? after.item() : -1;
-                for (int item = 0; item < entry.changes().size(); item++) {
-                    Optional<KeyChange> change = item > from ? change(entry, item) : Optional.empty();
-                    if (change.isPresent()) {
-                        return Optional.of(new Logged(index, change.get()));
-                    }
+        for (long index = Math.max(1, after.index()); index <= Math.min(upTo, log.last()); index++) {
+            Entry entry = log.at(index).orElseThrow();
+            int from = index == after.index() ? after.item() : -1;
+            for (int item = 0; item < entry.changes().size(); item++) {
+                Optional<KeyChange> change = item > from ? change(entry, item) : Optional.empty();
+                if (change.isPresent()) {
+                    return Optional.of(new Logged(index, change.get()));
                 }
             }
         }
