@@ -80,7 +80,7 @@ final class Simulation implements Observer {
         this.promises = new PromiseCheck(cluster);
         this.directives = new DirectiveCheck(cluster);
         this.redundancy = new RedundancyCheck(cluster, invariants);
-        this.clients = new Clients(cluster, invariants, durability, topology.partitions());
+        this.clients = new Clients(cluster, invariants, durability);
         this.growth = cluster.nodes().map(nodes -> new GrowthScenario(cluster, nodes));
         cluster.start(this);
     }

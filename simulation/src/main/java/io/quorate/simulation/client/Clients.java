@@ -71,7 +71,7 @@ public final class Clients {
     private int served;
     private int operations;
 
-    public Clients(SimulatedCluster cluster, ReplicaChecks invariants, DurabilityCheck durability, int partitions) {
+    public Clients(SimulatedCluster cluster, ReplicaChecks invariants, DurabilityCheck durability) {
         this.cluster = cluster;
         this.invariants = invariants;
         this.partitioning = cluster.topology().partitioning();
@@ -79,7 +79,7 @@ public final class Clients {
         this.responses = new ResponseChecks(cluster, invariants, durability);
         this.retries = new Retries(cluster, invariants);
         this.reads = new ReadCalls(cluster);
-        this.scans = new ScanCalls(cluster, invariants, workload, partitions);
+        this.scans = new ScanCalls(cluster, invariants, workload);
         this.watches = new WatchCalls(cluster, invariants);
         this.sessions = new SessionCalls(cluster);
         this.transactions = new TransactionCalls(cluster, invariants, this::anyWorker);
@@ -175,7 +175,6 @@ public final class Clients {
         Timeline time = cluster.time;
         long requestId = cluster.requests.nextId();
         double kind = time.random().nextDouble();
-        Revision last = acknowledged.getOrDefault(key, Revision.NONE);
         Optional<WriteRequest> write = kind < READS
                 ? Optional.empty()
                 : Optional.of(workload.write(
@@ -184,19 +183,30 @@ public final class Clients {
                         any -> acknowledged.getOrDefault(any, Revision.NONE),
                         time.now().wallMillis(),
                         content -> sessions.nextWriteId(partition, content)));
+        start(requestId, key, write, reads.request(key, partition, kind), worker, faultFree);
+    }
+
+    private void start(
+            long requestId,
+            Bytes key,
+            Optional<WriteRequest> write,
+            ReadRequest read,
+            SimulatedWorker worker,
+            boolean faultFree) {
+        int partition = partitioning.of(key);
         operations++;
         send(new PendingCall(
                 requestId,
                 key,
                 partition,
                 write,
-                reads.request(key, partition, kind),
+                read,
                 worker,
                 worker.processEpoch(),
-                time.nanos(),
-                time.nanos(),
+                cluster.time.nanos(),
+                cluster.time.nanos(),
                 1,
-                last,
+                acknowledged.getOrDefault(key, Revision.NONE),
                 invariants.establishedTerm(partition),
                 faultFree));
     }
@@ -205,28 +215,14 @@ public final class Clients {
     public boolean allWriteWithin(List<SimulatedWorker> workers, long nanos) {
         Map<Integer, Bytes> keys = new TreeMap<>();
         Workload.plainKeys().forEach(key -> keys.put(partitioning.of(key), key));
-        long now = cluster.time.nanos();
         unappliedProbes.clear();
-        workers.forEach(worker -> keys.forEach((partition, key) -> {
+        workers.forEach(worker -> keys.values().forEach(key -> {
             long requestId = cluster.requests.nextId();
             unappliedProbes.add(requestId);
-            operations++;
-            send(new PendingCall(
-                    requestId,
-                    key,
-                    partition,
-                    Optional.of(WriteRequest.of(new Command.Put(key, Value.json("value-" + requestId)))),
-                    ReadRequest.linearizable(key),
-                    worker,
-                    worker.processEpoch(),
-                    now,
-                    now,
-                    1,
-                    acknowledged.getOrDefault(key, Revision.NONE),
-                    invariants.establishedTerm(partition),
-                    false));
+            WriteRequest write = WriteRequest.of(new Command.Put(key, Value.json("value-" + requestId)));
+            start(requestId, key, Optional.of(write), ReadRequest.linearizable(key), worker, false);
         }));
-        cluster.time.runUntil(now + nanos);
+        cluster.time.runUntil(cluster.time.nanos() + nanos);
         return unappliedProbes.isEmpty();
     }
 

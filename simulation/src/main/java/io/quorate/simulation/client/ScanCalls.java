@@ -54,14 +54,12 @@ final class ScanCalls {
     private final SimulatedCluster cluster;
     private final ReplicaChecks invariants;
     private final Workload workload;
-    private final int partitions;
     private final Map<Integer, Long> acknowledged = new TreeMap<>();
 
-    ScanCalls(SimulatedCluster cluster, ReplicaChecks invariants, Workload workload, int partitions) {
+    ScanCalls(SimulatedCluster cluster, ReplicaChecks invariants, Workload workload) {
         this.cluster = cluster;
         this.invariants = invariants;
         this.workload = workload;
-        this.partitions = partitions;
     }
 
     void acknowledged(int partition, long index) {
@@ -70,7 +68,7 @@ final class ScanCalls {
 
     void send(SimulatedWorker worker, boolean faultFree, long timeoutNanos) {
         RandomGenerator random = cluster.time.random();
-        int partition = random.nextInt(partitions);
+        int partition = random.nextInt(cluster.topology().partitions());
         ScanRequest request = new ScanRequest(
                 partition,
                 PREFIXES.get(random.nextInt(PREFIXES.size())),
