@@ -92,7 +92,7 @@ final class LastingFault {
         cluster.network.healAll();
         new LinkFaults(cluster).notifyLinksUp();
         cluster.controllers().all().forEach(controller -> controller.link(worker.id, Link.CONNECTED));
-        cluster.time.runUntil(cluster.time.nanos() + RECOVERY_NANOS / 2);
+        cluster.time.runFor(RECOVERY_NANOS / 2);
     }
 
     /** Prefers a leader, because a cluster with many workers would otherwise often not notice the fault. */
@@ -101,8 +101,7 @@ final class LastingFault {
                 .flatMap(partition -> partition.leader().stream())
                 .map(leader -> cluster.worker(leader.worker()))
                 .toList();
-        List<SimulatedWorker> choices = leaders.isEmpty() || random.nextInt(10) == 0 ? cluster.workers() : leaders;
-        return choices.get(random.nextInt(choices.size()));
+        return cluster.time.any(leaders.isEmpty() || random.nextInt(10) == 0 ? cluster.workers() : leaders);
     }
 
     private Violation violation(Kind kind, SimulatedWorker worker, String finding) {
@@ -147,7 +146,7 @@ final class LastingFault {
                 List<SimulatedWorker> others = cluster.workers().stream()
                         .filter(other -> !LoopId.shareProcess(other.id, worker.id))
                         .toList();
-                cut(worker.id, others.get(random.nextInt(others.size())).id);
+                cut(worker.id, cluster.time.any(others).id);
             }
             case CONTROLLER_LINK -> {
                 SimulatedController controller = cluster.controllers().active().orElseThrow();

@@ -214,14 +214,9 @@ final class Simulation implements Observer {
 
     /** Polls until the replicas are equal, because the balancer may be moving one at any given moment. */
     void awaitEqualReplicas() {
-        Optional<String> difference = difference();
-        for (int attempt = 1; attempt < EQUALITY_POLLS && difference.isPresent(); attempt++) {
-            time.runUntil(time.nanos() + EQUALITY_PAUSE_NANOS);
-            difference = difference();
+        if (!time.await(EQUALITY_POLLS - 1, EQUALITY_PAUSE_NANOS, () -> difference().isEmpty())) {
+            throw new Violation(Invariant.REPLICAS_BECOME_EQUAL, difference().orElseThrow());
         }
-        difference.ifPresent(message -> {
-            throw new Violation(Invariant.REPLICAS_BECOME_EQUAL, message);
-        });
     }
 
     private Optional<String> difference() {

@@ -83,20 +83,17 @@ public final class GrowthCheck {
     }
 
     public void await(String otherwise, BooleanSupplier condition) {
-        for (int polls = 0; !condition.getAsBoolean(); polls++) {
-            if (polls == MAX_POLLS) {
-                throw new Violation(
-                        Invariant.GROWTH_ENDS,
-                        "%s: %s, voters %s, workers %s, drained %s, %s"
-                                .formatted(
-                                        otherwise,
-                                        state().settings(),
-                                        cluster.controllers().releases().keySet(),
-                                        state().workers().keySet(),
-                                        state().drained(),
-                                        state().growth()));
-            }
-            cluster.time.runUntil(cluster.time.nanos() + POLL_NANOS);
+        if (!cluster.time.await(MAX_POLLS, POLL_NANOS, condition)) {
+            throw new Violation(
+                    Invariant.GROWTH_ENDS,
+                    "%s: %s, voters %s, workers %s, drained %s, %s"
+                            .formatted(
+                                    otherwise,
+                                    state().settings(),
+                                    cluster.controllers().releases().keySet(),
+                                    state().workers().keySet(),
+                                    state().drained(),
+                                    state().growth()));
         }
     }
 

@@ -86,7 +86,7 @@ final class BlockingPops {
     }
 
     private List<String> anyCommand() {
-        String timeout = TIMEOUTS_SECONDS.get(cluster.time.random().nextInt(TIMEOUTS_SECONDS.size()));
+        String timeout = cluster.time.any(TIMEOUTS_SECONDS);
         String queue = CollectionWorkload.QUEUE;
         return switch (cluster.time.random().nextInt(5)) {
             case 0 -> List.of("BZPOPMIN", CollectionWorkload.PRIORITY_QUEUE, timeout);
@@ -171,7 +171,7 @@ final class BlockingPops {
                                 "without faults, %s at %s stays blocked although there are elements"
                                         .formatted(due.command(), due.worker().id));
             }
-            cluster.time.runUntil(cluster.time.nanos() + END_PAUSE_NANOS);
+            cluster.time.runFor(END_PAUSE_NANOS);
         }
     }
 

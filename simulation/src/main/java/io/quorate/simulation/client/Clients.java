@@ -82,7 +82,7 @@ public final class Clients {
         this.scans = new ScanCalls(cluster, invariants, workload);
         this.watches = new WatchCalls(cluster, invariants);
         this.sessions = new SessionCalls(cluster);
-        this.transactions = new TransactionCalls(cluster, invariants, this::anyWorker);
+        this.transactions = new TransactionCalls(cluster, invariants);
         this.features = List.of(
                 transactions,
                 new QueueClients(cluster, invariants),
@@ -122,7 +122,7 @@ public final class Clients {
 
     /** Sends one operation, or a burst, to a running worker. If {@code faultFree}, they must succeed. */
     public void operate(boolean faultFree) {
-        Optional<SimulatedWorker> up = anyWorker();
+        Optional<SimulatedWorker> up = cluster.anyRunningWorker();
         if (up.isEmpty()) {
             return;
         }
@@ -222,16 +222,8 @@ public final class Clients {
             WriteRequest write = WriteRequest.of(new Command.Put(key, Value.json("value-" + requestId)));
             start(requestId, key, Optional.of(write), ReadRequest.linearizable(key), worker, false);
         }));
-        cluster.time.runUntil(cluster.time.nanos() + nanos);
+        cluster.time.runFor(nanos);
         return unappliedProbes.isEmpty();
-    }
-
-    private Optional<SimulatedWorker> anyWorker() {
-        List<SimulatedWorker> up =
-                cluster.workers().stream().filter(SimulatedWorker::isUp).toList();
-        return up.isEmpty()
-                ? Optional.empty()
-                : Optional.of(up.get(cluster.time.random().nextInt(up.size())));
     }
 
     private void send(PendingCall call) {
@@ -269,7 +261,7 @@ public final class Clients {
         cluster.time.within(
                 10_000,
                 300_000,
-                () -> anyWorker()
+                () -> cluster.anyRunningWorker()
                         .ifPresentOrElse(
                                 worker -> send(call.retry(cluster.requests.nextId(), worker, cluster.time.nanos())),
                                 () -> scheduleRetry(call)));

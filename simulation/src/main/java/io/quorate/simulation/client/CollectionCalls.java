@@ -76,7 +76,7 @@ final class CollectionCalls extends FeatureClient {
 
     @Override
     public void operate(SimulatedWorker worker, boolean faultFree) {
-        CollectionLog log = logs.get(time.random().nextInt(logs.size()));
+        CollectionLog log = time.any(logs);
         blocking.maintain(log, worker, faultFree);
         inFlight.removeIf(request -> !request.isOpen());
         if (faultFree || inFlight.size() < MAX_IN_FLIGHT) {

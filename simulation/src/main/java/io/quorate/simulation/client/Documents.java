@@ -42,7 +42,7 @@ final class Documents extends FeatureClient {
 
     @Override
     public void operate(SimulatedWorker worker, boolean faultFree) {
-        RedisDatabase database = databases.get(time.random().nextInt(databases.size()));
+        RedisDatabase database = time.any(databases);
         boolean writes = time.chance(WRITES);
         String token = Integer.toString(++lastToken);
         List<String> commands = new ArrayList<>();

@@ -45,7 +45,7 @@ final class LargeWrites extends FeatureClient {
 
     @Override
     public void operate(SimulatedWorker worker, boolean faultFree) {
-        RedisDatabase database = databases.get(time.random().nextInt(databases.size()));
+        RedisDatabase database = time.any(databases);
         int groups = 1 + time.random().nextInt(GROUPS);
         for (int group = 0; group < groups; group++) {
             database.send(worker, RedisDatabase.transaction(write(group), Map.of(), true), true, _ -> {});
@@ -67,7 +67,7 @@ final class LargeWrites extends FeatureClient {
         commands.add("DEL " + list);
         commands.add(
                 cluster.has(Feature.COLLECTIONS) && time.chance(COPIES)
-                        ? "COPY " + SOURCES.get(time.random().nextInt(SOURCES.size())) + " " + list
+                        ? "COPY " + time.any(SOURCES) + " " + list
                         : "RPUSH " + list + PAGED_ELEMENTS);
         return commands;
     }

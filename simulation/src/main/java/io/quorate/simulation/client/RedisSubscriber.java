@@ -157,12 +157,9 @@ final class RedisSubscriber {
 
     /** Checks that, without faults, a connected subscriber receives every committed message. */
     void awaitEnd() {
-        for (int attempt = 0; isConnected() && isBehind(); attempt++) {
-            if (attempt == END_POLLS) {
-                throw new Violation(
-                        Invariant.CALM_SUCCEEDS, "without faults, a subscriber is stuck at " + Arrays.toString(passed));
-            }
-            cluster.time.runUntil(cluster.time.nanos() + RETRY_NANOS);
+        if (!cluster.time.await(END_POLLS, RETRY_NANOS, () -> !isConnected() || !isBehind())) {
+            throw new Violation(
+                    Invariant.CALM_SUCCEEDS, "without faults, a subscriber is stuck at " + Arrays.toString(passed));
         }
     }
 

@@ -47,7 +47,7 @@ final class RedisWorkload {
             RedisDatabase flushed = databases.getLast();
             return new Pipeline(flushed.partition, List.of(call(RedisCall.Kind.FLUSH, flushed, "")));
         }
-        RedisDatabase database = databases.get(time.random().nextInt(2));
+        RedisDatabase database = time.any(databases);
         if (time.chance(SETTINGS)) {
             return new Pipeline(database.partition, List.of(call(RedisCall.Kind.CONFIGURE, first, "")));
         }

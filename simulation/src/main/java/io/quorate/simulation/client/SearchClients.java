@@ -71,9 +71,9 @@ final class SearchClients extends DatabaseClient {
         if (kind == 0) {
             write = batch(database, InternalCommands.FLUSH, true);
         } else if (kind == 1) {
-            write = write(database, List.of("FT.DROPINDEX index" + any(List.of("", " DD"))), isLong);
+            write = write(database, List.of("FT.DROPINDEX index" + time.any(List.of("", " DD"))), isLong);
         } else if (kind < 20 && scan(database, log.last(), 0).equals(NO_INDEX)) {
-            write = write(database, List.of("FT.CREATE index PREFIX 1 " + any(PREFIXES) + " SCHEMA x TAG"), isLong);
+            write = write(database, List.of("FT.CREATE index PREFIX 1 " + time.any(PREFIXES) + " SCHEMA x TAG"), isLong);
         } else {
             List<String> commands = new ArrayList<>();
             for (int left = isLong ? 4 : 1 + time.random().nextInt(3); left > 0; left--) {
@@ -91,8 +91,8 @@ final class SearchClients extends DatabaseClient {
     }
 
     private List<String> change(int database) {
-        String key = any(KEYS);
-        String field = any(FIELDS);
+        String key = time.any(KEYS);
+        String field = time.any(FIELDS);
         String set = "HSET " + key + " " + field + " " + ++lastToken + (time.chance(0.3) ? PADDING : "");
         int ttl = 1 + time.random().nextInt(MAX_TTL_MILLIS);
         int kind = time.random().nextInt(12);
@@ -104,7 +104,7 @@ final class SearchClients extends DatabaseClient {
             case 1 -> List.of(set, "HPEXPIRE " + key + " " + ttl + " FIELDS 1 " + field);
             case 2 -> List.of("DEL " + key);
             case 3 -> List.of("HDEL " + key + " " + field);
-            case 4 -> List.of(set, "RENAME " + key + " " + any(KEYS));
+            case 4 -> List.of(set, "RENAME " + key + " " + time.any(KEYS));
             case 5 -> List.of("PERSIST " + key);
             default -> List.of(set);
         };

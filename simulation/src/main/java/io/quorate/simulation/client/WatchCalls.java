@@ -41,7 +41,7 @@ final class WatchCalls {
         Arrays.setAll(ends, partition -> invariants.committed(partition).last());
         Optional<String> behind = behind(ends);
         for (int attempt = 1; attempt < END_POLLS && behind.isPresent(); attempt++) {
-            cluster.time.runUntil(cluster.time.nanos() + END_PAUSE_NANOS);
+            cluster.time.runFor(END_PAUSE_NANOS);
             watchers.forEach(Watcher::resume);
             behind = behind(ends);
         }

@@ -33,7 +33,7 @@ final class WatchedKeys extends FeatureClient {
 
     @Override
     public void operate(SimulatedWorker worker, boolean faultFree) {
-        RedisDatabase database = databases.get(time.random().nextInt(databases.size()));
+        RedisDatabase database = time.any(databases);
         String key = RedisDatabase.HASH_TAG + "watched-" + time.random().nextInt(KEYS);
         database.send(worker, DatabaseClient.parse("WATCH " + key), false, reply -> {
             List<Reply> numbers = ((Reply.Array) reply).items();

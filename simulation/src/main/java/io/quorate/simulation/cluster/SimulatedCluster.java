@@ -267,6 +267,11 @@ public final class SimulatedCluster {
         return workers;
     }
 
+    public Optional<SimulatedWorker> anyRunningWorker() {
+        List<SimulatedWorker> up = workers.stream().filter(SimulatedWorker::isUp).toList();
+        return up.isEmpty() ? Optional.empty() : Optional.of(time.any(up));
+    }
+
     public SimulatedWorker worker(String id) {
         return workers.get(id.indexOf('~') < 0 ? Integer.parseInt(id.substring(1)) - 1 : topology.workers());
     }

@@ -29,7 +29,7 @@ public final class ChangeFollower extends DatabaseClient {
 
     @Override
     public void operate(SimulatedWorker worker, boolean faultFree) {
-        int database = any(List.of(DATABASE, neighbor));
+        int database = time.any(List.of(DATABASE, neighbor));
         Revision from = position;
         long startIndex = log.last();
         String command = CopyCommandsV1.CHANGES + " " + Databases.prefix(database) + " " + from;

@@ -73,7 +73,7 @@ public final class GrowthScenario {
             List<SimulatedWorker> victims = switch (random.nextInt(5)) {
                 case 0 -> List.copyOf(cluster.workers());
                 case 1, 2 -> cluster.workers().stream().filter(nodes::isActive).toList();
-                default -> List.of(oneOf(cluster.workers()));
+                default -> List.of(cluster.time.any(cluster.workers()));
             };
             victims.stream().filter(node -> !isStopped && node.isUp()).forEach(node -> crash(node, step));
         });
@@ -105,7 +105,7 @@ public final class GrowthScenario {
         }
         check.awaitGrown();
         // The operator stops cancelling drains after two polls without any.
-        cluster.time.runUntil(cluster.time.nanos() + 3 * Operator.POLL_NANOS);
+        cluster.time.runFor(3 * Operator.POLL_NANOS);
         if (withFaults) {
             calls.run();
             SimulatedWorker lost = anyVoter();
@@ -128,10 +128,6 @@ public final class GrowthScenario {
     }
 
     private SimulatedWorker anyVoter() {
-        return oneOf(cluster.workers().stream().filter(nodes::votes).toList());
-    }
-
-    private SimulatedWorker oneOf(List<SimulatedWorker> some) {
-        return some.get(random.nextInt(some.size()));
+        return cluster.time.any(cluster.workers().stream().filter(nodes::votes).toList());
     }
 }

@@ -78,7 +78,7 @@ public final class Operator {
         controllers.active().ifPresent(active -> active.drain(worker.id, true));
         Map<PartitionState, Integer> copying = new HashMap<>();
         for (int attempt = 0; attempt < MAX_DRAIN_POLLS && !copying.containsValue(MAX_COPY_POLLS); attempt++) {
-            cluster.time.runUntil(cluster.time.nanos() + POLL_NANOS);
+            cluster.time.runFor(POLL_NANOS);
             controllers.committedState().partitions().values().stream()
                     .filter(PartitionState::inCatchUpPhase)
                     .forEach(partition -> copying.merge(partition, 1, Integer::sum));

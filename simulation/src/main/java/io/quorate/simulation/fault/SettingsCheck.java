@@ -46,21 +46,16 @@ public final class SettingsCheck {
     private void change(int replicas, int writeQuorum) {
         SettingChange change = new SettingChange(Optional.of(replicas), Optional.of(writeQuorum));
         cluster.controllers().active().ifPresent(active -> active.configure(change));
-        cluster.time.runUntil(cluster.time.nanos() + PAUSE_NANOS);
+        cluster.time.runFor(PAUSE_NANOS);
     }
 
     /** Waits until every partition has the new settings. */
     public void await() {
-        Optional<PartitionState> unconverged = behind();
-        for (int attempt = 1; attempt < POLLS && unconverged.isPresent(); attempt++) {
-            cluster.time.runUntil(cluster.time.nanos() + PAUSE_NANOS);
-            unconverged = behind();
-        }
-        unconverged.ifPresent(partition -> {
+        if (!cluster.time.await(POLLS - 1, PAUSE_NANOS, () -> behind().isEmpty())) {
             throw new Violation(
                     Invariant.SETTINGS_REACH_ALL,
-                    "after the recovery period, %s does not match %s".formatted(partition, settings()));
-        });
+                    "after the recovery period, %s does not match %s".formatted(behind().orElseThrow(), settings()));
+        }
     }
 
     private Optional<PartitionState> behind() {

@@ -64,7 +64,7 @@ public final class CacheClients extends DatabaseClient {
     public CacheClients(SimulatedCluster cluster, ReplicaChecks invariants) {
         super(cluster, invariants, SHARE, Feature.SIZE_LIMITS, Feature.EXPORT_SNAPSHOTS, Feature.READ_ONLY_DATABASES);
         SizeLimit.Policy policy = cluster.has(Feature.SIZE_LIMITS)
-                ? any(List.of(SizeLimit.Policy.values()))
+                ? time.any(List.of(SizeLimit.Policy.values()))
                 : SizeLimit.Policy.NOEVICTION;
         this.limit = policy.mayEvict(false)
                 ? new SizeLimit(neighbor, SMALL_LIMIT_BYTES, policy)
@@ -88,14 +88,14 @@ public final class CacheClients extends DatabaseClient {
         }
         boolean isOther = time.chance(OTHER_DATABASE);
         int database = isOther ? other : limit.database();
-        CacheKey key = any(isOther ? CacheKey.ALL.subList(0, OTHER_KEYS) : CacheKey.ALL);
+        CacheKey key = time.any(isOther ? CacheKey.ALL.subList(0, OTHER_KEYS) : CacheKey.ALL);
         boolean isLong = cluster.has(Feature.LONG_REQUESTS) && !faultFree && time.chance(LONG_REQUESTS);
         String token = nextToken();
         int kind = time.random().nextInt(20);
         if (kind == 0) {
             send(worker, batch(database, parse((key.isHash() ? "HLEN " : "STRLEN ") + key.name()), false), _ -> {});
         } else if (kind == 1) {
-            cleanUp(worker, database, any(CLEANUPS), isLong);
+            cleanUp(worker, database, time.any(CLEANUPS), isLong);
         } else if (kind == 2) {
             String push = "RPUSH history" + (" " + "e".repeat(200)).repeat(4);
             store(worker, write(database, List.of(push, "SET receipt " + token + ":"), isLong), token, faultFree);
@@ -175,8 +175,8 @@ public final class CacheClients extends DatabaseClient {
                     Invariant.SIZE_STAYS_NEAR_LIMIT, "database " + database + " is not full, but refused a write");
         }
         cluster.coverage().used(Feature.SIZE_LIMITS);
-        cleanUp(worker, database, any(CLEANUPS), false);
-        cleanUp(worker, database, "PEXPIRE " + any(CacheKey.ALL).name() + " 1", false);
+        cleanUp(worker, database, time.any(CLEANUPS), false);
+        cleanUp(worker, database, "PEXPIRE " + time.any(CacheKey.ALL).name() + " 1", false);
     }
 
     private void cleanUp(SimulatedWorker worker, int database, String command, boolean isLong) {

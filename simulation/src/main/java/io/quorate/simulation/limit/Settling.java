@@ -48,7 +48,7 @@ final class Settling {
     void run() {
         boolean followsCleanup = false;
         for (int write = 0; write < WRITES; write++) {
-            CacheKey key = clients.any(CacheKey.ALL);
+            CacheKey key = clients.time.any(CacheKey.ALL);
             long term = clients.term();
             Map<Bytes, Stored> before = contents();
             if (!isAccepted(key)) {

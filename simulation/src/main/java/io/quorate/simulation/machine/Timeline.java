@@ -1,7 +1,9 @@
 package io.quorate.simulation.machine;
 
 import io.quorate.core.cluster.Now;
+import java.util.List;
 import java.util.PriorityQueue;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
@@ -86,6 +88,25 @@ public final class Timeline {
 
     public boolean chance(double probability) {
         return random.nextDouble() < probability;
+    }
+
+    public <T> T any(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    /** Lets time pass until the condition holds. Returns false if it does not hold after that many pauses. */
+    public boolean await(long maxPauses, long pauseNanos, BooleanSupplier condition) {
+        for (int pauses = 0; !condition.getAsBoolean(); pauses++) {
+            if (pauses == maxPauses) {
+                return false;
+            }
+            runFor(pauseNanos);
+        }
+        return true;
+    }
+
+    public void runFor(long nanos) {
+        runUntil(nowNanos + nanos);
     }
 
     public void runUntil(long nanos) {

@@ -73,13 +73,9 @@ public abstract class DatabaseClient extends FeatureClient {
 
     /** Sends a batch through any running worker. */
     public void send(RedisBatch batch, Consumer<RedisOutcome> callback) {
-        List<SimulatedWorker> up =
-                cluster.workers().stream().filter(SimulatedWorker::isUp).toList();
-        if (up.isEmpty()) {
-            after(1_000, () -> send(batch, callback));
-        } else {
-            send(any(up), batch, callback);
-        }
+        cluster.anyRunningWorker()
+                .ifPresentOrElse(
+                        worker -> send(worker, batch, callback), () -> after(1_000, () -> send(batch, callback)));
     }
 
     public void send(SimulatedWorker worker, RedisBatch batch, Consumer<RedisOutcome> callback) {
@@ -138,25 +134,15 @@ public abstract class DatabaseClient extends FeatureClient {
 
     /** Lets time pass until a condition holds, and returns false if it does not come to hold. */
     public boolean await(BooleanSupplier condition) {
-        for (long waited = 0; !condition.getAsBoolean(); waited += POLL_MILLIS) {
-            if (waited >= MAX_WAIT_MILLIS) {
-                return false;
-            }
-            run(POLL_MILLIS);
-        }
-        return true;
+        return time.await(MAX_WAIT_MILLIS / POLL_MILLIS, POLL_MILLIS * Now.NANOS_PER_MILLI, condition);
     }
 
     public void run(long millis) {
-        time.runUntil(time.nanos() + millis * Now.NANOS_PER_MILLI);
+        time.runFor(millis * Now.NANOS_PER_MILLI);
     }
 
     public void after(long millis, Runnable action) {
         time.after(millis * Now.NANOS_PER_MILLI, action);
-    }
-
-    public <T> T any(List<T> choices) {
-        return choices.get(time.random().nextInt(choices.size()));
     }
 
     /** The balancer changes the leader even while nothing fails. */

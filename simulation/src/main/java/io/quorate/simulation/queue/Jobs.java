@@ -111,7 +111,7 @@ public final class Jobs {
         List<SimulatedWorker> workers = clients.cluster.workers();
         List<JobConsumer> waiting = workers.stream().map(JobConsumer::new).toList();
         for (int job = 0; job < JOBS_WITHOUT_FAULTS; job++) {
-            push(clients.any(workers), false);
+            push(time.any(workers), false);
         }
         clients.run(time.random().nextLong(DeliveryTracker.SWEEP_MILLIS, 2 * DeliveryTracker.SWEEP_MILLIS));
         holdLongRequests(DeliveryTracker.SWEEP_MILLIS);
@@ -121,7 +121,7 @@ public final class Jobs {
         clients.run(DeliveryTracker.SWEEP_MILLIS + POLL_MILLIS);
         if (time.chance(0.5)) {
             holdLongRequests(LONG_MILLIS);
-            push(clients.any(workers), true);
+            push(time.any(workers), true);
         }
         awaitEnd();
     }

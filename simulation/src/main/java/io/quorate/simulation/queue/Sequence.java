@@ -24,7 +24,7 @@ final class Sequence {
     }
 
     void operate(SimulatedWorker worker) {
-        String key = KEYS.get(clients.time.random().nextInt(KEYS.size()));
+        String key = clients.time.any(KEYS);
         String declared = clients.time.chance(0.6) ? "1 " + key : "0";
         boolean isLong = clients.time.chance(0.7);
         clients.send(worker, clients.script(QueueClients.DATABASE, SCRIPT, declared + " " + key, isLong), _ -> {});

@@ -65,7 +65,6 @@ public final class TransactionCalls extends FeatureClient {
     /** @param start the state of the history when the call was first sent */
     private record Sent(TransactionCall call, int start, int attempt, boolean faultFree) {}
 
-    private final Supplier<Optional<SimulatedWorker>> workers;
     private final int partitions;
     private final Partitioning partitioning;
     private final SerialHistory history;
@@ -73,12 +72,9 @@ public final class TransactionCalls extends FeatureClient {
     private final StepChecks steps;
     private final List<TransactionCall> rejected = new ArrayList<>();
 
-    /** @param workers returns any running worker */
-    public TransactionCalls(
-            SimulatedCluster cluster, ReplicaChecks invariants, Supplier<Optional<SimulatedWorker>> workers) {
+    public TransactionCalls(SimulatedCluster cluster, ReplicaChecks invariants) {
         super(cluster, SHARE, Feature.TRANSACTIONS);
 
-        this.workers = workers;
         this.partitions = cluster.topology().partitions();
         this.partitioning = cluster.topology().partitioning();
         this.history = new SerialHistory(cluster, invariants);
@@ -161,13 +157,12 @@ public final class TransactionCalls extends FeatureClient {
         time.within(
                 1,
                 BURST_MICROS,
-                () -> workers.get().filter(SimulatedWorker::isConfirmed).ifPresent(action));
+                () -> cluster.anyRunningWorker().filter(SimulatedWorker::isConfirmed).ifPresent(action));
     }
 
     private void probe(TransactionCall committed) {
         if (time.chance(PROBES)) {
-            Bytes key =
-                    committed.puts().get(time.random().nextInt(committed.puts().size()));
+            Bytes key = time.any(committed.puts());
             soon(worker -> send(worker, new Sent(TransactionCall.reading(List.of(key)), history.now(), 1, false)));
         }
     }
