@@ -2,6 +2,7 @@ package io.quorate.simulation.check;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import io.quorate.api.Revision;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.KeyRanges;
@@ -141,7 +142,7 @@ public final class CommittedLog {
     private void reexecuted(Bytes id, long firstIndex, long index) {
         reexecuted.add(id);
         Stream.of(firstIndex, index)
-                .flatMap(each -> at(each).orElseThrow().changes().stream())
+                .flatMap(each -> entry(each).changes().stream())
                 .forEach(change -> change.clientKey().ifPresent(reexecutedKeys::add));
     }
 
@@ -217,6 +218,18 @@ public final class CommittedLog {
         return index < 1 || index > entries.size() ? Optional.empty() : Optional.of(entries.get((int) index - 1));
     }
 
+    /** Returns the entry at an index that must be committed. */
+    public Entry entry(long index) {
+        return at(index).orElseThrow();
+    }
+
+    /** Whether the entry with this term and index is committed. */
+    public boolean contains(Revision revision) {
+        return at(revision.index())
+                .filter(entry -> entry.term() == revision.term())
+                .isPresent();
+    }
+
     public List<Entry> entries() {
         return entries;
     }
@@ -253,18 +266,26 @@ public final class CommittedLog {
 
     /** Returns the progress of the large write at the applied index. */
     public StagedParts staged(long index) {
-        return StagedParts.of(state(new StateKey(Space.SYSTEM, SystemKeys.STAGED), index));
+        return StagedParts.of(state(Space.SYSTEM, SystemKeys.STAGED, index));
     }
 
     /** Returns the changes in the staged parts at the applied index. */
     public Stream<Change> stagedChanges(long index) {
         StagedParts staged = staged(index);
         return IntStream.range(staged.first(), staged.end())
-                .mapToObj(number -> state(new StateKey(Space.SYSTEM, SystemKeys.ofPart(number)), index)
+                .mapToObj(number -> state(Space.SYSTEM, SystemKeys.ofPart(number), index)
                         .orElseThrow(() -> new Violation(
                                 Invariant.LARGE_WRITES_ARE_ATOMIC,
                                 "partition %d: entry %d lacks a part of %s".formatted(partition, index, staged))))
                 .flatMap(part -> EntryCodecV1.decodeChanges(part.value().bytes()).stream());
+    }
+
+    /** Whether a large write is decided at the applied index, and has yet to change a matching key. */
+    public boolean dividesWrite(long index, Predicate<Bytes> keys) {
+        return staged(index).isDecided()
+                && stagedChanges(index)
+                        .flatMap(change -> change.clientKey().stream())
+                        .anyMatch(keys);
     }
 
     /** Returns the log time at the applied index. */
@@ -273,6 +294,10 @@ public final class CommittedLog {
     }
 
     /** Returns the stored record at the applied index, even if it has expired. */
+    public Optional<Record> state(Space space, Bytes key, long index) {
+        return state(new StateKey(space, key), index);
+    }
+
     public Optional<Record> state(StateKey stateKey, long index) {
         Map.Entry<Long, Optional<Record>> version = versions(stateKey).floorEntry(index);
         return version == null ? Optional.empty() : version.getValue();
@@ -285,7 +310,7 @@ public final class CommittedLog {
 
     /** Returns the record as seen by the entry after {@code index}, which has the given log time. */
     public Optional<Record> visible(Bytes key, long index, long logTimeMillis) {
-        return state(new StateKey(Space.KEYS, key), index).filter(record -> !record.expiredAt(logTimeMillis));
+        return state(Space.KEYS, key, index).filter(record -> !record.expiredAt(logTimeMillis));
     }
 
     /** Whether the key was absent or expired at some index from {@code from} to the end of the log. */

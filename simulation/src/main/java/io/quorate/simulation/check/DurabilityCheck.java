@@ -1,6 +1,5 @@
 package io.quorate.simulation.check;
 
-import io.quorate.api.Revision;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
@@ -28,11 +27,7 @@ public final class DurabilityCheck {
         this.cluster = cluster;
     }
 
-    public void acknowledged(int partition, Revision revision) {
-        committed(partition, new LogPosition(revision.term(), revision.index()));
-    }
-
-    void committed(int partition, LogPosition position) {
+    public void acknowledged(int partition, LogPosition position) {
         if (position.index() > last.getOrDefault(partition, LogPosition.START).index()) {
             last.put(partition, position);
             check(partition);

@@ -56,7 +56,7 @@ final class PageCheck {
             checkOwners(
                     "after entry " + log.last(),
                     log.keys().stream().map(StateKey::key).toList(),
-                    key -> log.state(new StateKey(Space.KEYS, key), log.last()),
+                    key -> log.state(Space.KEYS, key, log.last()),
                     pages);
         }
     }
@@ -85,7 +85,7 @@ final class PageCheck {
     }
 
     private boolean ownsPages(Bytes key, long index) {
-        return log.state(new StateKey(Space.KEYS, key), index)
+        return log.state(Space.KEYS, key, index)
                 .filter(record -> !StoredCollection.idOf(record.value()).isEmpty())
                 .isPresent();
     }

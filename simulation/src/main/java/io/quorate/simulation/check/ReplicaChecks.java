@@ -221,11 +221,7 @@ public final class ReplicaChecks {
         retained.forEach(entry -> applied(worker, replica.partition(), entry));
         written.get(replica.partition()).discardUpTo(log.last());
         LogPosition applied = replica.applied();
-        boolean agrees = applied.index() == 0
-                || log.at(applied.index())
-                        .filter(entry -> entry.position().equals(applied))
-                        .isPresent();
-        if (!agrees) {
+        if (applied.index() != 0 && !log.contains(applied.revision())) {
             throw new Violation(
                     Invariant.COMMITTED_IS_FINAL,
                     "%s: partition %d is applied up to %s, but %s is committed there"

@@ -53,7 +53,7 @@ public final class RestoredState {
 
     /** Returns the record of a key, even if it has expired. */
     public Optional<Record> stored(Bytes key) {
-        return resolvedKeys.getOrDefault(key, log.state(new StateKey(Space.KEYS, key), index));
+        return resolvedKeys.getOrDefault(key, log.state(Space.KEYS, key, index));
     }
 
     /** Whether the restore has resolved a change that stores this value. */

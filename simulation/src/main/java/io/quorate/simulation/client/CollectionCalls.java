@@ -6,7 +6,6 @@ import io.quorate.api.Condition;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
-import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.message.ClientReply;
@@ -171,9 +170,9 @@ final class CollectionCalls extends FeatureClient {
         if (step.number() <= previous.number()) {
             throw log.violation(Invariant.LINEARIZABLE, call + " ran before an earlier call");
         }
-        long term = log.log.at(step.index()).orElseThrow().term();
         cluster.coverage().used(Feature.COLLECTIONS);
-        durability.acknowledged(log.database.partition, new Revision(term, step.index()));
+        durability.acknowledged(
+                log.database.partition, log.log.entry(step.index()).position());
         return step;
     }
 

@@ -113,7 +113,7 @@ final class CollectionLog {
 
     private void scan() {
         while (scanned < log.last()) {
-            Entry entry = log.at(++scanned).orElseThrow();
+            Entry entry = log.entry(++scanned);
             entry.changes().forEach(this::replay);
             Map<String, CollectionModel.Stored> expected =
                     model(steps.getLast(), scanned).keys();

@@ -2,7 +2,6 @@ package io.quorate.simulation.client;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
-import io.quorate.api.Revision;
 import io.quorate.core.log.Publication;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
@@ -199,8 +198,7 @@ final class RedisConnections extends FeatureClient {
 
     private void applied(Request request, RedisCall call, long index) {
         RedisEffects committed = effects.get(request.partition());
-        long term = committed.log().at(index).orElseThrow().term();
-        durability.acknowledged(request.partition(), new Revision(term, index));
+        durability.acknowledged(request.partition(), committed.log().entry(index).position());
         if (call.kind() == RedisCall.Kind.PUBLISH || call.kind() == RedisCall.Kind.SCRIPT) {
             Bytes token = Bytes.utf8(call.token());
             request.connection().lastMessage = committed.messages().reversed().stream()

@@ -64,7 +64,7 @@ final class RedisEffects {
 
     private void scan() {
         while (scanned < log.last()) {
-            List<Change> changes = log.at(++scanned).orElseThrow().changes();
+            List<Change> changes = log.entry(++scanned).changes();
             Set<String> published = new HashSet<>();
             for (int item = 0; item < changes.size(); item++) {
                 switch (changes.get(item)) {

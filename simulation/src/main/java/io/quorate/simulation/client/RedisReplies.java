@@ -10,7 +10,6 @@ import io.quorate.core.log.SystemKeys;
 import io.quorate.core.redis.Reply;
 import io.quorate.simulation.check.CommittedLog;
 import io.quorate.simulation.machine.Invariant;
-import io.quorate.simulation.machine.StateKey;
 import io.quorate.simulation.machine.Violation;
 import java.util.HashMap;
 import java.util.Map;
@@ -50,8 +49,7 @@ final class RedisReplies {
     void check(RedisCall call, Reply reply) {
         switch (call.kind()) {
             case CONFIGURE -> {
-                StateKey setting = new StateKey(Space.SYSTEM, SystemKeys.NOTIFICATIONS);
-                if (log.state(setting, log.last()).isEmpty()) {
+                if (log.state(Space.SYSTEM, SystemKeys.NOTIFICATIONS, log.last()).isEmpty()) {
                     throw violation(Invariant.ACKNOWLEDGED_IS_COMMITTED, call, reply, "no setting is committed");
                 }
             }
@@ -77,7 +75,7 @@ final class RedisReplies {
             throw violation(
                     Invariant.CONDITIONS_FOLLOW_THE_LOG, call, reply, "at " + at + " the log implies " + expected);
         }
-        Entry entry = log.at(at.index()).orElseThrow();
+        Entry entry = log.entry(at.index());
         Map<Bytes, RedisCall.Stored> written = new HashMap<>();
         boolean publishes = false;
         for (Change change : entry.changes()) {

@@ -9,6 +9,7 @@ import io.quorate.api.ReadOutcome;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.Space;
 import io.quorate.core.wire.ItemResultsV1;
@@ -19,7 +20,6 @@ import io.quorate.simulation.cluster.Coverage;
 import io.quorate.simulation.cluster.ReplicaInspector;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.machine.Invariant;
-import io.quorate.simulation.machine.StateKey;
 import io.quorate.simulation.machine.Violation;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,7 +101,7 @@ public final class ResponseChecks {
                         "%s returned %s, but the previous record was %s".formatted(call, applied, before));
             }
         }
-        durability.acknowledged(call.partition(), applied.revision());
+        durability.acknowledged(call.partition(), LogPosition.of(applied.revision()));
         if (call.write().filter(write -> write.acks() == WriteRequest.ALL).isPresent()
                 && applied.acks() < applied.replicas()) {
             cluster.coverage().record(Coverage.RareEvent.TOO_FEW_ACKS);
@@ -142,7 +142,7 @@ public final class ResponseChecks {
         if (current.equals(Revision.NONE)) {
             correct = !ExpectedEffects.holds(command, Optional.empty()) && log.wasAbsent(command.key(), acknowledged);
         } else {
-            Optional<Record> stored = log.state(new StateKey(Space.KEYS, command.key()), current.index());
+            Optional<Record> stored = log.state(Space.KEYS, command.key(), current.index());
             correct = stored.filter(record -> record.revision().equals(current)).isPresent()
                     && (mayDependOnOffset(command) || failsInWallTime(command, stored, log, current.index()))
                     && current.index() >= acknowledged;

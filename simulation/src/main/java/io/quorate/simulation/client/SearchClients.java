@@ -17,10 +17,10 @@ import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedSearch;
 import io.quorate.simulation.cluster.SimulatedWorker;
 import io.quorate.simulation.machine.Invariant;
-import io.quorate.simulation.machine.StateKey;
 import io.quorate.simulation.queue.DatabaseClient;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -143,8 +143,9 @@ final class SearchClients extends DatabaseClient {
         long startMillis = hasOneClock
                 ? log.logTime(startIndex) + (long) (idleMillis * MIN_CLOCK_RATE) - CLOCK_TOLERANCE_MILLIS
                 : 0;
+        Predicate<Bytes> isInDatabase = key -> Databases.of(key) == database;
         if (LongStream.rangeClosed(startIndex, log.last())
-                .noneMatch(index -> (result.equals(NO_INDEX) || !dividesWrite(database, index))
+                .noneMatch(index -> (result.equals(NO_INDEX) || !log.dividesWrite(index, isInDatabase))
                         && result.equals(scan(database, index, 0))
                         && result.equals(scan(database, index, startMillis)))) {
             throw violation(
@@ -157,13 +158,6 @@ final class SearchClients extends DatabaseClient {
         if (result instanceof Reply.Array(List<Reply> found) && !found.isEmpty()) {
             cluster.coverage().used(Feature.SEARCH);
         }
-    }
-
-    private boolean dividesWrite(int database, long index) {
-        return log.staged(index).isDecided()
-                && log.stagedChanges(index)
-                        .flatMap(change -> change.clientKey().stream())
-                        .anyMatch(key -> Databases.of(key) == database);
     }
 
     /** Returns the reply that the state after an entry implies, at the entry's time or at this one if it is later. */
@@ -184,7 +178,7 @@ final class SearchClients extends DatabaseClient {
         return log
                 .visible(key, index, timeMillis)
                 .flatMap(record -> SimulatedSearch.Hash.read(
-                        key, record, page -> log.state(new StateKey(Space.PAGES, page), index), timeMillis))
+                        key, record, page -> log.state(Space.PAGES, page, index), timeMillis))
                 .stream();
     }
 

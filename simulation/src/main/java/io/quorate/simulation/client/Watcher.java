@@ -221,7 +221,7 @@ final class Watcher {
         }
         CommittedLog log = invariants.committed(partition);
         for (long index = Math.max(1, after.index()); index <= Math.min(upTo, log.last()); index++) {
-            Entry entry = log.at(index).orElseThrow();
+            Entry entry = log.entry(index);
             int from = index == after.index() ? after.item() : -1;
             for (int item = 0; item < entry.changes().size(); item++) {
                 Optional<KeyChange> change = item > from ? change(entry, item) : Optional.empty();

@@ -15,7 +15,6 @@ import io.quorate.simulation.cluster.SimulatedWorker;
 import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.queue.DatabaseClient;
 import java.util.List;
-import java.util.Optional;
 
 /** Asks for the changed keys of a database, as a reverse migration does. A leader names them all, or says that it cannot. */
 public final class ChangeFollower extends DatabaseClient {
@@ -39,17 +38,14 @@ public final class ChangeFollower extends DatabaseClient {
             }
             position = Revision.parse(((Reply.Bulk) items.getFirst()).bytes().toString())
                     .orElseThrow();
-            Optional<Revision> committed =
-                    log.at(position.index()).map(entry -> entry.position().revision());
-            if (!committed.equals(Optional.of(position))
-                    || (items.get(1).equals(Reply.ONE) && position.index() < startIndex)) {
+            if (!log.contains(position) || (items.get(1).equals(Reply.ONE) && position.index() < startIndex)) {
                 throw violation(
                         Invariant.NO_CHANGED_KEY_IS_MISSED,
                         "the changed keys end at %s, although entry %d was committed".formatted(position, startIndex));
             }
             if (items.getLast() instanceof Reply.Array(List<Reply> names)) {
                 for (long index = from.index() + 1; index <= position.index(); index++) {
-                    checkNamed(log.at(index).orElseThrow(), database, names);
+                    checkNamed(log.entry(index), database, names);
                 }
             }
         });

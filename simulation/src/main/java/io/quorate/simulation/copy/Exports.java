@@ -12,15 +12,12 @@ import io.quorate.api.json.ElementJson;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Space;
-import io.quorate.core.log.StagedParts;
-import io.quorate.core.log.SystemKeys;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.wire.CopyCommandsV1;
-import io.quorate.core.wire.EntryCodecV1;
 import io.quorate.redis.transfer.Elements;
 import io.quorate.redis.transfer.TransferCommands;
 import io.quorate.simulation.check.ReplicaChecks;
@@ -36,7 +33,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 
 /** Reads a database or its whole partition from a snapshot, page by page and through any workers. */
 public final class Exports extends DatabaseClient {
@@ -127,40 +123,29 @@ public final class Exports extends DatabaseClient {
 
         private void begin(Revision first) {
             state = first;
-            Optional<Revision> committed =
-                    log.at(state.index()).map(entry -> entry.position().revision());
-            if (!committed.equals(Optional.of(state)) || state.index() < startIndex) {
+            if (!log.contains(state) || state.index() < startIndex) {
                 throw mismatch("is not a committed state since entry " + startIndex);
             }
-            if (dividesWrite()) {
+            if (log.dividesWrite(state.index(), this::isExported)) {
                 throw mismatch("has a part of a long write");
             }
             log.keys().stream()
                     .map(StateKey::key)
-                    .filter(key -> key.startsWith(prefix) && !ReservedKeys.matches(key))
+                    .filter(this::isExported)
                     .filter(key -> log.visible(key, state.index()).isPresent())
                     .sorted()
                     .forEach(remaining::add);
         }
 
-        private boolean dividesWrite() {
-            StagedParts staged = log.staged(state.index());
-            return staged.isDecided()
-                    && IntStream.range(staged.first(), staged.end())
-                            .mapToObj(part -> new StateKey(Space.SYSTEM, SystemKeys.ofPart(part)))
-                            .flatMap(part -> log.state(part, state.index()).stream())
-                            .flatMap(part ->
-                                    EntryCodecV1.decodeChanges(part.value().bytes()).stream())
-                            .flatMap(change -> change.clientKey().stream())
-                            .anyMatch(key -> key.startsWith(prefix) && !ReservedKeys.matches(key));
+        private boolean isExported(Bytes key) {
+            return key.startsWith(prefix) && !ReservedKeys.matches(key);
         }
 
         private void compare(KeyedRecord listed) {
             if (!listed.key().equals(remaining.poll())) {
                 throw mismatch("has " + listed.key() + " in place of another key");
             }
-            Record stored = log.at(state.index())
-                    .orElseThrow()
+            Record stored = log.entry(state.index())
                     .clockOffset()
                     .toWallTime(log.visible(listed.key(), state.index()).orElseThrow());
             boolean isSummary = listed.record().equals(StoredCollection.summarize(stored));
@@ -184,7 +169,7 @@ public final class Exports extends DatabaseClient {
         private List<Element> elements(Record stored) {
             StoredCollection collection = StoredCollection.open(
                     stored.value(),
-                    (_, page) -> log.state(new StateKey(Space.PAGES, page), state.index())
+                    (_, page) -> log.state(Space.PAGES, page, state.index())
                             .orElseThrow()
                             .value()
                             .bytes());

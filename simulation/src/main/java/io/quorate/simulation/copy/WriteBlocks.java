@@ -18,7 +18,6 @@ import io.quorate.simulation.cluster.Feature;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedWorker;
 import io.quorate.simulation.machine.Invariant;
-import io.quorate.simulation.machine.StateKey;
 import io.quorate.simulation.queue.DatabaseClient;
 import io.quorate.simulation.queue.Jobs;
 import java.util.BitSet;
@@ -88,7 +87,7 @@ public final class WriteBlocks extends DatabaseClient {
     }
 
     private boolean isReadOnly(int database, long index) {
-        return log.state(new StateKey(Space.SYSTEM, SystemKeys.READ_ONLY), index)
+        return log.state(Space.SYSTEM, SystemKeys.READ_ONLY, index)
                 .filter(record ->
                         BitSet.valueOf(record.value().bytes().toArray()).get(database))
                 .isPresent();
@@ -104,7 +103,7 @@ public final class WriteBlocks extends DatabaseClient {
                 throw violation(
                         Invariant.READ_ONLY_HOLDS, "database %d is writable in entry %d".formatted(database, index));
             }
-            Entry entry = log.at(index).orElseThrow();
+            Entry entry = log.entry(index);
             for (Change change : entry.changes()) {
                 if (index > acknowledgedIndex && isClientWrite(database, entry, change)) {
                     throw violation(

@@ -169,7 +169,7 @@ final class Settling {
         if (!StoredCollection.idOf(record.value()).isEmpty()) {
             StoredCollection.open(record.value(), (_, pageKey) -> {
                         Record page = clients.log
-                                .state(new StateKey(Space.PAGES, pageKey), clients.log.last())
+                                .state(Space.PAGES, pageKey, clients.log.last())
                                 .orElseThrow();
                         sum[0] += bytes(Space.PAGES, pageKey, page);
                         return page.value().bytes();

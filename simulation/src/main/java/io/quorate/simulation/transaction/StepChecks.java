@@ -25,7 +25,6 @@ import io.quorate.simulation.cluster.ReplicaInspector;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedWorker;
 import io.quorate.simulation.machine.Invariant;
-import io.quorate.simulation.machine.StateKey;
 import io.quorate.simulation.machine.Violation;
 import java.util.HashMap;
 import java.util.Map;
@@ -158,7 +157,7 @@ public final class StepChecks {
         Map<Bytes, Record> rows = new TreeMap<>();
         for (int number = 0; number == rows.size(); number++) {
             Bytes id = SystemKeys.ofTransaction(number);
-            log.state(new StateKey(Space.SYSTEM, id), index).ifPresent(row -> rows.put(id, row));
+            log.state(Space.SYSTEM, id, index).ifPresent(row -> rows.put(id, row));
         }
         return rows;
     }
