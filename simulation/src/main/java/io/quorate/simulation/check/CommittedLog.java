@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 public final class CommittedLog {
     private static final NavigableMap<Long, Optional<Record>> NO_VERSIONS = Collections.emptyNavigableMap();
 
-    private final int partition;
+    public final int partition;
     private final List<Entry> entries = new ArrayList<>();
     private final Map<StateKey, NavigableMap<Long, Optional<Record>>> versions = new HashMap<>();
     private final List<StateKey> keys = new ArrayList<>();
@@ -58,10 +58,9 @@ public final class CommittedLog {
         if (entry.index() <= entries.size()) {
             Entry before = entries.get((int) entry.index() - 1);
             if (!same(before, entry)) {
-                throw new Violation(
+                throw violation(
                         Invariant.COMMITTED_IS_FINAL,
-                        "partition %d: %s applied %s where %s was committed"
-                                .formatted(partition, worker, entry, before));
+                        "%s applied %s where %s was committed".formatted(worker, entry, before));
             }
         } else if (entry.index() == entries.size() + 1) {
             entries.add(entry);
@@ -96,14 +95,10 @@ public final class CommittedLog {
             case Change.RecordOutcome recorded -> {
                 StateKey stateKey = new StateKey(Space.SYSTEM, recorded.id());
                 if (!idempotencyRecords.add(stateKey)) {
-                    throw new Violation(
+                    throw violation(
                             Invariant.REPEATED_IS_DONE_ONCE,
-                            "partition %d: %s is recorded at index %d and again at %d"
-                                    .formatted(
-                                            partition,
-                                            stateKey,
-                                            versions(stateKey).lastKey(),
-                                            index));
+                            "%s is recorded at index %d and again at %d"
+                                    .formatted(stateKey, versions(stateKey).lastKey(), index));
                 }
                 if (!executed.add(recorded.id())) {
                     reexecuted(recorded.id(), versions(stateKey).firstKey(), index);
@@ -163,18 +158,17 @@ public final class CommittedLog {
     private void checkSessionWrite(long index, StateKey session, Record renewed) {
         Optional<Record> before = state(session, index - 1).filter(record -> !record.expiredAt(logTime(index)));
         if (before.isEmpty()) {
-            throw new Violation(
+            throw violation(
                     Invariant.REPEATED_IS_DONE_ONCE,
-                    "partition %d: entry %d uses session %s, which had expired at log time %d"
-                            .formatted(partition, index, session, logTime(index)));
+                    "entry %d uses session %s, which had expired at log time %d"
+                            .formatted(index, session, logTime(index)));
         }
         Set<Long> known = session(before.get()).outcomes().keySet();
         for (long sequence : session(renewed).outcomes().keySet()) {
             if (!known.contains(sequence) && !executed.add(WriteIds.sessionWriteId(session.key(), sequence))) {
-                throw new Violation(
+                throw violation(
                         Invariant.REPEATED_IS_DONE_ONCE,
-                        "partition %d: sequence number %d of session %s is executed again at %d"
-                                .formatted(partition, sequence, session, index));
+                        "sequence number %d of session %s is executed again at %d".formatted(sequence, session, index));
             }
         }
     }
@@ -186,10 +180,10 @@ public final class CommittedLog {
     private void checkExpired(long index, StateKey stateKey) {
         Optional<Record> before = state(stateKey, index - 1);
         if (before.filter(record -> record.expiredAt(logTime(index))).isEmpty()) {
-            throw new Violation(
+            throw violation(
                     Invariant.CONDITIONS_FOLLOW_THE_LOG,
-                    "partition %d: entry %d expires %s at log time %d, but the record is %s"
-                            .formatted(partition, index, stateKey, logTime(index), before));
+                    "entry %d expires %s at log time %d, but the record is %s"
+                            .formatted(index, stateKey, logTime(index), before));
         }
     }
 
@@ -274,9 +268,9 @@ public final class CommittedLog {
         StagedParts staged = staged(index);
         return IntStream.range(staged.first(), staged.end())
                 .mapToObj(number -> state(Space.SYSTEM, SystemKeys.ofPart(number), index)
-                        .orElseThrow(() -> new Violation(
+                        .orElseThrow(() -> violation(
                                 Invariant.LARGE_WRITES_ARE_ATOMIC,
-                                "partition %d: entry %d lacks a part of %s".formatted(partition, index, staged))))
+                                "entry %d lacks a part of %s".formatted(index, staged))))
                 .flatMap(part -> EntryCodecV1.decodeChanges(part.value().bytes()).stream());
     }
 
@@ -334,5 +328,9 @@ public final class CommittedLog {
 
     private NavigableMap<Long, Optional<Record>> versions(StateKey stateKey) {
         return versions.getOrDefault(stateKey, NO_VERSIONS);
+    }
+
+    public Violation violation(Invariant invariant, String what) {
+        return new Violation(invariant, "partition " + partition + ": " + what);
     }
 }

@@ -28,7 +28,6 @@ import java.util.function.Function;
  * and on every disk.
  */
 final class PageCheck {
-    private final int partition;
     private final CommittedLog log;
 
     /** The pages after each entry that concerns them. */
@@ -37,8 +36,7 @@ final class PageCheck {
     /** For each worker, the last entry of its store when that was last compared. */
     private final Map<String, Long> compared = new HashMap<>();
 
-    PageCheck(int partition, CommittedLog log) {
-        this.partition = partition;
+    PageCheck(CommittedLog log) {
         this.log = log;
     }
 
@@ -71,7 +69,7 @@ final class PageCheck {
                     .filter(page -> !walk.reached.contains(page))
                     .sorted()
                     .toList();
-            throw violation(Invariant.NO_PAGE_LEAKS, when + ", no key refers to " + leaked.getFirst());
+            throw log.violation(Invariant.NO_PAGE_LEAKS, when + ", no key refers to " + leaked.getFirst());
         }
     }
 
@@ -126,11 +124,11 @@ final class PageCheck {
 
         private Bytes read(Bytes owner, Bytes page) {
             if (!reached.add(new StateKey(Space.PAGES, page))) {
-                throw violation(
+                throw log.violation(
                         Invariant.NO_PAGE_IS_MISSING, when + ", " + owner + " shares " + page + " with another key");
             }
             return stored(page)
-                    .orElseThrow(() -> violation(
+                    .orElseThrow(() -> log.violation(
                             Invariant.NO_PAGE_IS_MISSING, when + ", " + owner + " refers to the missing page " + page));
         }
     }
@@ -140,14 +138,14 @@ final class PageCheck {
                 .filter(page -> PageKeys.isGarbage(page.key()))
                 .findFirst()
                 .ifPresent(record -> {
-                    throw violation(Invariant.NO_PAGE_LEAKS, record + " is still stored");
+                    throw log.violation(Invariant.NO_PAGE_LEAKS, record + " is still stored");
                 });
     }
 
     /** Compares the pages in a worker's store with the log, at the last entry that the store contains. */
     void checkStore(SimulatedWorker worker) {
-        long index = worker.disk().applied(partition);
-        Map<StateKey, Record> stored = worker.disk().pages(partition);
+        long index = worker.disk().applied(log.partition);
+        Map<StateKey, Record> stored = worker.disk().pages(log.partition);
         if (!Objects.equals(compared.put(worker.id, index), index)
                 && !pagesAt(index).equals(new HashMap<>(stored))) {
             throw new Violation(
@@ -156,7 +154,7 @@ final class PageCheck {
                             .formatted(
                                     worker.id,
                                     stored.size(),
-                                    partition,
+                                    log.partition,
                                     index,
                                     pagesAt(index).size()));
         }
@@ -164,9 +162,5 @@ final class PageCheck {
 
     Map<StateKey, Record> pagesAt(long index) {
         return Objects.requireNonNull(versions.floorEntry(index)).getValue();
-    }
-
-    private Violation violation(Invariant invariant, String what) {
-        return new Violation(invariant, "partition " + partition + ": " + what);
     }
 }

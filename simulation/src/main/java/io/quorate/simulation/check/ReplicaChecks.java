@@ -64,7 +64,7 @@ public final class ReplicaChecks {
         this.cluster = cluster;
         for (int partition = 0; partition < partitions; partition++) {
             committed.add(new CommittedLog(partition));
-            pages.add(new PageCheck(partition, committed.getLast()));
+            pages.add(new PageCheck(committed.getLast()));
             written.add(new WrittenEntries());
             establishedTerms.add(0L);
             times.add(new TimeChecks(partition, cluster.time));

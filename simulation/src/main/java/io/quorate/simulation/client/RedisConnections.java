@@ -81,7 +81,7 @@ final class RedisConnections extends FeatureClient {
         this.durability = durability;
         int flushed = RedisDatabase.all(cluster).getLast().number;
         for (int partition = 0; partition < cluster.topology().partitions(); partition++) {
-            effects.add(new RedisEffects(partition, invariants.committed(partition), flushed));
+            effects.add(new RedisEffects(invariants.committed(partition), flushed));
         }
         this.workload = new RedisWorkload(cluster, invariants);
         this.subscriber = new RedisSubscriber(cluster, effects);
@@ -179,7 +179,7 @@ final class RedisConnections extends FeatureClient {
     private void checkReplies(Request request, List<Reply> replies) {
         int partition = request.partition();
         RedisEffects committed = effects.get(partition);
-        RedisReplies check = new RedisReplies(partition, committed, request.committedAtStart());
+        RedisReplies check = new RedisReplies(committed, request.committedAtStart());
         for (int i = 0; i < replies.size(); i++) {
             RedisCall call = request.calls().get(i);
             if (replies.get(i) instanceof Reply.ErrorReply(String text)

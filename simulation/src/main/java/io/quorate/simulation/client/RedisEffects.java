@@ -8,7 +8,6 @@ import io.quorate.core.redis.Databases;
 import io.quorate.core.watch.MessageFeed;
 import io.quorate.simulation.check.CommittedLog;
 import io.quorate.simulation.machine.Invariant;
-import io.quorate.simulation.machine.Violation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,7 +26,6 @@ final class RedisEffects {
         }
     }
 
-    private final int partition;
     private final CommittedLog log;
     private final Bytes flushed;
     private final Map<String, Position> positions = new HashMap<>();
@@ -35,9 +33,8 @@ final class RedisEffects {
     private long scanned;
     private int flushes;
 
-    RedisEffects(int partition, CommittedLog log, int flushedDatabase) {
+    RedisEffects(CommittedLog log, int flushedDatabase) {
         this.flushed = Databases.prefix(flushedDatabase);
-        this.partition = partition;
         this.log = log;
     }
 
@@ -73,7 +70,7 @@ final class RedisEffects {
                         found(RedisCall.text(put.record()), item, false);
                     }
                     case Change.Publish(Publication publication) -> {
-                        messages.add(new MessageFeed.Delivery(partition, scanned, publication));
+                        messages.add(new MessageFeed.Delivery(log.partition, scanned, publication));
                         String token = publication.message().toString();
                         found(token, item, !published.add(token));
                     }
@@ -92,10 +89,10 @@ final class RedisEffects {
         }
         Position first = positions.putIfAbsent(token, new Position(scanned, item));
         if (first != null && (isRepeated || first.index() < scanned)) {
-            throw new Violation(
+            throw log.violation(
                     Invariant.REPEATED_IS_DONE_ONCE,
-                    "partition %d: the Redis %s has effects in entry %d and again in entry %d"
-                            .formatted(partition, token, first.index(), scanned));
+                    "the Redis %s has effects in entry %d and again in entry %d"
+                            .formatted(token, first.index(), scanned));
         }
     }
 
@@ -104,10 +101,9 @@ final class RedisEffects {
         if (database > 0
                 && !log.staged(scanned).isDecided()
                 && log.visible(Databases.prefix(database), scanned).isEmpty()) {
-            throw new Violation(
+            throw log.violation(
                     Invariant.STATE_FOLLOWS_FROM_LOG,
-                    "partition %d: entry %d stores %s in a database without a marker"
-                            .formatted(partition, scanned, key));
+                    "entry %d stores %s in a database without a marker".formatted(scanned, key));
         }
     }
 }

@@ -26,7 +26,6 @@ import java.util.Map;
  */
 final class RedisReplies {
 
-    private final int partition;
     private final RedisEffects effects;
     private final CommittedLog log;
     private final long committedAtStart;
@@ -37,8 +36,7 @@ final class RedisReplies {
     private RedisEffects.Position lastEffect;
 
     /** @param committedAtStart the last committed entry when the request was sent */
-    RedisReplies(int partition, RedisEffects effects, long committedAtStart) {
-        this.partition = partition;
+    RedisReplies(RedisEffects effects, long committedAtStart) {
         this.effects = effects;
         this.log = effects.log();
         this.committedAtStart = committedAtStart;
@@ -118,7 +116,6 @@ final class RedisReplies {
     }
 
     private Violation violation(Invariant invariant, RedisCall call, Reply reply, String reason) {
-        return new Violation(
-                invariant, "partition %d: %s returned %s, but %s".formatted(partition, call, reply, reason));
+        return log.violation(invariant, "%s returned %s, but %s".formatted(call, reply, reason));
     }
 }

@@ -231,6 +231,6 @@ public abstract class DatabaseClient extends FeatureClient {
     }
 
     public Violation violation(Invariant invariant, String what) {
-        return new Violation(invariant, "partition " + partition + ": " + what);
+        return log.violation(invariant, what);
     }
 }
