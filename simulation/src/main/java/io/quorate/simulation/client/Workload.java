@@ -10,6 +10,7 @@ import io.quorate.api.Value;
 import io.quorate.api.WriteName;
 import io.quorate.api.WriteRequest;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -20,12 +21,7 @@ import java.util.stream.Stream;
 /** Generates writes of every kind. Each kind has its own keys. */
 final class Workload {
     private static final int PLAIN = 9;
-    private static final int REPLICATED = 3;
-    private static final int COUNTERS = 2;
-    private static final int CONDITIONAL = 3;
-    private static final int EXPIRING = 3;
     private static final int TAGGED = 4;
-    private static final int ALL_KEYS = PLAIN + REPLICATED + COUNTERS + CONDITIONAL + EXPIRING + TAGGED;
     private static final double IDEMPOTENT = 0.4;
     private static final double ALL_ACKS = 0.03;
     private static final double CLEARS = 0.003;
@@ -35,6 +31,17 @@ final class Workload {
     /** These keys share a hash tag, and therefore a partition. */
     private static final String HASH_TAG = "{paired}";
 
+    /** The kind of each key, by its number. */
+    private static final List<String> KINDS = Stream.of(
+                    Collections.nCopies(PLAIN, "key"),
+                    Collections.nCopies(3, "moved"),
+                    Collections.nCopies(2, "counted"),
+                    Collections.nCopies(3, "compared"),
+                    Collections.nCopies(3, "brief"),
+                    Collections.nCopies(TAGGED, HASH_TAG))
+            .flatMap(List::stream)
+            .toList();
+
     private final RandomGenerator random;
 
     Workload(RandomGenerator random) {
@@ -42,7 +49,7 @@ final class Workload {
     }
 
     Bytes key() {
-        return key(random.nextInt(ALL_KEYS));
+        return key(random.nextInt(KINDS.size()));
     }
 
     /** Returns those that take unconditional writes. */
@@ -51,27 +58,11 @@ final class Workload {
     }
 
     static Stream<Bytes> keys() {
-        return IntStream.range(0, ALL_KEYS).mapToObj(Workload::key);
+        return IntStream.range(0, KINDS.size()).mapToObj(Workload::key);
     }
 
     private static Bytes key(int number) {
-        return Bytes.utf8(kind(number) + "-" + number);
-    }
-
-    private static String kind(int number) {
-        if (number < PLAIN) {
-            return "key";
-        }
-        if (number < PLAIN + REPLICATED) {
-            return "moved";
-        }
-        if (number < PLAIN + REPLICATED + COUNTERS) {
-            return "counted";
-        }
-        if (number < PLAIN + REPLICATED + COUNTERS + CONDITIONAL) {
-            return "compared";
-        }
-        return number < PLAIN + REPLICATED + COUNTERS + CONDITIONAL + EXPIRING ? "brief" : HASH_TAG;
+        return Bytes.utf8(KINDS.get(number) + "-" + number);
     }
 
     /**
@@ -106,12 +97,12 @@ final class Workload {
 
     /** Returns two or three commands on different keys, some with a condition. */
     private List<Command> atomicBatch(Bytes key, long callId, Function<Bytes, Revision> last) {
-        int first = PLAIN + REPLICATED + COUNTERS + CONDITIONAL + EXPIRING;
+        int first = KINDS.indexOf(HASH_TAG);
         int from = Integer.parseInt(key.toString().substring(HASH_TAG.length() + 1)) - first;
         int count = 2 + random.nextInt(2);
         List<Command> commands = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            Bytes each = Bytes.utf8(HASH_TAG + "-" + (first + (from + i) % TAGGED));
+            Bytes each = key(first + (from + i) % TAGGED);
             Condition condition = random.nextInt(6) == 0 ? expected(last.apply(each)) : Condition.ALWAYS;
             commands.add(batchCommand(each, "value-" + callId + "-" + i, condition));
         }
