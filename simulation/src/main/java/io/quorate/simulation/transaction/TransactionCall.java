@@ -62,6 +62,10 @@ record TransactionCall(String token, List<Bytes> reads, List<Bytes> absent, List
         return !puts.isEmpty() || !deletes.isEmpty();
     }
 
+    boolean changes(Bytes key) {
+        return puts.contains(key) || deletes.contains(key);
+    }
+
     List<Bytes> keys() {
         return Stream.of(reads, absent, puts, deletes)
                 .flatMap(List::stream)

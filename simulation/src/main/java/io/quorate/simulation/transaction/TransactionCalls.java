@@ -65,7 +65,6 @@ public final class TransactionCalls extends FeatureClient {
     /** @param start the state of the history when the call was first sent */
     private record Sent(TransactionCall call, int start, int attempt, boolean faultFree) {}
 
-    private final int partitions;
     private final Partitioning partitioning;
     private final SerialHistory history;
     private final RestoredTransactions restored;
@@ -75,7 +74,6 @@ public final class TransactionCalls extends FeatureClient {
     public TransactionCalls(SimulatedCluster cluster, ReplicaChecks invariants) {
         super(cluster, SHARE, Feature.TRANSACTIONS);
 
-        this.partitions = cluster.topology().partitions();
         this.partitioning = cluster.topology().partitioning();
         this.history = new SerialHistory(cluster, invariants);
         this.restored = new RestoredTransactions(history, partitioning);
@@ -176,10 +174,7 @@ public final class TransactionCalls extends FeatureClient {
         TransactionCall call = sent.call();
         int form = sent.attempt() > 1 ? 0 : time.random().nextInt(3);
         if (sent.attempt() == 1 && mayBeLong(call) && time.chance(LONG_REQUESTS)) {
-            request(
-                    worker,
-                    run(call.longRequest(), call.writes()),
-                    reply -> executed(sent, ((ClientReply.Executed) reply).outcome()));
+            execute(worker, sent, call.longRequest());
         } else if (!call.writes() && call.keys().size() == 1 && form < 2) {
             request(
                     worker,
@@ -193,10 +188,7 @@ public final class TransactionCalls extends FeatureClient {
                         }
                     });
         } else if (form == 2) {
-            request(
-                    worker,
-                    run(call.atomicCommand(), call.writes()),
-                    reply -> executed(sent, ((ClientReply.Executed) reply).outcome()));
+            execute(worker, sent, call.atomicCommand());
         } else {
             var write = new WriteRequest(
                     call.commands(),
@@ -208,6 +200,11 @@ public final class TransactionCalls extends FeatureClient {
                     new ClientRequest.Write(write),
                     reply -> written(sent, write, ((ClientReply.Written) reply).outcome()));
         }
+    }
+
+    private void execute(SimulatedWorker worker, Sent sent, AtomicCommand command) {
+        ClientRequest request = run(command, sent.call().writes());
+        request(worker, request, reply -> executed(sent, ((ClientReply.Executed) reply).outcome()));
     }
 
     /** A long request does not lock the keys that it only reads, so one with both would be serialized before its commit. */
@@ -222,7 +219,7 @@ public final class TransactionCalls extends FeatureClient {
                 .map(partitioning::of)
                 .distinct()
                 .toList();
-        var run = new RedisBatch(used.getFirst(), partitions, 0, 1 << 20, writes, List.of(atomicCommand));
+        var run = new RedisBatch(used.getFirst(), partitioning.partitions(), 0, 1 << 20, writes, List.of(atomicCommand));
         return new ClientRequest.Redis(used.size() > 1 ? run.acrossPartitions() : run);
     }
 
@@ -368,18 +365,11 @@ public final class TransactionCalls extends FeatureClient {
         Map<Bytes, String> page = new TreeMap<>();
         records.forEach(each -> page.put(each.key(), SerialHistory.text(each.record())));
         for (Bytes key : TransactionCall.KEYS) {
-            int earliest = start;
-            for (String token : page.values()) {
-                Optional<TransactionCall> shown = history.executionOf(token)
-                        .map(SerialHistory.Execution::call)
-                        .filter(call -> !history.wasRepeated(call));
-                if (shown.filter(call ->
-                                call.puts().contains(key) || call.deletes().contains(key))
-                        .isPresent()) {
-                    earliest = Math.max(
-                            earliest, history.executionOf(token).orElseThrow().after());
-                }
-            }
+            int earliest = page.values().stream()
+                    .flatMap(token -> history.executionOf(token).stream())
+                    .filter(shown -> shown.call().changes(key) && !history.wasRepeated(shown.call()))
+                    .mapToInt(SerialHistory.Execution::after)
+                    .reduce(start, Math::max);
             if (history.statesFrom(earliest).stream()
                     .noneMatch(state -> Objects.equals(state.get(key), page.get(key)))) {
                 throw new Violation(
@@ -395,7 +385,7 @@ public final class TransactionCalls extends FeatureClient {
     /** Checks at the end of a run that no key is locked, and exactly the committed calls took effect. */
     @Override
     public void check() {
-        for (int partition = 0; partition < partitions; partition++) {
+        for (int partition = 0; partition < partitioning.partitions(); partition++) {
             Optional<Record> open = steps.rows(partition).findFirst();
             if (open.isPresent()) {
                 throw new Violation(
@@ -404,11 +394,10 @@ public final class TransactionCalls extends FeatureClient {
             }
         }
         history.checkApplied();
-        rejected.stream()
-                .filter(call -> history.executionOf(call.token()).isPresent())
-                .findFirst()
-                .ifPresent(call -> {
-                    throw new Violation(Invariant.REFUSED_IS_NOT_APPLIED, "rejected, but committed: " + call);
-                });
+        for (TransactionCall call : rejected) {
+            if (history.executionOf(call.token()).isPresent()) {
+                throw new Violation(Invariant.REFUSED_IS_NOT_APPLIED, "rejected, but committed: " + call);
+            }
+        }
     }
 }
