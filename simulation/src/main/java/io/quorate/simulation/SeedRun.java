@@ -103,7 +103,25 @@ public record SeedRun(
     public Report runObserved(Consumer<SimulatedCluster> observer) {
         Simulation simulation = new Simulation(seed, firstTopology(), featuresOn(), plan(), bug);
         observer.accept(simulation.cluster());
-        return run(simulation);
+        Optional<Failure> failure = Optional.empty();
+        try {
+            simulation.run(faultyMillis * Now.NANOS_PER_MILLI, RECOVERY_MILLIS * Now.NANOS_PER_MILLI);
+        } catch (Violation violation) {
+            failure = Optional.of(new Failure(violation.invariant(), String.valueOf(violation.getMessage())));
+        } catch (RuntimeException thrown) {
+            // A failed assertion in the core is a violation too.
+            failure = Optional.of(new Failure(Invariant.CORE_CHECK, thrown.toString()));
+        }
+        SimulatedCluster cluster = simulation.cluster();
+        return new Report(
+                "%016x".formatted(cluster.time.traceHash()),
+                cluster.time.executedSteps(),
+                simulation.clients().operations(),
+                simulation.clients().applied(),
+                simulation.clients().served(),
+                cluster.time.nanos() / Now.NANOS_PER_MILLI,
+                cluster.coverage(),
+                failure);
     }
 
     /** Runs the seed again and returns the last lines of its trace. */
@@ -154,27 +172,5 @@ public record SeedRun(
         FaultPlan full = growth ? FaultPlan.ofGrowth(seed, nanos) : FaultPlan.of(seed, nanos);
         return only.map(numbers -> full.only(planned -> numbers.contains(planned.number())))
                 .orElse(full);
-    }
-
-    private Report run(Simulation simulation) {
-        Optional<Failure> failure = Optional.empty();
-        try {
-            simulation.run(faultyMillis * Now.NANOS_PER_MILLI, RECOVERY_MILLIS * Now.NANOS_PER_MILLI);
-        } catch (Violation violation) {
-            failure = Optional.of(new Failure(violation.invariant(), String.valueOf(violation.getMessage())));
-        } catch (RuntimeException thrown) {
-            // A failed assertion in the core is a violation too.
-            failure = Optional.of(new Failure(Invariant.CORE_CHECK, thrown.toString()));
-        }
-        SimulatedCluster cluster = simulation.cluster();
-        return new Report(
-                "%016x".formatted(cluster.time.traceHash()),
-                cluster.time.executedSteps(),
-                simulation.clients().operations(),
-                simulation.clients().applied(),
-                simulation.clients().served(),
-                cluster.time.nanos() / Now.NANOS_PER_MILLI,
-                cluster.coverage(),
-                failure);
     }
 }

@@ -35,7 +35,6 @@ import io.quorate.simulation.machine.Timeline;
 import io.quorate.simulation.machine.Violation;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One run: connects a cluster to its clients, fault injector and invariant checks.
@@ -51,7 +50,6 @@ final class Simulation implements Observer {
     private static final long EQUALITY_PAUSE_NANOS = 250 * Now.NANOS_PER_MILLI;
 
     private final long seed;
-    private final FaultPlan plan;
     private final SimulatedCluster cluster;
     private final Timeline time;
     private final ReplicaChecks invariants;
@@ -61,7 +59,7 @@ final class Simulation implements Observer {
     private final DirectiveCheck directives;
     private final Clients clients;
     private final Optional<GrowthScenario> growth;
-    private @Nullable FaultInjector faults;
+    private final FaultInjector faults;
 
     Simulation(
             long seed,
@@ -70,18 +68,18 @@ final class Simulation implements Observer {
             FaultPlan plan,
             Optional<InjectedBug> bug) {
         this.seed = seed;
-        this.plan = plan;
         this.cluster =
                 new SimulatedCluster(seed, topology, plan.drift(), bug, time -> RunProfile.random(time, features));
         cluster.monitorHealth();
         this.time = cluster.time;
-        this.invariants = new ReplicaChecks(cluster, topology.partitions());
+        this.invariants = new ReplicaChecks(cluster);
         this.durability = new DurabilityCheck(cluster);
         this.promises = new PromiseCheck(cluster);
         this.directives = new DirectiveCheck(cluster);
         this.redundancy = new RedundancyCheck(cluster, invariants);
         this.clients = new Clients(cluster, invariants, durability);
         this.growth = cluster.nodes().map(nodes -> new GrowthScenario(cluster, nodes));
+        this.faults = new FaultInjector(cluster, durability, plan);
         cluster.start(this);
     }
 
@@ -125,9 +123,7 @@ final class Simulation implements Observer {
                 && ReplicaInspector.all(core).stream().anyMatch(ReplicaInspector::established)) {
             cluster.coverage().used(Feature.LOOPS);
         }
-        if (faults != null) {
-            faults.afterIteration(worker, core);
-        }
+        faults.afterIteration(worker, core);
     }
 
     @Override
@@ -141,9 +137,7 @@ final class Simulation implements Observer {
         changes.partitions().stream().forEach(durability::check);
         changes.partitions().stream().forEach(redundancy::check);
 
-        if (faults != null) {
-            faults.afterMetadataCommit();
-        }
+        faults.afterMetadataCommit();
         onNodesChanged();
     }
 
@@ -159,12 +153,10 @@ final class Simulation implements Observer {
             growth.ifPresent(scenario -> scenario.start(true));
             scheduleClientCalls(faultyNanos, false);
         }
-        FaultInjector injector = new FaultInjector(cluster, durability, plan);
-        faults = injector;
-        injector.start();
+        faults.start();
         time.runUntil(faultyNanos);
         growth.ifPresent(GrowthScenario::stop);
-        injector.stop();
+        faults.stop();
         growth.ifPresent(scenario -> scenario.finish(
                 () -> scheduleClientCalls(time.nanos() + REPLACEMENT_CALLS_NANOS, cluster.isFaultFree())));
         long repairedNanos = time.nanos();

@@ -60,9 +60,9 @@ public final class ReplicaChecks {
     /** The worker whose iteration ended last. The entries now being written are its effects. */
     private @Nullable SimulatedWorker currentWorker;
 
-    public ReplicaChecks(SimulatedCluster cluster, int partitions) {
+    public ReplicaChecks(SimulatedCluster cluster) {
         this.cluster = cluster;
-        for (int partition = 0; partition < partitions; partition++) {
+        for (int partition = 0; partition < cluster.topology().partitions(); partition++) {
             committed.add(new CommittedLog(partition));
             pages.add(new PageCheck(committed.getLast()));
             written.add(new WrittenEntries());

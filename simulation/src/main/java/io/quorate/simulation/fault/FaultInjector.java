@@ -176,12 +176,8 @@ public final class FaultInjector {
         if (state.settings().filter(each -> each.effectiveWriteQuorum() == 1).isPresent()) {
             state.partitions().forEach((number, partition) -> singleCopyTerms.put(number, partition.term()));
         }
-        if (waiting.isEmpty()) {
-            return;
-        }
         waiting.stream()
-                .filter(armed -> cluster.coverage()
-                        .isIn(armed.step(), cluster.controllers().committedState()))
+                .filter(armed -> cluster.coverage().isIn(armed.step(), state))
                 .findFirst()
                 .ifPresent(armed ->
                         fire(armed, anyWorker(armed.random()), armed.random().nextLong(1, PROPAGATION_MICROS * 1_000)));
