@@ -165,25 +165,17 @@ public final class ReplicaChecks {
 
     /** Checks that no earlier leader still holds a lease, with which it could serve stale reads. */
     private void checkNoOlderLease(SimulatedWorker worker, ReplicaInspector established) {
+        int partition = established.partition();
         for (SimulatedWorker other : cluster.workers()) {
-            other.core()
-                    .filter(core -> other != worker)
-                    .ifPresent(core -> ReplicaInspector.all(core).stream()
-                            .filter(replica -> replica.partition() == established.partition())
-                            .filter(replica -> replica.term() < established.term())
-                            .filter(replica -> replica.wouldReadAt(other.now().monotonicNanos()))
-                            .findFirst()
-                            .ifPresent(replica -> {
-                                throw new Violation(
-                                        Invariant.READ_UNDER_LEASE,
-                                        "partition %d: %s serves in term %d while %s has a lease in term %d"
-                                                .formatted(
-                                                        replica.partition(),
-                                                        worker.id,
-                                                        established.term(),
-                                                        other.id,
-                                                        replica.term()));
-                            }));
+            other.inspect(partition)
+                    .filter(replica -> replica.term() < established.term())
+                    .filter(replica -> replica.wouldReadAt(other.now().monotonicNanos()))
+                    .ifPresent(replica -> {
+                        throw new Violation(
+                                Invariant.READ_UNDER_LEASE,
+                                "partition %d: %s serves in term %d while %s has a lease in term %d"
+                                        .formatted(partition, worker.id, established.term(), other.id, replica.term()));
+                    });
         }
     }
 

@@ -17,7 +17,6 @@ import io.quorate.simulation.check.CommittedLog;
 import io.quorate.simulation.check.DurabilityCheck;
 import io.quorate.simulation.check.ReplicaChecks;
 import io.quorate.simulation.cluster.Coverage;
-import io.quorate.simulation.cluster.ReplicaInspector;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Violation;
@@ -117,9 +116,8 @@ public final class ResponseChecks {
     /** During a leadership transfer, the old leader responds with the acknowledgements it has, even without faults. */
     private boolean isReplaced(int partition, long term) {
         return cluster.workers().stream()
-                .flatMap(worker -> worker.core().stream())
-                .flatMap(core -> ReplicaInspector.all(core).stream())
-                .anyMatch(replica -> replica.partition() == partition && replica.term() > term);
+                .flatMap(worker -> worker.inspect(partition).stream())
+                .anyMatch(replica -> replica.term() > term);
     }
 
     static List<ItemResult> items(PendingCall call, Outcome.Applied applied) {
