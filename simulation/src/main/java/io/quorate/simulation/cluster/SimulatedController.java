@@ -12,12 +12,10 @@ import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.core.message.Message;
 import io.quorate.core.port.AdminRequest;
-import io.quorate.core.port.ControllerService.SettingChange;
 import io.quorate.simulation.machine.Event;
 import io.quorate.simulation.machine.SimulatedNetwork;
 import io.quorate.simulation.machine.Timeline;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -159,21 +157,7 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
         handle(new ControllerInput.ProposalCompleted(proposal, new ProposalOutcome.Committed(command.index())));
     }
 
-    public void configure(SettingChange change) {
-        submit(new AdminRequest.Configure(change));
-    }
-
-    /** Starts or cancels a drain. */
-    public void drain(String worker, boolean leave) {
-        submit(new AdminRequest.Drain(List.of(worker), leave));
-    }
-
-    /** Confirms a salvage. */
-    public void salvage(List<String> lostWorkers) {
-        submit(new AdminRequest.Salvage(lostWorkers));
-    }
-
-    private void submit(AdminRequest request) {
+    void submit(AdminRequest request) {
         handle(new ControllerInput.AdminRequested(++lastRequestId, request));
     }
 

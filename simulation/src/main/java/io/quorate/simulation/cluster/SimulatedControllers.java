@@ -13,6 +13,8 @@ import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.GroupChange;
 import io.quorate.core.controller.state.MetadataCodec;
 import io.quorate.core.controller.state.StateChanges;
+import io.quorate.core.port.AdminRequest;
+import io.quorate.core.port.ControllerService.SettingChange;
 import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Timeline;
 import io.quorate.simulation.machine.Violation;
@@ -74,6 +76,25 @@ public final class SimulatedControllers {
 
     public Optional<SimulatedController> active() {
         return active;
+    }
+
+    /** Changes the settings. Like a drain and a salvage, it needs an active controller, and is otherwise lost. */
+    public void configure(int replicas, int writeQuorum) {
+        submit(new AdminRequest.Configure(new SettingChange(Optional.of(replicas), Optional.of(writeQuorum))));
+    }
+
+    /** Starts or cancels a drain. */
+    public void drain(String worker, boolean leave) {
+        submit(new AdminRequest.Drain(List.of(worker), leave));
+    }
+
+    /** Confirms a salvage. */
+    public void salvage(List<String> lostWorkers) {
+        submit(new AdminRequest.Salvage(lostWorkers));
+    }
+
+    private void submit(AdminRequest request) {
+        active.ifPresent(controller -> controller.submit(request));
     }
 
     /** Returns the controller that receives a heartbeat. With the injected bug, half of the workers stay with a deposed one. */

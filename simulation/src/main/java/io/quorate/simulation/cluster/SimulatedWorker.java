@@ -248,6 +248,12 @@ public final class SimulatedWorker implements SimulatedLogWriter.Host {
         maintenance.start();
     }
 
+    public void startIfDown() {
+        if (!isUp()) {
+            start();
+        }
+    }
+
     /** Suspends the process. Inputs are queued, and handled in one iteration afterwards. */
     public void pause(long nanos) {
         loop.pause(nanos);

@@ -2,7 +2,6 @@ package io.quorate.simulation.fault;
 
 import io.quorate.core.cluster.Now;
 import io.quorate.core.controller.state.ClusterState;
-import io.quorate.core.port.ControllerService.SettingChange;
 import io.quorate.core.worker.WorkerCore;
 import io.quorate.simulation.check.DurabilityCheck;
 import io.quorate.simulation.cluster.Coverage;
@@ -189,7 +188,7 @@ public final class FaultInjector {
     private void crash(SimulatedWorker worker, long shortestMicros, long maxMicros, RandomGenerator random) {
         if (worker.isUp() && worker.mayRestart()) {
             worker.crash();
-            later(random, shortestMicros, maxMicros, () -> startIfDown(worker));
+            later(random, shortestMicros, maxMicros, worker::startIfDown);
         }
     }
 
@@ -229,15 +228,7 @@ public final class FaultInjector {
 
     private void settings(RandomGenerator random) {
         int replicas = random.nextInt(1, Math.min(MAX_REPLICAS, cluster.processes()) + 1);
-        int writeQuorum = random.nextInt(1, replicas + 1);
-        configure(replicas, writeQuorum);
-    }
-
-    private void configure(int replicas, int writeQuorum) {
-        cluster.controllers()
-                .active()
-                .ifPresent(
-                        active -> active.configure(new SettingChange(Optional.of(replicas), Optional.of(writeQuorum))));
+        cluster.controllers().configure(replicas, random.nextInt(1, replicas + 1));
     }
 
     private static void clock(SimulatedWorker worker, RandomGenerator random) {
@@ -252,7 +243,7 @@ public final class FaultInjector {
             worker.loseDisk(cluster.newDisk());
             cluster.nodes().ifPresent(nodes -> nodes.loseControllerDisk(worker));
             durability.checkAll();
-            later(random, 1_000, 8_000_000, () -> startIfDown(worker));
+            later(random, 1_000, 8_000_000, worker::startIfDown);
         }
     }
 
@@ -265,7 +256,7 @@ public final class FaultInjector {
                 worker.loseDisk(cluster.newDisk());
             }
             durability.checkAll();
-            later(random, 1_000, SHORT_OUTAGE_MICROS, () -> startIfDown(worker));
+            later(random, 1_000, SHORT_OUTAGE_MICROS, worker::startIfDown);
         }
     }
 
@@ -280,12 +271,11 @@ public final class FaultInjector {
             worker.disk().corruptStore(random);
             if (cluster.nodes().isEmpty() && random.nextDouble() < SHRINK_PROBABILITY) {
                 int replicas = random.nextInt(1, 3);
-                configure(replicas, 1);
+                cluster.controllers().configure(replicas, 1);
                 later(random, 2_000_000, 6_000_000, () -> {
                     if (!stopped) {
-                        configure(
-                                cluster.topology().replicas(),
-                                cluster.topology().writeQuorum());
+                        SimulatedCluster.Topology topology = cluster.topology();
+                        cluster.controllers().configure(topology.replicas(), topology.writeQuorum());
                     }
                 });
             }
@@ -345,7 +335,7 @@ public final class FaultInjector {
             worker.start();
             worker.crash();
         }
-        startIfDown(worker);
+        worker.startIfDown();
     }
 
     private void later(RandomGenerator random, long fromMicros, long toMicros, Runnable action) {
@@ -362,12 +352,6 @@ public final class FaultInjector {
         return all.get(random.nextInt(all.size()));
     }
 
-    private static void startIfDown(SimulatedWorker worker) {
-        if (!worker.isUp()) {
-            worker.start();
-        }
-    }
-
     /** Repairs all faults and stops injecting new ones. */
     public void stop() {
         stopped = true;
@@ -379,7 +363,7 @@ public final class FaultInjector {
             worker.fullDisk(false);
             worker.clock.wallOffset(0);
             worker.clock.drift(0);
-            startIfDown(worker);
+            worker.startIfDown();
             worker.disk()
                     .corrupted()
                     .forEach(partition -> worker.submit(core -> core.corrupted(partition, worker.now())));

@@ -82,11 +82,7 @@ public final class GrowthScenario {
     private void crash(SimulatedWorker node, Step step) {
         cluster.time.publish(new Event.FaultInjected(-1, "crash at " + step, Optional.of(node.id)));
         node.crash();
-        cluster.time.within(1_000, MAX_OUTAGES_MICROS[random.nextInt(MAX_OUTAGES_MICROS.length)], () -> {
-            if (!node.isUp()) {
-                node.start();
-            }
-        });
+        cluster.time.within(1_000, MAX_OUTAGES_MICROS[random.nextInt(MAX_OUTAGES_MICROS.length)], node::startIfDown);
     }
 
     public void stop() {
@@ -113,9 +109,7 @@ public final class GrowthScenario {
             cluster.addWorker();
             check.awaitGrown();
             // The end of an earlier fault may have started it.
-            if (!lost.isUp()) {
-                lost.start();
-            }
+            lost.startIfDown();
         } else {
             cluster.addWorker();
         }
@@ -123,7 +117,7 @@ public final class GrowthScenario {
 
         calls.run();
         SimulatedWorker leaving = anyVoter();
-        cluster.controllers().active().orElseThrow().drain(leaving.id, true);
+        cluster.controllers().drain(leaving.id, true);
         check.await(leaving.id + " is not drained", () -> check.drained().contains(leaving.id));
     }
 

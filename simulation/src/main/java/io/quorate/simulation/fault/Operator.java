@@ -48,7 +48,7 @@ public final class Operator {
 
     /** Drains the worker, and stops it once it is empty. Cancels the drain after a random timeout. */
     void drain(SimulatedWorker worker, RandomGenerator random, Runnable stop) {
-        controllers.active().ifPresent(active -> active.drain(worker.id, true));
+        controllers.drain(worker.id, true);
         long untilNanos =
                 cluster.time.nanos() + random.nextInt(random.nextBoolean() ? 3 : MAX_DRAIN_POLLS) * POLL_NANOS;
         pollUntil(() -> {
@@ -62,7 +62,7 @@ public final class Operator {
             }
             if (cluster.time.nanos() > untilNanos) {
                 cluster.coverage().record(Coverage.RareEvent.DRAIN_CANCELLED);
-                controllers.active().ifPresent(active -> active.drain(worker.id, false));
+                controllers.drain(worker.id, false);
             }
             return false;
         });
@@ -75,7 +75,7 @@ public final class Operator {
                 .filter(each -> state.needs(each.id))
                 .findFirst()
                 .orElseThrow();
-        controllers.active().ifPresent(active -> active.drain(worker.id, true));
+        controllers.drain(worker.id, true);
         Map<PartitionState, Integer> copying = new HashMap<>();
         for (int attempt = 0; attempt < MAX_DRAIN_POLLS && !copying.containsValue(MAX_COPY_POLLS); attempt++) {
             cluster.time.runFor(POLL_NANOS);
@@ -153,8 +153,7 @@ public final class Operator {
                                                     .filter(Operator::isUp)
                                                     .count()
                                             == cluster.workers().size())
-                            .ifPresent(
-                                    plan -> controllers.active().orElseThrow().salvage(plan.gone())));
+                            .ifPresent(plan -> controllers.salvage(plan.gone())));
             return !controllers.isStale();
         });
     }
@@ -165,7 +164,7 @@ public final class Operator {
         AtomicInteger quietPolls = new AtomicInteger();
         pollUntil(() -> {
             List<String> drained = List.copyOf(controllers.committedState().drained());
-            controllers.active().ifPresent(active -> drained.forEach(id -> active.drain(id, false)));
+            drained.forEach(id -> controllers.drain(id, false));
             // A removed worker that returns is drained when it registers, and a paused controller may hold a request.
             return drained.isEmpty()
                     && (cluster.nodes().isEmpty() || (active().isPresent() && quietPolls.incrementAndGet() > 1))

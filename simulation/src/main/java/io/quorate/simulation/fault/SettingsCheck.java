@@ -5,7 +5,6 @@ import io.quorate.core.controller.state.ClusterSettings;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.PartitionState;
-import io.quorate.core.port.ControllerService.SettingChange;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Violation;
@@ -44,8 +43,7 @@ public final class SettingsCheck {
     }
 
     private void change(int replicas, int writeQuorum) {
-        SettingChange change = new SettingChange(Optional.of(replicas), Optional.of(writeQuorum));
-        cluster.controllers().active().ifPresent(active -> active.configure(change));
+        cluster.controllers().configure(replicas, writeQuorum);
         cluster.time.runFor(PAUSE_NANOS);
     }
 
