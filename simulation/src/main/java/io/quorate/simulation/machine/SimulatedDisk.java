@@ -166,26 +166,23 @@ public final class SimulatedDisk {
         if (current != null && meta.generation() < current.meta().generation()) {
             return;
         }
-        SortedMap<StateKey, Record> records = new TreeMap<>();
-        if (current != null && current.meta().generation() == meta.generation() && meta.present()) {
-            records = current.records();
-        }
         if (current == null
                 || !meta.present()
                 || meta.generation() > current.meta().generation()) {
             unreadable.remove(meta.partition());
+            stored.remove(meta.partition());
         }
+        SortedMap<StateKey, Record> records = records(meta.partition());
         if (!cleared.isEmpty()) {
             records.keySet().removeIf(key -> key.space().isClientData() && cleared.contains(key.key()));
         }
-        SortedMap<StateKey, Record> changed = records;
         for (StoredChange change : changes) {
             if (change.dropsCollection()) {
-                changed.subMap(keyOf(change), new StateKey(Space.PAGES, PageKeys.end(change.key())))
+                records.subMap(keyOf(change), new StateKey(Space.PAGES, PageKeys.end(change.key())))
                         .clear();
             }
             change.record()
-                    .ifPresentOrElse(record -> changed.put(keyOf(change), record), () -> changed.remove(keyOf(change)));
+                    .ifPresentOrElse(record -> records.put(keyOf(change), record), () -> records.remove(keyOf(change)));
         }
         stored.put(meta.partition(), new Stored(meta, records));
     }
