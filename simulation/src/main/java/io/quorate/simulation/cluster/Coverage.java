@@ -226,7 +226,9 @@ public final class Coverage {
     public void recordFault(
             FaultKind kind, Member member, Optional<WorkerCore> core, boolean unsynced, ClusterState state) {
         Set<Step> steps = EnumSet.noneOf(Step.class);
-        core.ifPresent(running -> stepsOf(running, state, steps));
+        for (Step step : Step.values()) {
+            addIf(steps, step, core.isPresent() && isIn(core.get(), step, state));
+        }
         addIf(steps, Step.UNSYNCED_TAIL, unsynced);
         state.partitions().values().stream()
                 .filter(partition -> partition.needs(member))
@@ -235,9 +237,7 @@ public final class Coverage {
     }
 
     public void recordFault(FaultKind kind, ClusterState state) {
-        Set<Step> steps = EnumSet.noneOf(Step.class);
-        state.partitions().values().forEach(partition -> stepsOf(partition, steps));
-        recordHits(kind, steps);
+        recordHits(kind, stepsOf(state));
     }
 
     private void recordHits(FaultKind kind, Set<Step> steps) {
@@ -246,21 +246,16 @@ public final class Coverage {
                 hits.computeIfAbsent(kind, _ -> new EnumMap<>(Step.class)).merge(step, 1L, Long::sum));
     }
 
-    /** Whether any partition is in this controller-side step. */
-    public boolean isIn(Step step, ClusterState state) {
+    /** Returns the controller-side steps that any partition is in. */
+    public Set<Step> stepsOf(ClusterState state) {
         Set<Step> steps = EnumSet.noneOf(Step.class);
         state.partitions().values().forEach(partition -> stepsOf(partition, steps));
-        return steps.contains(step);
+        return steps;
     }
 
     /** Whether any replica of the worker is in the step. */
     public static boolean isIn(WorkerCore core, Step step, ClusterState state) {
-        for (ReplicaInspector replica : ReplicaInspector.all(core)) {
-            if (isIn(core, replica, step, state)) {
-                return true;
-            }
-        }
-        return false;
+        return ReplicaInspector.all(core).stream().anyMatch(replica -> isIn(core, replica, step, state));
     }
 
     private static boolean isIn(WorkerCore core, ReplicaInspector replica, Step step, ClusterState state) {
@@ -282,12 +277,6 @@ public final class Coverage {
             case INSTALLING_SNAPSHOT -> replica.isInstalling();
             case UNSYNCED_TAIL, ELECTION, MINORITY_FENCED, SEVERAL_CONFIGURATIONS, LEARNING, NEW_CONFIGURATION -> false;
         };
-    }
-
-    private static void stepsOf(WorkerCore core, ClusterState state, Set<Step> steps) {
-        for (Step step : Step.values()) {
-            addIf(steps, step, isIn(core, step, state));
-        }
     }
 
     private static boolean isSuperseded(ReplicaInspector replica, ClusterState state) {

@@ -176,7 +176,7 @@ public final class FaultInjector {
             state.partitions().forEach((number, partition) -> singleCopyTerms.put(number, partition.term()));
         }
         waiting.stream()
-                .filter(armed -> cluster.coverage().isIn(armed.step(), state))
+                .filter(armed -> cluster.coverage().stepsOf(state).contains(armed.step()))
                 .findFirst()
                 .ifPresent(armed ->
                         fire(armed, anyWorker(armed.random()), armed.random().nextLong(1, PROPAGATION_MICROS * 1_000)));
