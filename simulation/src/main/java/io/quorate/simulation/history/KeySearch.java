@@ -57,7 +57,6 @@ final class KeySearch {
     private int cursor;
     private int nextOptional;
     private long steps;
-    private boolean exhausted;
     private int maxCompleted = -1;
     private List<Operation> longestPrefix = List.of();
     private List<Operation> stuck = List.of();
@@ -80,8 +79,7 @@ final class KeySearch {
             }
             if (!placeCompleted() && !placeOptional()) {
                 recordLongestPrefix();
-                backtrack();
-                if (exhausted) {
+                if (!backtrack()) {
                     return End.NONE;
                 }
             }
@@ -195,8 +193,8 @@ final class KeySearch {
         cursor = open.first();
     }
 
-    /** Undoes the last choice and the placements that followed from it. */
-    private void backtrack() {
+    /** Undoes the last choice and the placements that followed from it. Returns false if there is none. */
+    private boolean backtrack() {
         while (!order.isEmpty()) {
             Placed last = order.removeLast();
             state = last.before();
@@ -204,17 +202,17 @@ final class KeySearch {
                 placedOptional.clear(last.operation());
                 cursor = open.firstEnd();
                 nextOptional = last.operation() + 1;
-                return;
+                return true;
             }
             placedCompleted.clear(last.operation());
             open.unlift(last.operation());
             if (last.kind() == Kind.COMPLETED) {
                 cursor = open.next(open.startOf(last.operation()));
                 nextOptional = 0;
-                return;
+                return true;
             }
         }
-        exhausted = true;
+        return false;
     }
 
     private void recordLongestPrefix() {
