@@ -1,17 +1,40 @@
 package io.quorate.acceptance.torture.client;
 
+import io.quorate.acceptance.torture.cluster.TorturedCluster;
+import io.quorate.acceptance.torture.cluster.Violations;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /** Clients whose calls are not in the history, because they check their own. Closing stops them. */
-interface CheckedWorkload extends AutoCloseable {
-    void start(long seed);
+abstract class CheckedWorkload implements AutoCloseable {
+    final TorturedCluster cluster;
+    final Violations violations;
+    private final Map<String, Long> counts = new ConcurrentSkipListMap<>();
+
+    CheckedWorkload(TorturedCluster cluster, Violations violations) {
+        this.cluster = cluster;
+        this.violations = violations;
+    }
+
+    abstract void start(long seed);
 
     /** Checks the final state. The clients must be stopped and the cluster healthy. */
-    void check();
+    abstract void check();
+
+    void count(String event) {
+        count(event, 1);
+    }
+
+    void count(String event, long times) {
+        counts.merge(event, times, Long::sum);
+    }
 
     /** Returns the number of calls by outcome, or of other events. */
-    Map<String, Long> counts();
+    Map<String, Long> counts() {
+        return new TreeMap<>(counts);
+    }
 
     @Override
-    void close();
+    public abstract void close();
 }

@@ -18,11 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 
 /** Runs {@link LockHolder} processes, pauses and kills the one that holds the lock, and checks what they recorded. */
-public final class LockHolders implements CheckedWorkload {
+public final class LockHolders extends CheckedWorkload {
     private static final List<String> HOLDERS = List.of("h1", "h2", "h3");
     private static final long MAX_FAULT_INTERVAL_MILLIS = 8_000;
 
@@ -30,19 +29,17 @@ public final class LockHolders implements CheckedWorkload {
     record Sample(long nanos, Revision token, String holder) {}
 
     private final Map<String, NodeUnderTest> processes = new TreeMap<>();
-    private final Map<String, Long> counts = new ConcurrentSkipListMap<>();
     private final Path directory;
-    private final Violations violations;
     private final ClientThreads faults = new ClientThreads(Thread.ofVirtual());
 
     public LockHolders(RunPlan plan, TorturedCluster cluster, Violations violations) {
+        super(cluster, violations);
         this.directory = plan.directory();
-        this.violations = violations;
 
-        HOLDERS.forEach(id -> processes.put(id, cluster.clientProcess(id, command(cluster, id))));
+        HOLDERS.forEach(id -> processes.put(id, cluster.clientProcess(id, command(id))));
     }
 
-    private List<String> command(TorturedCluster cluster, String id) {
+    private List<String> command(String id) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx48m",
@@ -78,11 +75,11 @@ public final class LockHolders implements CheckedWorkload {
                     processes.values(),
                     Comparator.comparingLong(each -> file(each.id()).toFile().lastModified()));
             if (random.nextInt(3) == 0) {
-                counts.merge("holders killed", 1L, Long::sum);
+                count("holders killed");
                 holder.kill();
                 holder.start();
             } else {
-                counts.merge("holders paused", 1L, Long::sum);
+                count("holders paused");
                 holder.pause();
                 Pause.millis(random.nextLong(2 * LockHolder.TTL.toMillis()));
                 // An interrupted thread cannot send a signal.
@@ -98,7 +95,7 @@ public final class LockHolders implements CheckedWorkload {
     @Override
     public void check() {
         List<Sample> samples = HOLDERS.stream().flatMap(this::samples).toList();
-        counts.put("acquired", samples.stream().map(Sample::token).distinct().count());
+        count("acquired", samples.stream().map(Sample::token).distinct().count());
         overlap(samples).ifPresent(violations::violation);
         if (samples.isEmpty()) {
             violations.violation("the lock was never acquired");
@@ -129,12 +126,6 @@ public final class LockHolders implements CheckedWorkload {
                                 Long.parseLong(parts[0]),
                                 Revision.parse(parts[1]).orElseThrow(),
                                 id)));
-    }
-
-    /** Returns the number of leases and of the faults of their holders. */
-    @Override
-    public Map<String, Long> counts() {
-        return new TreeMap<>(counts);
     }
 
     @Override

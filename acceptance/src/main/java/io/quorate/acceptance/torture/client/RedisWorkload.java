@@ -9,16 +9,14 @@ import io.quorate.platform.threads.Pause;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 
 /**
  * A workload of Redis clients, which reconnect until it is closed. An outcome may be unknown only if a client loses its
  * worker, or the worker has retried for REDIS_TIMEOUT.
  */
-abstract class RedisWorkload implements CheckedWorkload {
+abstract class RedisWorkload extends CheckedWorkload {
 
     private static final List<String> REJECTIONS =
             List.of("-NOREPLICAS", "-TRYAGAIN", "-LOADING", "-MISCONF", "-NOAUTH", "-NOPERM");
@@ -37,14 +35,10 @@ abstract class RedisWorkload implements CheckedWorkload {
         void run(RedisConnection connection) throws IOException;
     }
 
-    final TorturedCluster cluster;
-    final Violations violations;
     private final ClientThreads threads = new ClientThreads(Thread.ofVirtual());
-    private final Map<String, Long> counts = new ConcurrentSkipListMap<>();
 
     RedisWorkload(TorturedCluster cluster, Violations violations) {
-        this.cluster = cluster;
-        this.violations = violations;
+        super(cluster, violations);
     }
 
     void startClient(String worker, int database, Session session) {
@@ -82,11 +76,11 @@ abstract class RedisWorkload implements CheckedWorkload {
 
     /** Repeats a command while it is rejected. Returns its reply; empty after any other error, or if the run has ended. */
     Optional<String> call(RedisConnection connection, String... arguments) throws IOException {
-        return call(counts, connection, arguments);
+        return call(this::count, connection, arguments);
     }
 
     /** The same, counted elsewhere. */
-    Optional<String> call(Map<String, Long> outcomes, RedisConnection connection, String... arguments)
+    Optional<String> call(Consumer<String> outcomes, RedisConnection connection, String... arguments)
             throws IOException {
         while (!isStopped()) {
             long sentNanos = System.nanoTime();
@@ -103,7 +97,7 @@ abstract class RedisWorkload implements CheckedWorkload {
                 }
                 outcome = "not applied";
             } finally {
-                outcomes.merge(outcome, 1L, Long::sum);
+                outcomes.accept(outcome);
             }
             Pause.millis(RETRY_MILLIS);
         }
@@ -120,11 +114,6 @@ abstract class RedisWorkload implements CheckedWorkload {
         if (!reply.startsWith("-UNKNOWN") || waited.compareTo(MIN_RETRY_TIME) < 0) {
             violations.violation("%s returned '%s' after %d ms".formatted(command, reply, waited.toMillis()));
         }
-    }
-
-    @Override
-    public Map<String, Long> counts() {
-        return new TreeMap<>(counts);
     }
 
     @Override

@@ -6,7 +6,6 @@ import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.platform.threads.Pause;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -50,7 +49,7 @@ public final class SharedQueue extends RedisWorkload {
         while (Pause.millis(PUSH_PAUSE_MILLIS)) {
             String job = "job-" + jobs.incrementAndGet();
             // Only the pops are counted.
-            if (call(new HashMap<>(), connection, "RPUSH", KEY, job + PADDING).isEmpty()) {
+            if (call(_ -> {}, connection, "RPUSH", KEY, job + PADDING).isEmpty()) {
                 return;
             }
             acknowledged.add(job);

@@ -25,7 +25,6 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -33,7 +32,7 @@ import java.util.stream.IntStream;
  * Clients that move amounts between accounts in different partitions, and check that no read shows a part of a transfer.
  * A missing account counts as 0, so the balances always total 0.
  */
-public final class Transfers implements CheckedWorkload {
+public final class Transfers extends CheckedWorkload {
     static final String KEY_PREFIX = "account/";
 
     private static final List<String> ACCOUNTS =
@@ -42,17 +41,13 @@ public final class Transfers implements CheckedWorkload {
     private static final long PAUSE_MILLIS = 30;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private final TorturedCluster cluster;
     private final QuorateClient client;
-    private final Violations violations;
-    private final Map<String, Long> counts = new ConcurrentSkipListMap<>();
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
     private final ClientThreads threads;
 
     public Transfers(TorturedCluster cluster, Violations violations) {
-        this.cluster = cluster;
+        super(cluster, violations);
         this.client = cluster.builder(RunPlan.WORKERS).build();
-        this.violations = violations;
         this.threads = new ClientThreads(Thread.ofVirtual()
                 .uncaughtExceptionHandler(
                         (_, failure) -> violations.violation("a transfer client failed: " + failure)));
@@ -163,7 +158,7 @@ public final class Transfers implements CheckedWorkload {
                 violations.violation("the accounts cannot be written although the cluster is healthy: " + result);
             }
         }
-        if (!counts.containsKey("applied")) {
+        if (!counts().containsKey("applied")) {
             violations.violation("no transfer was acknowledged");
         }
     }
@@ -192,16 +187,6 @@ public final class Transfers implements CheckedWorkload {
         if (!why.retryable() && reported.add(why.type())) {
             violations.violation("a request for the accounts was rejected: " + why);
         }
-    }
-
-    private void count(String outcome) {
-        counts.merge(outcome, 1L, Long::sum);
-    }
-
-    /** Returns the number of transfers by outcome, and of the reads that were checked. */
-    @Override
-    public Map<String, Long> counts() {
-        return new TreeMap<>(counts);
     }
 
     /** Stops the clients and waits for their calls in flight. */
