@@ -40,7 +40,7 @@ public record Operation(long id, String client, String key, Call call, long star
     }
 
     /** Whether every linearization must contain this operation. */
-    boolean isCompleted() {
+    public boolean isCompleted() {
         return !(result instanceof Result.Unknown) && !(result instanceof Result.NotApplied);
     }
 

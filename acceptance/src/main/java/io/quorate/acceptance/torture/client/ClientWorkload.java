@@ -65,13 +65,9 @@ public final class ClientWorkload implements AutoCloseable {
             keys.onCompleted(activeKey, operation.result());
             activeKey.observe(operation);
             long pauseMillis = random.nextLong(MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS);
-            Pause.millis(hasOutcome(operation) ? pauseMillis : pauseMillis * BACKOFF_FACTOR);
+            // Clients back off after a failure, so that they do not starve restarting nodes of CPU.
+            Pause.millis(operation.isCompleted() ? pauseMillis : pauseMillis * BACKOFF_FACTOR);
         }
-    }
-
-    /** Clients back off after a failure, so that they do not starve restarting nodes of CPU. */
-    private static boolean hasOutcome(Operation operation) {
-        return !(operation.result() instanceof Result.NotApplied || operation.result() instanceof Result.Unknown);
     }
 
     /**
@@ -129,7 +125,7 @@ public final class ClientWorkload implements AutoCloseable {
                 Operation operation =
                         call(client, workers.get(Math.floorMod(turn++, workers.size())), key, new Call.Put(value()));
                 unknown += operation.result() instanceof Result.Unknown ? 1 : 0;
-                Pause.millis(hasOutcome(operation) ? PROBE_PAUSE_MILLIS : PROBE_PAUSE_MILLIS * 2);
+                Pause.millis(operation.isCompleted() ? PROBE_PAUSE_MILLIS : PROBE_PAUSE_MILLIS * 2);
             }
         }
     }

@@ -64,35 +64,34 @@ public final class FinalCheck {
     /** Retries until the replicas of the key agree, and returns the remaining difference on timeout. */
     private Optional<String> difference(int client, String key) {
         return Polling.untilSolved(KEY_TIMEOUT, () -> {
-            String difference = currentDifference(client, key);
-            if (difference.isEmpty()) {
-                return Optional.empty();
+            Optional<String> difference = currentDifference(client, key);
+            if (difference.isPresent()) {
+                // A replica may have moved meanwhile.
+                status = view.status();
             }
-            // A replica may have moved meanwhile.
-            status = view.status();
-            return Optional.of(difference);
+            return difference;
         });
     }
 
-    private String currentDifference(int client, String key) {
+    private Optional<String> currentDifference(int client, String key) {
         List<String> workers = RunPlan.WORKERS;
         String gateway = workers.get(Math.floorMod(key.hashCode(), workers.size()));
         Operation read = recorder.record(client, key, new Call.Read(), () -> kv.call(gateway, key, new Call.Read()));
         if (!(read.result() instanceof Result.ReadValue(Optional<String> value, var _))) {
-            return key + " cannot be read although the cluster is healthy";
+            return Optional.of(key + " cannot be read although the cluster is healthy");
         }
         int partition = RunPlan.partitionOf(key);
         List<String> replicas = status.replicas(partition);
         for (String worker : replicas) {
             Optional<Result.ReadValue> local = kv.readLocal(worker, key);
             if (local.isEmpty()) {
-                return key + ": " + worker + " does not serve a local read";
+                return Optional.of(key + ": " + worker + " does not serve a local read");
             }
             if (!local.get().value().equals(value)) {
-                return key + " is " + value + ", the replica of " + worker + " has "
-                        + local.get().value();
+                return Optional.of(key + " is " + value + ", the replica of " + worker + " has "
+                        + local.get().value());
             }
         }
-        return replicas.isEmpty() ? key + " has no replicas" : "";
+        return replicas.isEmpty() ? Optional.of(key + " has no replicas") : Optional.empty();
     }
 }

@@ -57,15 +57,11 @@ public final class KvClient {
     Result callIdempotent(List<String> workers, String key, Call call) {
         Optional<String> idempotencyKey = Optional.of(UUID.randomUUID().toString());
         Result result = call(workers.getFirst(), key, call, idempotencyKey);
-        boolean unresolved = result instanceof Result.Unknown;
-        for (String worker : workers.subList(1, workers.size())) {
-            if (!unresolved) {
-                return result;
-            }
-            result = call(worker, key, call, idempotencyKey);
-            unresolved = result instanceof Result.Unknown || result instanceof Result.NotApplied;
+        for (int next = 1; next < workers.size() && result instanceof Result.Unknown; next++) {
+            Result retried = call(workers.get(next), key, call, idempotencyKey);
+            result = retried instanceof Result.NotApplied ? result : retried;
         }
-        return unresolved ? new Result.Unknown() : result;
+        return result;
     }
 
     private Result call(String worker, String key, Call call, Optional<String> idempotencyKey) {
