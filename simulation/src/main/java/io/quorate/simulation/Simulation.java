@@ -206,7 +206,8 @@ final class Simulation implements Observer {
 
     /** Polls until the replicas are equal, because the balancer may be moving one at any given moment. */
     void awaitEqualReplicas() {
-        if (!time.await(EQUALITY_POLLS - 1, EQUALITY_PAUSE_NANOS, () -> difference().isEmpty())) {
+        if (!time.await(
+                EQUALITY_POLLS - 1, EQUALITY_PAUSE_NANOS, () -> difference().isEmpty())) {
             throw new Violation(Invariant.REPLICAS_BECOME_EQUAL, difference().orElseThrow());
         }
     }

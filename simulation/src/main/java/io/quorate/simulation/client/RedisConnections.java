@@ -198,7 +198,8 @@ final class RedisConnections extends FeatureClient {
 
     private void applied(Request request, RedisCall call, long index) {
         RedisEffects committed = effects.get(request.partition());
-        durability.acknowledged(request.partition(), committed.log().entry(index).position());
+        durability.acknowledged(
+                request.partition(), committed.log().entry(index).position());
         if (call.kind() == RedisCall.Kind.PUBLISH || call.kind() == RedisCall.Kind.SCRIPT) {
             Bytes token = Bytes.utf8(call.token());
             request.connection().lastMessage = committed.messages().reversed().stream()

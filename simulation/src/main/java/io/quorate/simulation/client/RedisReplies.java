@@ -47,7 +47,8 @@ final class RedisReplies {
     void check(RedisCall call, Reply reply) {
         switch (call.kind()) {
             case CONFIGURE -> {
-                if (log.state(Space.SYSTEM, SystemKeys.NOTIFICATIONS, log.last()).isEmpty()) {
+                if (log.state(Space.SYSTEM, SystemKeys.NOTIFICATIONS, log.last())
+                        .isEmpty()) {
                     throw violation(Invariant.ACKNOWLEDGED_IS_COMMITTED, call, reply, "no setting is committed");
                 }
             }

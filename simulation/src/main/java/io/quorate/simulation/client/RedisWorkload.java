@@ -41,7 +41,8 @@ final class RedisWorkload {
     Pipeline next() {
         RedisDatabase first = databases.getFirst();
         if (time.chance(MESSAGES)) {
-            return new Pipeline(time.random().nextInt(partitions), List.of(call(RedisCall.Kind.PUBLISH, first, "news")));
+            return new Pipeline(
+                    time.random().nextInt(partitions), List.of(call(RedisCall.Kind.PUBLISH, first, "news")));
         }
         if (time.chance(FLUSHES)) {
             RedisDatabase flushed = databases.getLast();

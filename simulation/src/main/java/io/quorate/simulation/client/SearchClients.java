@@ -73,7 +73,8 @@ final class SearchClients extends DatabaseClient {
         } else if (kind == 1) {
             write = write(database, List.of("FT.DROPINDEX index" + time.any(List.of("", " DD"))), isLong);
         } else if (kind < 20 && scan(database, log.last(), 0).equals(NO_INDEX)) {
-            write = write(database, List.of("FT.CREATE index PREFIX 1 " + time.any(PREFIXES) + " SCHEMA x TAG"), isLong);
+            write = write(
+                    database, List.of("FT.CREATE index PREFIX 1 " + time.any(PREFIXES) + " SCHEMA x TAG"), isLong);
         } else {
             List<String> commands = new ArrayList<>();
             for (int left = isLong ? 4 : 1 + time.random().nextInt(3); left > 0; left--) {
@@ -177,8 +178,8 @@ final class SearchClients extends DatabaseClient {
     private Stream<SimulatedSearch.Hash> hashAt(Bytes key, long index, long timeMillis) {
         return log
                 .visible(key, index, timeMillis)
-                .flatMap(record -> SimulatedSearch.Hash.read(
-                        key, record, page -> log.state(Space.PAGES, page, index), timeMillis))
+                .flatMap(record ->
+                        SimulatedSearch.Hash.read(key, record, page -> log.state(Space.PAGES, page, index), timeMillis))
                 .stream();
     }
 

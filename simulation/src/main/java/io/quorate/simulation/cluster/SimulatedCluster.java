@@ -42,10 +42,8 @@ public final class SimulatedCluster {
     private final Topology topology;
     private final boolean drift;
     private final Optional<InjectedBug> bug;
-    private final Rules rules;
     private final RunProfile profile;
     private final Set<Feature> features = EnumSet.noneOf(Feature.class);
-    private final int loopsOfFirst;
     private final List<SimulatedWorker> workers = new ArrayList<>();
     private final SimulatedControllers controllers;
     private final Optional<SimulatedNodes> nodes;
@@ -72,7 +70,6 @@ public final class SimulatedCluster {
         this.topology = topology;
         this.drift = drift;
         this.bug = bug;
-        this.rules = bug.<Rules>map(BuggyRules::new).orElse(Rules.STANDARD);
         this.time = new Timeline(seed);
         this.network = new SimulatedNetwork(time);
         this.requests = new Requests(time);
@@ -87,7 +84,6 @@ public final class SimulatedCluster {
         for (int i = 1; i <= topology.workers(); i++) {
             workers.add(newWorker(i));
         }
-        this.loopsOfFirst = has(Feature.LOOPS) ? 2 : 1;
         if (has(Feature.LOOPS)) {
             // The second loop of w1 may also fail by itself.
             workers.add(new SimulatedWorker("w1~2", this, new UUID(seed, workers.size() + 1)));
@@ -108,11 +104,11 @@ public final class SimulatedCluster {
     }
 
     int loops(String worker) {
-        return LoopId.shareProcess(worker, "w1") ? loopsOfFirst : 1;
+        return has(Feature.LOOPS) && LoopId.shareProcess(worker, "w1") ? 2 : 1;
     }
 
     public int processes() {
-        return workers.size() - loopsOfFirst + 1;
+        return workers.size() - loops("w1") + 1;
     }
 
     /** Starts all nodes and reports their events to the listener. */
@@ -237,7 +233,7 @@ public final class SimulatedCluster {
     }
 
     Rules rules() {
-        return rules;
+        return bug.<Rules>map(BuggyRules::new).orElse(Rules.STANDARD);
     }
 
     ControllerRules controllerRules() {
@@ -268,7 +264,8 @@ public final class SimulatedCluster {
     }
 
     public Optional<SimulatedWorker> anyRunningWorker() {
-        List<SimulatedWorker> up = workers.stream().filter(SimulatedWorker::isUp).toList();
+        List<SimulatedWorker> up =
+                workers.stream().filter(SimulatedWorker::isUp).toList();
         return up.isEmpty() ? Optional.empty() : Optional.of(time.any(up));
     }
 

@@ -227,16 +227,11 @@ public final class SimulatedControllers {
         List<SimulatedController> next = new ArrayList<>(controllers);
         next.removeAll(leaving);
         next.addAll(added);
-        SortedMap<String, Software> releases = releasesOf(
-                next,
-                each -> cluster.hasBug(InjectedBug.GROUP_COUNTS_THE_DEAD)
-                        ? cluster.releases().of(each.id)
-                        : release(each));
+        Function<SimulatedController, Software> releaseOf = each -> cluster.hasBug(InjectedBug.GROUP_COUNTS_THE_DEAD)
+                ? cluster.releases().of(each.id)
+                : release(each);
         boolean atOnce = cluster.hasBug(InjectedBug.GROUP_CHANGES_AT_ONCE) && started && joining > 1;
-        if (!atOnce
-                && new GroupChange(ids(), releases.keySet())
-                        .problem(committedState().level(), releases)
-                        .isPresent()) {
+        if (!atOnce && problemWith(releasesOf(next, releaseOf)).isPresent()) {
             added.forEach(SimulatedController::crash);
             return;
         }
@@ -247,13 +242,15 @@ public final class SimulatedControllers {
 
     /** Changes the membership as a node's controller asks; returns the problem if the production rule forbids it. */
     Optional<String> changeTo(List<SimulatedController> next) {
-        SortedMap<String, Software> releases = releasesOf(next, this::release);
-        Optional<String> problem = new GroupChange(ids(), releases.keySet())
-                .problem(committedState().level(), releases);
+        Optional<String> problem = problemWith(releasesOf(next, this::release));
         if (problem.isEmpty()) {
             commitMembers(next);
         }
         return problem;
+    }
+
+    private Optional<String> problemWith(SortedMap<String, Software> next) {
+        return new GroupChange(ids(), next.keySet()).problem(committedState().level(), next);
     }
 
     private void commitMembers(List<SimulatedController> next) {

@@ -69,7 +69,8 @@ public final class Exports extends DatabaseClient {
 
     private final class Export {
         private final String id = "export-" + ++lastId;
-        private final Bytes prefix = time.any(List.of(Bytes.EMPTY, Databases.prefix(DATABASE), Databases.prefix(neighbor)));
+        private final Bytes prefix =
+                time.any(List.of(Bytes.EMPTY, Databases.prefix(DATABASE), Databases.prefix(neighbor)));
         private final long startIndex = log.last();
         private final long startTerm = term();
         private final boolean faultFree;

@@ -155,7 +155,9 @@ public final class TransactionCalls extends FeatureClient {
         time.within(
                 1,
                 BURST_MICROS,
-                () -> cluster.anyRunningWorker().filter(SimulatedWorker::isConfirmed).ifPresent(action));
+                () -> cluster.anyRunningWorker()
+                        .filter(SimulatedWorker::isConfirmed)
+                        .ifPresent(action));
     }
 
     private void probe(TransactionCall committed) {
@@ -219,7 +221,8 @@ public final class TransactionCalls extends FeatureClient {
                 .map(partitioning::of)
                 .distinct()
                 .toList();
-        var run = new RedisBatch(used.getFirst(), partitioning.partitions(), 0, 1 << 20, writes, List.of(atomicCommand));
+        var run =
+                new RedisBatch(used.getFirst(), partitioning.partitions(), 0, 1 << 20, writes, List.of(atomicCommand));
         return new ClientRequest.Redis(used.size() > 1 ? run.acrossPartitions() : run);
     }
 
