@@ -4,14 +4,10 @@ import io.quorate.node.cluster.ClusterDirectory;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.transfer.admin.RequestFailedException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 
 /** A command that sends requests to a running cluster. A failed request determines the exit code. */
-public abstract class RemoteCommand implements Callable<Integer> {
-    @Mixin
-    private Output output = new Output();
-
+public abstract class RemoteCommand extends PrintingCommand {
     @Mixin
     private ControllerOption controller = new ControllerOption();
 
@@ -24,13 +20,13 @@ public abstract class RemoteCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandFailedException {
         try {
-            execute(controller, output);
+            execute(controller, out);
             return ExitCode.OK;
         } catch (RequestFailedException failure) {
-            if (output.isJson()) {
-                output.print("", failure.json());
+            if (out.isJson()) {
+                out.print("", failure.json());
             } else {
-                output.note((failure.isUnknown() ? "Unknown outcome: " : "") + failure.getMessage());
+                out.note((failure.isUnknown() ? "Unknown outcome: " : "") + failure.getMessage());
             }
             return failure.exitCode();
         }

@@ -1,7 +1,7 @@
 package io.quorate.cli.command.access;
 
 import io.quorate.cli.command.CommandGroup;
-import io.quorate.cli.command.Output;
+import io.quorate.cli.command.PrintingCommand;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.platform.tls.CertificateAuthority;
@@ -13,9 +13,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -37,12 +35,9 @@ public final class CertCommands extends CommandGroup {
                 "Creates a CA: DIR/ca.crt, which clients trust, and the signing key DIR/ca.key.",
                 "Store the key on a machine that runs no node of the cluster."
             })
-    static final class Authority implements Callable<Integer> {
+    static final class Authority extends PrintingCommand {
         private static final int YEARS = 10;
         private static final Duration VALIDITY = Duration.ofDays(365L * YEARS);
-
-        @Mixin
-        private Output output = new Output();
 
         @Parameters(paramLabel = "DIR", description = "The output directory.")
         private Path directory = Path.of(".");
@@ -53,7 +48,7 @@ public final class CertCommands extends CommandGroup {
             files.requireNoCa();
             CertificateAuthority issuer = CertificateAuthority.create("Quorate", VALIDITY);
             files.write(issuer);
-            output.print(
+            out.print(
                     "Created a CA in " + directory + ". It expires in " + YEARS + " years.",
                     Map.of("authority", directory.resolve("ca.crt").toString()));
             return ExitCode.OK;
@@ -106,11 +101,8 @@ public final class CertCommands extends CommandGroup {
     }
 
     /** Issues a certificate for a node or a user. */
-    abstract static class IssueCommand implements Callable<Integer> {
+    abstract static class IssueCommand extends PrintingCommand {
         private static final int MAX_DAYS = 3_650;
-
-        @Mixin
-        private Output output = new Output();
 
         @Parameters(index = "0", paramLabel = "NAME", description = "The node ID or user name.")
         private String name = "";
@@ -163,7 +155,7 @@ public final class CertCommands extends CommandGroup {
             CertificateAuthority.Issued issued = issuer.issue(subject, names, Duration.ofDays(days));
             files.write(issuer, issued);
             String expiry = issued.certificate().getNotAfter().toInstant().toString();
-            output.print(
+            out.print(
                     "Issued a certificate for " + subject + " (" + String.join(", ", names) + ") in " + directory
                             + ". It expires on " + expiry.substring(0, 10) + ".",
                     Map.of("kind", kind.unit(), "name", name, "names", names, "folder", directory.toString()));

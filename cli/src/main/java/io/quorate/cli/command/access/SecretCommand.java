@@ -1,6 +1,6 @@
 package io.quorate.cli.command.access;
 
-import io.quorate.cli.command.Output;
+import io.quorate.cli.command.PrintingCommand;
 import io.quorate.node.directory.SecretFile;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
@@ -10,18 +10,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code quorate secret}: prints a new secret, or that of a node. */
 @Command(name = "secret", description = "Prints a new secret for the nodes of a cluster, or the one that a node uses.")
-public final class SecretCommand implements Callable<Integer> {
-    @Mixin
-    private Output output = new Output();
-
+public final class SecretCommand extends PrintingCommand {
     @Option(
             names = {"--data-dir", "--data"},
             paramLabel = "DIR",
@@ -31,7 +26,7 @@ public final class SecretCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandFailedException, StartupException {
         String secret = (directory == null ? ClusterSecret.generate() : stored(directory)).text();
-        output.print(secret, Map.of("secret", secret));
+        out.print(secret, Map.of("secret", secret));
         return ExitCode.OK;
     }
 

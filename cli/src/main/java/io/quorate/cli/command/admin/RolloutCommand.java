@@ -1,6 +1,6 @@
 package io.quorate.cli.command.admin;
 
-import io.quorate.cli.command.Output;
+import io.quorate.cli.command.PrintingCommand;
 import io.quorate.client.http.CaCertificates;
 import io.quorate.client.http.ConnectionSecurity;
 import io.quorate.client.http.Credentials;
@@ -18,12 +18,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
@@ -35,13 +33,10 @@ import tools.jackson.databind.JsonNode;
             "Replaces the outdated pods of Kubernetes StatefulSets, one at a time.",
             "It runs in a pod until it is stopped, and evicts a pod only while all others are ready."
         })
-public final class RolloutCommand implements Callable<Integer> {
+public final class RolloutCommand extends PrintingCommand {
     private static final long POLL_MILLIS = 2_000;
     private static final String DONE = "All pods are ready and up to date.";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
-    @Mixin
-    private Output out = new Output();
 
     @Parameters(arity = "1..*", paramLabel = "STATEFULSET", description = "In the order in which they are updated.")
     private List<String> sets = List.of();

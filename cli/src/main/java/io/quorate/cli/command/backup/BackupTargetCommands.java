@@ -1,6 +1,6 @@
 package io.quorate.cli.command.backup;
 
-import io.quorate.cli.command.Output;
+import io.quorate.cli.command.PrintingCommand;
 import io.quorate.cli.command.Table;
 import io.quorate.node.config.InvalidSettingsException;
 import io.quorate.node.logging.LogSetup;
@@ -17,22 +17,18 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The subcommands of {@code quorate backup} that read a target directly and need no cluster. */
-abstract class BackupTargetCommands implements Callable<Integer> {
+abstract class BackupTargetCommands extends PrintingCommand {
     @Parameters(paramLabel = "TARGET", description = BackupSecretOptions.TARGET)
     String target = "";
 
     @Mixin
     BackupSecretOptions secrets = new BackupSecretOptions();
-
-    @Mixin
-    Output out = new Output();
 
     /** Prints the restorable time spans and the lost files. */
     RestorePoints show(Catalog catalog) {

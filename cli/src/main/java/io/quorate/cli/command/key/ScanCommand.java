@@ -26,10 +26,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code quorate scan}: lists or counts the keys with a prefix. */
 @Command(
@@ -67,9 +65,6 @@ public final class ScanCommand extends KeyClientCommand {
             paramLabel = "CURSOR",
             description = "Resumes an interrupted scan of the same prefix. Default: starts at the first key.")
     private @Nullable String from;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Override
     void run(ControllerOption controller, Output out) throws CommandFailedException {

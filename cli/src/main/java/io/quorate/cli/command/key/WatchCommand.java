@@ -21,10 +21,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code quorate watch}: streams changes to keys. */
 @Command(
@@ -54,9 +52,6 @@ public final class WatchCommand extends RemoteCommand {
 
     @Option(names = "--no-values", description = "Omits the values.")
     private boolean withoutValues;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     /** Held while a line is printed, so that the position reported at shutdown matches the output. */
     private final ReentrantLock printing = new ReentrantLock();

@@ -4,7 +4,7 @@ import io.quorate.api.Lifetime;
 import io.quorate.api.LifetimeText;
 import io.quorate.api.Problem;
 import io.quorate.cli.command.CommandGroup;
-import io.quorate.cli.command.Output;
+import io.quorate.cli.command.PrintingCommand;
 import io.quorate.cli.command.ProgressMeter;
 import io.quorate.cli.command.ShutdownHook;
 import io.quorate.cli.command.Terminal;
@@ -28,7 +28,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -48,10 +47,7 @@ public final class MigrateCommands extends CommandGroup {
     private static final Path REVERSE_STATE = Path.of("quorate-migration-reverse");
 
     /** Turns the failures of servers and files into exit codes. */
-    abstract static class Step implements Callable<Integer> {
-        @Mixin
-        Output out = new Output();
-
+    abstract static class Step extends PrintingCommand {
         abstract int run() throws IOException, CommandFailedException;
 
         @Override

@@ -1,6 +1,6 @@
 package io.quorate.cli.command.run;
 
-import io.quorate.cli.command.Output;
+import io.quorate.cli.command.PrintingCommand;
 import io.quorate.cli.command.ShutdownHook;
 import io.quorate.cli.lab.LabExport;
 import io.quorate.cli.lab.LabServer;
@@ -17,24 +17,19 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code quorate lab}: serves a web page for injecting faults into a simulated cluster. */
 @Command(name = "lab", description = "Opens a web page for injecting faults into a simulated cluster.")
-public final class Lab implements Callable<Integer> {
+public final class Lab extends PrintingCommand {
     private static final int DEFAULT_PORT = 8800;
     private static final int MAX_PORT = 65_535;
 
     /** The default URL of the lab. */
     static final String ADDRESS = "http://localhost:" + DEFAULT_PORT + "/";
-
-    @Mixin
-    private Output out = new Output();
 
     @Parameters(
             arity = "0..1",

@@ -1,12 +1,11 @@
 package io.quorate.cli.command.run;
 
 import io.quorate.cli.command.DataDirectoryOption;
-import io.quorate.cli.command.Output;
+import io.quorate.cli.command.PrintingCommand;
 import io.quorate.node.cluster.ClusterControl;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -20,11 +19,8 @@ public final class NodeCommands {
         String apply(ClusterControl cluster, String node) throws CommandFailedException;
     }
 
-    abstract static class NodeCommand implements Callable<Integer> {
+    abstract static class NodeCommand extends PrintingCommand {
         private final Action action;
-
-        @Mixin
-        private Output output = new Output();
 
         @Mixin
         private DataDirectoryOption data = new DataDirectoryOption();
@@ -39,7 +35,7 @@ public final class NodeCommands {
         @Override
         public Integer call() throws CommandFailedException {
             String line = action.apply(new ClusterControl(data.directory()), id);
-            output.print(line, Map.of("id", id, "line", line));
+            out.print(line, Map.of("id", id, "line", line));
             return ExitCode.OK;
         }
     }

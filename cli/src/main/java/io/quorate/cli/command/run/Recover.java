@@ -1,13 +1,11 @@
 package io.quorate.cli.command.run;
 
-import io.quorate.cli.command.Output;
+import io.quorate.cli.command.PrintingCommand;
 import io.quorate.node.wiring.controller.GroupRecovery;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.platform.failure.StartupException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -15,10 +13,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "recover",
         description = "Turns a stopped controller into a single-member group after the majority is permanently lost.")
-final class Recover implements Callable<Integer> {
-    @Mixin
-    private Output output = new Output();
-
+final class Recover extends PrintingCommand {
     @Parameters(paramLabel = "DIR", description = "DATA_DIR of the surviving controller or node.")
     private Path directory = Path.of("");
 
@@ -29,7 +24,7 @@ final class Recover implements Callable<Integer> {
     public Integer call() throws StartupException {
         GroupRecovery found = GroupRecovery.of(directory, confirmed);
         String lost = String.join(", ", found.lost());
-        output.print(
+        out.print(
                 String.join(
                         System.lineSeparator(),
                         describe(found, lost),

@@ -1,6 +1,6 @@
 package io.quorate.cli.command.run;
 
-import io.quorate.cli.command.Output;
+import io.quorate.cli.command.PrintingCommand;
 import io.quorate.node.config.InvalidSettingsException;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.Setting;
@@ -19,11 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.Stack;
-import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IParameterPreprocessor;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -38,10 +36,7 @@ import picocli.CommandLine.Parameters;
             "Any directive can be given as --NAME VALUE, and the options below also as lines of the file."
                     + " See docs/redis-server.md."
         })
-public final class RedisServer implements Callable<Integer> {
-    @Mixin
-    private Output output = new Output();
-
+public final class RedisServer extends PrintingCommand {
     @Parameters(
             paramLabel = "ARGUMENT",
             description = "A redis.conf, or - for standard input, and then directives such as --port 6380.")
@@ -85,7 +80,7 @@ public final class RedisServer implements Callable<Integer> {
     @Override
     public Integer call() throws InvalidSettingsException, StartupException, InterruptedException {
         if (!arguments.isEmpty() && Set.of("-v", "--version").contains(arguments.getFirst())) {
-            output.line("Redis server v=" + KeylessCommands.REDIS_VERSION + " quorate=" + Release.SOFTWARE.version());
+            out.line("Redis server v=" + KeylessCommands.REDIS_VERSION + " quorate=" + Release.SOFTWARE.version());
             return ExitCode.OK;
         }
         RedisConf config = RedisConf.read(
@@ -93,9 +88,9 @@ public final class RedisServer implements Callable<Integer> {
         NodeSettings settings = new NodeSettings(config, Foreground.inImage());
         SettingFlags.configureLogging(settings.given());
         NodeConfig node = settings.config();
-        ServiceProcess process = new ServiceProcess(config, System.getenv(), output::line);
+        ServiceProcess process = new ServiceProcess(config, System.getenv(), out::line);
         if (process.daemonizes()) {
-            return Daemon.start(arguments, config.standardInput(), output::line);
+            return Daemon.start(arguments, config.standardInput(), out::line);
         }
         process.beginLog();
         if (!arguments.isEmpty() && !arguments.getFirst().startsWith("-")) {
@@ -105,7 +100,7 @@ public final class RedisServer implements Callable<Integer> {
                     Path.of(arguments.getFirst()).toAbsolutePath().toString());
         }
         try {
-            return Foreground.run(node, output, process);
+            return Foreground.run(node, out, process);
         } catch (InvalidSettingsException e) {
             throw new InvalidSettingsException(OwnSettings.withFlags(String.valueOf(e.getMessage())));
         } catch (StartupException e) {

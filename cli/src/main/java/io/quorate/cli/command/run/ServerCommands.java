@@ -1,6 +1,6 @@
 package io.quorate.cli.command.run;
 
-import io.quorate.cli.command.Output;
+import io.quorate.cli.command.PrintingCommand;
 import io.quorate.cli.command.admin.ControllerGroupCommands;
 import io.quorate.node.Lifecycle;
 import io.quorate.node.config.InvalidSettingsException;
@@ -8,24 +8,14 @@ import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.Role;
 import io.quorate.node.config.Settings;
 import io.quorate.platform.failure.StartupException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** The commands that run one node in this process. They differ only in its roles. */
 public final class ServerCommands {
     private ServerCommands() {}
 
-    abstract static class ServerCommand implements Callable<Integer> {
+    abstract static class ServerCommand extends PrintingCommand {
         private final Role role;
-
-        @Mixin
-        private Output output = new Output();
-
-        @Spec
-        private CommandSpec spec = CommandSpec.create();
 
         private ServerCommand(Role role) {
             this.role = role;
@@ -35,7 +25,7 @@ public final class ServerCommands {
         public Integer call() throws InvalidSettingsException, StartupException {
             Settings settings = SettingFlags.settings(spec.commandLine().getParseResult(), role, System.getenv());
             SettingFlags.configureLogging(settings);
-            return Foreground.run(NodeConfig.of(settings, Foreground.inImage()), output, Lifecycle.NONE);
+            return Foreground.run(NodeConfig.of(settings, Foreground.inImage()), out, Lifecycle.NONE);
         }
     }
 

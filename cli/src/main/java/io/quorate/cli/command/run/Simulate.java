@@ -1,7 +1,7 @@
 package io.quorate.cli.command.run;
 
 import io.quorate.cli.Build;
-import io.quorate.cli.command.Output;
+import io.quorate.cli.command.PrintingCommand;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.simulation.BugSearch;
@@ -23,15 +23,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code quorate simulate}: deterministic simulation testing of a whole cluster. */
 @Command(
@@ -41,17 +37,11 @@ import picocli.CommandLine.Spec;
             "A seed determines the whole run, in virtual time, and the guarantees are checked after"
                     + " every event. Exit codes: 0 no violation, 2 invalid arguments, 3 a guarantee was violated."
         })
-public final class Simulate implements Callable<Integer> {
+public final class Simulate extends PrintingCommand {
     private static final long MILLIS_PER_MINUTE = 60_000;
     private static final int MAX_MINUTES = 24 * 60;
 
     private static final int SHRINKING_RUNS = 120;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    @Mixin
-    private Output out = new Output();
 
     @Option(names = "--seed", paramLabel = "N", description = "Seed to run. Default: a random seed.")
     private @Nullable Long seed;

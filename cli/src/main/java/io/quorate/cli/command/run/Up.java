@@ -1,7 +1,7 @@
 package io.quorate.cli.command.run;
 
 import io.quorate.cli.command.DataDirectoryOption;
-import io.quorate.cli.command.Output;
+import io.quorate.cli.command.PrintingCommand;
 import io.quorate.cli.command.ShutdownHook;
 import io.quorate.node.cluster.ClusterDirectory;
 import io.quorate.node.cluster.ClusterPlan;
@@ -26,13 +26,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code quorate up}: runs a whole cluster on this machine. */
 @Command(
@@ -41,18 +38,12 @@ import picocli.CommandLine.Spec;
             "Starts a local cluster and runs it until Ctrl-C or 'quorate down'.",
             "Restarting with the same data directory resumes the same cluster with its data."
         })
-public final class Up implements Callable<Integer>, RunningCluster.Events {
+public final class Up extends PrintingCommand implements RunningCluster.Events {
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration FOREVER = Duration.ofDays(36_500);
 
     @Mixin
-    private Output output = new Output();
-
-    @Mixin
     private DataDirectoryOption data = new DataDirectoryOption();
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Option(
             names = "--workers",
@@ -125,7 +116,7 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
                 cluster.awaitShutdown(FOREVER);
             }
             hook.cancel();
-            cluster.failure().ifPresent(output::note);
+            cluster.failure().ifPresent(out::note);
             shutDown(cluster);
             if (trainingSeconds != null && cluster.failure().isEmpty()) {
                 return NodeTraining.run(cluster.plan().port(), data.directory().root(), RedisServer::execute)
@@ -143,13 +134,13 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
         Optional<Long> memory = settings.givenBytes(Setting.MEMORY);
         MemoryBudget budget =
                 processes ? MemoryBudget.ofProcess(workers, memory) : MemoryBudget.inThisProcess(workers, 1, memory);
-        budget.warning(processes ? 1 : workers, memory).ifPresent(output::note);
+        budget.warning(processes ? 1 : workers, memory).ifPresent(out::note);
     }
 
     private void shutDown(RunningCluster cluster) {
-        output.event("stopping", "Stopping…");
+        out.event("stopping", "Stopping…");
         cluster.stopAll();
-        output.event("stopped", "Stopped.");
+        out.event("stopped", "Stopped.");
     }
 
     private void awaitReady(RunningCluster cluster, long startNanos) {
@@ -157,14 +148,14 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
         while (!missing.isEmpty() && !cluster.awaitShutdown(Duration.ZERO)) {
             String line = "Not ready after " + READY_TIMEOUT.toSeconds() + " s: " + String.join("; ", missing)
                     + ". Still waiting.";
-            output.print(line, Map.of("event", "waiting", "missing", missing));
+            out.print(line, Map.of("event", "waiting", "missing", missing));
             missing = cluster.awaitReady(FOREVER);
         }
         if (missing.isEmpty()) {
             long millis = (System.nanoTime() - startNanos) / 1_000_000;
-            output.print("ready", Map.of("event", "ready", "millis", millis));
+            out.print("ready", Map.of("event", "ready", "millis", millis));
             if (cluster.plan().secure()) {
-                new SecureQuickStart(cluster, data.directory()).print(output, cluster.newPassword());
+                new SecureQuickStart(cluster, data.directory()).print(out, cluster.newPassword());
             }
         }
     }
@@ -203,7 +194,7 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
                 .append('/');
         text.append(System.lineSeparator()).append("data           ").append(directory.root());
         text.append(System.lineSeparator()).append("log            ").append(directory.logFile());
-        output.print(
+        out.print(
                 text.toString(),
                 Map.of(
                         "event",
@@ -237,13 +228,13 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
 
     @Override
     public void nodeExited(String id, String line) {
-        output.print(
+        out.print(
                 id + " exited: " + line + " Restart it with 'quorate start " + id + "'.",
                 Map.of("event", "partEnded", "id", id, "line", line));
     }
 
     @Override
     public void changed(String line) {
-        output.event("changed", line);
+        out.event("changed", line);
     }
 }
