@@ -5,12 +5,12 @@ import io.quorate.transfer.admin.AdminClient;
 
 /** A command that uses the admin API of a running cluster. */
 public abstract class AdminCommand extends RemoteCommand {
-    protected abstract void run(AdminClient admin, Output out) throws CommandFailedException;
+    protected abstract void run(AdminClient admin) throws CommandFailedException;
 
     @Override
-    protected void execute(ControllerOption cluster, Output out) throws CommandFailedException {
+    protected void execute() throws CommandFailedException {
         try (AdminClient admin = cluster.client()) {
-            run(admin, out);
+            run(admin);
         }
     }
 }

@@ -172,7 +172,7 @@ public final class ControllerOption {
                 .filter(text -> !text.isBlank());
     }
 
-    ClusterDirectory directory() {
+    public ClusterDirectory directory() {
         return new ClusterDirectory(root());
     }
 

@@ -1,6 +1,5 @@
 package io.quorate.cli.command;
 
-import io.quorate.node.cluster.ClusterDirectory;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.transfer.admin.RequestFailedException;
@@ -9,18 +8,14 @@ import picocli.CommandLine.Mixin;
 /** A command that sends requests to a running cluster. A failed request determines the exit code. */
 public abstract class RemoteCommand extends PrintingCommand {
     @Mixin
-    private ControllerOption controller = new ControllerOption();
+    protected ControllerOption cluster = new ControllerOption();
 
-    public ClusterDirectory directory() {
-        return controller.directory();
-    }
-
-    protected abstract void execute(ControllerOption cluster, Output out) throws CommandFailedException;
+    protected abstract void execute() throws CommandFailedException;
 
     @Override
     public Integer call() throws CommandFailedException {
         try {
-            execute(controller, out);
+            execute();
             return ExitCode.OK;
         } catch (RequestFailedException failure) {
             if (out.isJson()) {

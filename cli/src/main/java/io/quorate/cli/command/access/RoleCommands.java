@@ -2,7 +2,6 @@ package io.quorate.cli.command.access;
 
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.CommandGroup;
-import io.quorate.cli.command.Output;
 import io.quorate.cli.command.Table;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Grant;
@@ -37,7 +36,7 @@ public final class RoleCommands extends CommandGroup {
     @Command(name = "list", description = "Lists the roles and their grants.")
     static final class ListRoles extends AdminCommand {
         @Override
-        protected void run(AdminClient admin, Output out) throws RequestFailedException {
+        protected void run(AdminClient admin) throws RequestFailedException {
             Map<String, List<String>> roles = admin.access().roles();
             Table table = new Table("ROLE", "GRANTS");
             roles.forEach((name, grants) -> table.row(name, listed(grants)));
@@ -61,7 +60,7 @@ public final class RoleCommands extends CommandGroup {
         private List<String> grants = List.of();
 
         @Override
-        protected void run(AdminClient admin, Output out) throws RequestFailedException {
+        protected void run(AdminClient admin) throws RequestFailedException {
             require(
                     grants.size() <= AccessRules.MAX_LIST_LENGTH,
                     "A role can have at most " + AccessRules.MAX_LIST_LENGTH + " grants.");
@@ -83,7 +82,7 @@ public final class RoleCommands extends CommandGroup {
         private String name = "";
 
         @Override
-        protected void run(AdminClient admin, Output out) throws RequestFailedException {
+        protected void run(AdminClient admin) throws RequestFailedException {
             admin.delete("/admin/roles/" + Urls.encode(name));
             out.print("deleted role " + name, Map.of("deleted", name));
         }

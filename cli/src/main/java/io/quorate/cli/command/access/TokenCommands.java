@@ -2,7 +2,6 @@ package io.quorate.cli.command.access;
 
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.CommandGroup;
-import io.quorate.cli.command.Output;
 import io.quorate.cli.command.Table;
 import io.quorate.http.controller.AdminApi;
 import io.quorate.http.controller.AdminApi.CreateToken;
@@ -35,7 +34,7 @@ public final class TokenCommands extends CommandGroup {
         private int days;
 
         @Override
-        protected void run(AdminClient admin, Output out) throws RequestFailedException {
+        protected void run(AdminClient admin) throws RequestFailedException {
             RoleCommands.require(
                     days >= 1 && days <= CreateToken.MAX_DAYS,
                     "--days must be between 1 and " + CreateToken.MAX_DAYS + ", not " + days + ".");
@@ -52,7 +51,7 @@ public final class TokenCommands extends CommandGroup {
     @Command(name = "list", description = "Lists the tokens with their users and expiry times. Secrets are not stored.")
     static final class ListTokens extends AdminCommand {
         @Override
-        protected void run(AdminClient admin, Output out) throws RequestFailedException {
+        protected void run(AdminClient admin) throws RequestFailedException {
             Map<String, AdminApi.Access.Token> tokens = admin.access().tokens();
             Table table = new Table("ID", "USER", "EXPIRES");
             tokens.forEach((id, token) -> table.row(id, token.user(), token.ends()));
@@ -66,7 +65,7 @@ public final class TokenCommands extends CommandGroup {
         private String id = "";
 
         @Override
-        protected void run(AdminClient admin, Output out) throws RequestFailedException {
+        protected void run(AdminClient admin) throws RequestFailedException {
             admin.delete("/admin/tokens/" + Urls.encode(id));
             out.print("revoked token " + id, Map.of("deleted", id));
         }

@@ -2,7 +2,6 @@ package io.quorate.cli.command.access;
 
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.CommandGroup;
-import io.quorate.cli.command.Output;
 import io.quorate.cli.command.Table;
 import io.quorate.core.access.AccessRules;
 import io.quorate.http.controller.AdminApi;
@@ -29,7 +28,7 @@ public final class UserCommands extends CommandGroup {
     @Command(name = "list", description = "Lists the users and their roles.")
     static final class ListUsers extends AdminCommand {
         @Override
-        protected void run(AdminClient admin, Output out) throws RequestFailedException {
+        protected void run(AdminClient admin) throws RequestFailedException {
             Map<String, Access.User> users = admin.access().users();
             Table table = new Table("USER", "ROLES", "PASSWORD");
             users.forEach((name, user) -> table.row(name, RoleCommands.listed(user.roles()), passwords(user)));
@@ -71,7 +70,7 @@ public final class UserCommands extends CommandGroup {
         private boolean discardOld;
 
         @Override
-        protected void run(AdminClient admin, Output out) throws CommandFailedException {
+        protected void run(AdminClient admin) throws CommandFailedException {
             RoleCommands.require(
                     roles.size() <= AccessRules.MAX_LIST_LENGTH,
                     "A user can have at most " + AccessRules.MAX_LIST_LENGTH + " roles.");
@@ -107,7 +106,7 @@ public final class UserCommands extends CommandGroup {
         private String name = "";
 
         @Override
-        protected void run(AdminClient admin, Output out) throws RequestFailedException {
+        protected void run(AdminClient admin) throws RequestFailedException {
             admin.delete("/admin/users/" + Urls.encode(name));
             out.print("deleted user " + name, Map.of("deleted", name));
         }

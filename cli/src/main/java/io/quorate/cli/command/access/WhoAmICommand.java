@@ -1,7 +1,6 @@
 package io.quorate.cli.command.access;
 
 import io.quorate.cli.command.AdminCommand;
-import io.quorate.cli.command.Output;
 import io.quorate.http.controller.AdminApi;
 import io.quorate.transfer.admin.AdminClient;
 import io.quorate.transfer.admin.RequestFailedException;
@@ -11,7 +10,7 @@ import picocli.CommandLine.Command;
 @Command(name = "whoami", description = "Shows the authenticated user and the user's roles.")
 public final class WhoAmICommand extends AdminCommand {
     @Override
-    protected void run(AdminClient admin, Output out) throws RequestFailedException {
+    protected void run(AdminClient admin) throws RequestFailedException {
         AdminApi.Identity identity = admin.get("/admin/whoami", AdminApi.Identity.class);
         String roles = ", with the roles " + RoleCommands.listed(identity.roles());
         out.print(identity.user().map(user -> user + roles).orElse("anonymous"), identity);

@@ -1,7 +1,6 @@
 package io.quorate.cli.command.admin;
 
 import io.quorate.cli.command.AdminCommand;
-import io.quorate.cli.command.Output;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.http.controller.AdminApi;
 import io.quorate.platform.failure.CommandFailedException;
@@ -30,7 +29,7 @@ public final class CompactCommand extends AdminCommand {
     private List<String> ids = List.of();
 
     @Override
-    protected void run(AdminClient admin, Output out) throws CommandFailedException {
+    protected void run(AdminClient admin) throws CommandFailedException {
         List<AdminApi.Worker> workers = selected(admin.workers(), ids);
         for (AdminApi.Worker worker : workers) {
             out.note("compacting " + worker.id() + "…");

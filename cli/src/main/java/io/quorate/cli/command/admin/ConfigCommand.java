@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "config", description = "Shows the cluster-wide settings.", subcommands = ConfigCommand.Set.class)
 public final class ConfigCommand extends AdminCommand {
     @Override
-    protected void run(AdminClient admin, Output out) throws RequestFailedException {
+    protected void run(AdminClient admin) throws RequestFailedException {
         print(admin.settings(), out);
     }
 
@@ -78,7 +78,7 @@ public final class ConfigCommand extends AdminCommand {
         private boolean plan;
 
         @Override
-        protected void run(AdminClient admin, Output out) throws CommandFailedException {
+        protected void run(AdminClient admin) throws CommandFailedException {
             Optional<AdminApi.RedisSettings> redis = redisUpdate();
             if (redis.isPresent()) {
                 rejectPlan();

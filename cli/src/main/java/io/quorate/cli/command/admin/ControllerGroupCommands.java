@@ -33,7 +33,7 @@ public final class ControllerGroupCommands {
     @Command(name = "list", description = "Lists the members of the controller group.")
     public static final class Members extends AdminCommand {
         @Override
-        protected void run(AdminClient admin, Output out) throws RequestFailedException {
+        protected void run(AdminClient admin) throws RequestFailedException {
             print(retry(admin::group, ELECTION_TIMEOUT), out);
         }
     }
@@ -44,7 +44,7 @@ public final class ControllerGroupCommands {
         private String address = "";
 
         @Override
-        protected void run(AdminClient admin, Output out) throws CommandFailedException {
+        protected void run(AdminClient admin) throws CommandFailedException {
             requireAddress(address);
             print(add(admin, address), out);
         }
@@ -56,7 +56,7 @@ public final class ControllerGroupCommands {
         private String id = "";
 
         @Override
-        protected void run(AdminClient admin, Output out) throws CommandFailedException {
+        protected void run(AdminClient admin) throws CommandFailedException {
             requireMember(admin, id);
             print(remove(admin, id), out);
         }
@@ -72,7 +72,7 @@ public final class ControllerGroupCommands {
         private String address = "";
 
         @Override
-        protected void run(AdminClient admin, Output out) throws CommandFailedException {
+        protected void run(AdminClient admin) throws CommandFailedException {
             int sizeBefore = requireMember(admin, id);
             requireAddress(address);
             String advice = "finish with 'quorate controller remove " + id + "'.";

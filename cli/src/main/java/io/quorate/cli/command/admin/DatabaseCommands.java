@@ -2,7 +2,6 @@ package io.quorate.cli.command.admin;
 
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.CommandGroup;
-import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.RemoteCommand;
 import io.quorate.cli.command.Table;
@@ -73,7 +72,7 @@ public final class DatabaseCommands extends CommandGroup {
     @Command(name = "list", description = "Lists the databases that have keys or a limit, by their clients' numbers.")
     static final class ListDatabases extends AdminCommand {
         @Override
-        protected void run(AdminClient admin, Output out) throws RequestFailedException {
+        protected void run(AdminClient admin) throws RequestFailedException {
             list(admin, out);
         }
     }
@@ -98,7 +97,7 @@ public final class DatabaseCommands extends CommandGroup {
         private @Nullable String policy;
 
         @Override
-        protected void run(AdminClient admin, Output out) throws RequestFailedException, CommandFailedException {
+        protected void run(AdminClient admin) throws RequestFailedException, CommandFailedException {
             boolean isNone = size.equalsIgnoreCase("none") || size.equals("0");
             require(
                     database >= 0 && database < Databases.COUNT,
@@ -130,7 +129,7 @@ public final class DatabaseCommands extends CommandGroup {
         private List<Integer> databases = new ArrayList<>();
 
         @Override
-        protected void execute(ControllerOption cluster, Output out) throws CommandFailedException {
+        protected void execute() throws CommandFailedException {
             Limit.require(
                     databases.stream().allMatch(each -> each >= 0 && each < Databases.COUNT),
                     "DATABASE must be from 0 to 255.");

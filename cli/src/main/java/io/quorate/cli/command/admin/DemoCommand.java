@@ -34,8 +34,8 @@ public final class DemoCommand extends AdminCommand {
     private static final long POLL_MILLIS = 200;
 
     @Override
-    protected void run(AdminClient admin, Output out) throws CommandFailedException {
-        ClusterControl cluster = new ClusterControl(directory());
+    protected void run(AdminClient admin) throws CommandFailedException {
+        ClusterControl nodes = new ClusterControl(cluster.directory());
         Steps steps = new Steps(admin, out);
         steps.showHealth();
         KeyRoute map = steps.showMapping();
@@ -44,7 +44,7 @@ public final class DemoCommand extends AdminCommand {
         String victim = map.primaryId().orElseThrow();
         int workers = admin.health().workersUp();
         out.event("stop", "5. Stop " + victim + ", the leader of the key's partition");
-        out.event("stopped", "   " + cluster.stop(victim));
+        out.event("stopped", "   " + nodes.stop(victim));
         boolean completed = false;
         try {
             steps.write(6, NEXT_VALUE);
@@ -53,11 +53,11 @@ public final class DemoCommand extends AdminCommand {
             completed = true;
         } finally {
             if (!completed) {
-                cluster.start(victim);
+                nodes.start(victim);
             }
         }
         out.event("start", "8. Start " + victim + " again");
-        out.event("started", "   " + cluster.start(victim));
+        out.event("started", "   " + nodes.start(victim));
         steps.await(victim, "up");
         steps.readFromEveryReplica(9, admin.route(KEY), NEXT_VALUE);
         out.event("done", "Done: no write was lost, and the failover needed no operator.");

@@ -1,7 +1,6 @@
 package io.quorate.cli.command.admin;
 
 import io.quorate.cli.command.AdminCommand;
-import io.quorate.cli.command.Output;
 import io.quorate.core.port.AdminRequest;
 import io.quorate.http.controller.AdminApi;
 import io.quorate.platform.failure.CommandFailedException;
@@ -46,7 +45,7 @@ public final class DrainCommand extends AdminCommand {
     private @Nullable String zone;
 
     @Override
-    protected void run(AdminClient admin, Output out) throws CommandFailedException {
+    protected void run(AdminClient admin) throws CommandFailedException {
         if (workers.isEmpty() == (zone == null) || (plan ? cancel : zone != null)) {
             throw CommandFailedException.usage(
                     "Use 'quorate drain [--plan | --cancel] ID...' or 'quorate drain --plan --lost-zone ZONE'.");
@@ -58,11 +57,11 @@ public final class DrainCommand extends AdminCommand {
         }
         AdminRequest.Drain drain =
                 admin.post("/admin/drain", new AdminRequest.Drain(workers, !cancel), AdminRequest.Drain.class);
-        out.print(cancel ? "drain cancelled: " + String.join(", ", workers) : follow(admin, out), drain);
+        out.print(cancel ? "drain cancelled: " + String.join(", ", workers) : follow(admin), drain);
     }
 
     /** Shows the progress until the drain is complete, and returns the final line. */
-    private String follow(AdminClient admin, Output out) throws CommandFailedException {
+    private String follow(AdminClient admin) throws CommandFailedException {
         DrainProgress progress = new DrainProgress();
         for (int polls = 0; polls < MAX_POLLS_WITHOUT_PROGRESS; polls++) {
             try {

@@ -1,7 +1,6 @@
 package io.quorate.cli.command.admin;
 
 import io.quorate.cli.command.AdminCommand;
-import io.quorate.cli.command.Output;
 import io.quorate.core.port.AdminRequest;
 import io.quorate.http.controller.AdminApi;
 import io.quorate.transfer.admin.AdminClient;
@@ -20,7 +19,7 @@ public final class ForgetCommand extends AdminCommand {
     private List<String> workers = List.of();
 
     @Override
-    protected void run(AdminClient admin, Output out) throws RequestFailedException {
+    protected void run(AdminClient admin) throws RequestFailedException {
         AdminApi.Forgotten response =
                 admin.post("/admin/forget", new AdminRequest.Forget(workers), AdminApi.Forgotten.class);
         out.print("forgotten: " + String.join(", ", workers), response);

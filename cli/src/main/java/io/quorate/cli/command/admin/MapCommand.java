@@ -2,7 +2,6 @@ package io.quorate.cli.command.admin;
 
 import io.quorate.api.Partitioning;
 import io.quorate.cli.command.AdminCommand;
-import io.quorate.cli.command.Output;
 import io.quorate.cli.command.Table;
 import io.quorate.core.port.ControllerService.ReplicaView;
 import io.quorate.http.controller.AdminApi;
@@ -21,7 +20,7 @@ public final class MapCommand extends AdminCommand {
     private @Nullable String key;
 
     @Override
-    protected void run(AdminClient admin, Output out) throws RequestFailedException {
+    protected void run(AdminClient admin) throws RequestFailedException {
         if (key == null) {
             AdminApi.Partitions partitions = admin.partitions();
             out.print(table(partitions.partitions(), partitions.summary().hasSlots()), partitions);

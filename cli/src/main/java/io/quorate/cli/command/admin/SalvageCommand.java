@@ -2,7 +2,6 @@ package io.quorate.cli.command.admin;
 
 import io.quorate.api.Revision;
 import io.quorate.cli.command.AdminCommand;
-import io.quorate.cli.command.Output;
 import io.quorate.cli.command.Table;
 import io.quorate.core.port.AdminRequest;
 import io.quorate.http.controller.AdminApi;
@@ -31,7 +30,7 @@ public final class SalvageCommand extends AdminCommand {
     private List<String> lostWorkers = List.of();
 
     @Override
-    protected void run(AdminClient admin, Output out) throws RequestFailedException {
+    protected void run(AdminClient admin) throws RequestFailedException {
         Salvage plan = confirmed
                 ? admin.post(PATH, new AdminRequest.Salvage(lostWorkers), Salvage.class)
                 : admin.get(PATH, Salvage.class);

@@ -2,7 +2,6 @@ package io.quorate.cli.command.admin;
 
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.BackupText;
-import io.quorate.cli.command.Output;
 import io.quorate.cli.command.Table;
 import io.quorate.cli.command.Terminal;
 import io.quorate.core.cluster.FeatureLevel;
@@ -44,16 +43,16 @@ public final class StatusCommand extends AdminCommand {
             List<String> clocks) {}
 
     @Override
-    protected void run(AdminClient admin, Output out) throws RequestFailedException {
+    protected void run(AdminClient admin) throws RequestFailedException {
         if (watch) {
-            watch(admin, out);
+            watch(admin);
         } else {
             Report status = status(admin);
             out.print(text(status), status);
         }
     }
 
-    private static void watch(AdminClient admin, Output out) {
+    private void watch(AdminClient admin) {
         String last = "";
         while (!Thread.currentThread().isInterrupted() && !out.isClosed()) {
             String text;

@@ -1,7 +1,6 @@
 package io.quorate.cli.command.admin;
 
 import io.quorate.cli.command.AdminCommand;
-import io.quorate.cli.command.Output;
 import io.quorate.cli.command.Table;
 import io.quorate.cli.command.Terminal;
 import io.quorate.http.monitor.Activity;
@@ -34,7 +33,7 @@ public final class TopCommand extends AdminCommand {
     private boolean once;
 
     @Override
-    protected void run(AdminClient admin, Output out) throws RequestFailedException {
+    protected void run(AdminClient admin) throws RequestFailedException {
         Activity activity = admin.get("/admin/activity", Activity.class);
         if (once || out.isJson() || !Terminal.isStdout()) {
             out.print(text(activity), activity);

@@ -1,7 +1,6 @@
 package io.quorate.cli.command.admin;
 
 import io.quorate.cli.command.AdminCommand;
-import io.quorate.cli.command.Output;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Software;
 import io.quorate.http.controller.AdminApi;
@@ -21,7 +20,7 @@ public final class UpgradeCommand extends AdminCommand {
     private boolean check;
 
     @Override
-    protected void run(AdminClient admin, Output out) throws RequestFailedException, CommandFailedException {
+    protected void run(AdminClient admin) throws RequestFailedException, CommandFailedException {
         if (!check) {
             throw CommandFailedException.usage(
                     "--check is required. To upgrade, restart the nodes on the new release one at a time.");

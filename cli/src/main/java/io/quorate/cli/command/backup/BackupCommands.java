@@ -3,7 +3,6 @@ package io.quorate.cli.command.backup;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.BackupText;
 import io.quorate.cli.command.CommandGroup;
-import io.quorate.cli.command.Output;
 import io.quorate.http.controller.AdminApi;
 import io.quorate.http.controller.AdminApi.BackupStatus;
 import io.quorate.node.config.SettingType;
@@ -69,7 +68,7 @@ public final class BackupCommands extends CommandGroup {
         private @Nullable String rate;
 
         @Override
-        protected void run(AdminClient admin, Output out) throws CommandFailedException {
+        protected void run(AdminClient admin) throws CommandFailedException {
             AdminApi.StartBackup body = new AdminApi.StartBackup(
                     BackupSecretOptions.absolute(target),
                     every == null ? Optional.empty() : Optional.of((int) (millis("--every", every) / 1_000)),
@@ -99,7 +98,7 @@ public final class BackupCommands extends CommandGroup {
         private @Nullable String maxLag;
 
         @Override
-        protected void run(AdminClient admin, Output out) throws CommandFailedException {
+        protected void run(AdminClient admin) throws CommandFailedException {
             if (maxLag != null && !check) {
                 throw CommandFailedException.usage("--max-lag requires --check.");
             }
@@ -133,7 +132,7 @@ public final class BackupCommands extends CommandGroup {
     @Command(name = "stop", description = "Stops the backup once it has caught up. Existing backup files are kept.")
     static final class Stop extends AdminCommand {
         @Override
-        protected void run(AdminClient admin, Output out) throws RequestFailedException {
+        protected void run(AdminClient admin) throws RequestFailedException {
             BackupStatus last = new BackupOperations(admin, out::note).stop();
             out.print(
                     last.backup()

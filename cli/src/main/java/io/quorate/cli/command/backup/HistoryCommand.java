@@ -6,7 +6,6 @@ import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.KeyText;
-import io.quorate.cli.command.Output;
 import io.quorate.http.controller.AdminApi;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.storage.backup.Catalog;
@@ -51,7 +50,7 @@ public final class HistoryCommand extends AdminCommand {
     private BackupSecretOptions secrets = new BackupSecretOptions();
 
     @Override
-    protected void run(AdminClient admin, Output out) throws CommandFailedException {
+    protected void run(AdminClient admin) throws CommandFailedException {
         if (limit < 1 || limit > MAX_LIMIT) {
             throw CommandFailedException.usage("--limit must be between 1 and " + MAX_LIMIT + ", not " + limit + ".");
         }
@@ -66,7 +65,7 @@ public final class HistoryCommand extends AdminCommand {
         RestorePoints.Restorable newest = points.at(Optional.empty(), OptionalInt.empty());
         List<KeyVersions.Version> versions = catalog.retryingWithoutLostFiles(
                 () -> KeyVersions.of(catalog, newest.point().partitioning(), Bytes.utf8(key), limit));
-        versions.forEach(version -> print(version, out));
+        versions.forEach(this::print);
         if (points.spans().size() > 1 || !catalog.lost().isEmpty()) {
             out.note("The backup has gaps, so versions may be missing.");
         }
@@ -77,7 +76,7 @@ public final class HistoryCommand extends AdminCommand {
         }
     }
 
-    private static void print(KeyVersions.Version version, Output out) {
+    private void print(KeyVersions.Version version) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("time", Instant.ofEpochMilli(version.millis()).toString());
         json.put("revision", version.revision().toString());

@@ -2,10 +2,8 @@ package io.quorate.cli.command.backup;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
-import io.quorate.cli.command.ControllerOption;
-import io.quorate.cli.command.Output;
+import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.ProgressMeter;
-import io.quorate.cli.command.RemoteCommand;
 import io.quorate.cli.command.key.BulkClient;
 import io.quorate.client.ListOptions;
 import io.quorate.client.PageResult;
@@ -44,7 +42,7 @@ import picocli.CommandLine.Parameters;
             "With --prefix, writes the matching keys into any cluster as new versions. In another cluster, the"
                     + " fencing tokens of locks can be lower than before."
         })
-public final class RestoreCommand extends RemoteCommand {
+public final class RestoreCommand extends AdminCommand {
     @Parameters(paramLabel = "TARGET", description = BackupSecretOptions.TARGET)
     private String target = "";
 
@@ -88,13 +86,7 @@ public final class RestoreCommand extends RemoteCommand {
     private boolean users;
 
     @Override
-    protected void execute(ControllerOption cluster, Output out) throws CommandFailedException {
-        try (AdminClient admin = cluster.client()) {
-            restore(cluster, admin, out);
-        }
-    }
-
-    private void restore(ControllerOption cluster, AdminClient admin, Output out) throws CommandFailedException {
+    protected void run(AdminClient admin) throws CommandFailedException {
         if (prefix == null && (overwrite || !keyPrefix.isEmpty())) {
             throw CommandFailedException.usage(
                     "--overwrite and --prefix-with require --prefix. Use --prefix '' for all keys.");
@@ -120,15 +112,13 @@ public final class RestoreCommand extends RemoteCommand {
                     .filter(latest ->
                             point.point().redis().isEmpty() && !latest.limits().isEmpty())
                     .ifPresent(latest -> new LimitCheck(admin, out::note).noteOmitted(latest));
-            shortfall = isEmpty(cluster, out)
-                    ? Optional.of(foundNothing("the backup had no keys", point))
-                    : Optional.empty();
+            shortfall = isEmpty() ? Optional.of(foundNothing("the backup had no keys", point)) : Optional.empty();
         } else {
             if (!acceptsLoss) {
                 new LimitCheck(admin, out::note)
                         .checkRoom(catalog, point.point(), Bytes.utf8(prefix), Bytes.utf8(keyPrefix));
             }
-            shortfall = write(catalog, point, Bytes.utf8(prefix), cluster, out);
+            shortfall = write(catalog, point, Bytes.utf8(prefix));
         }
         if (users) {
             operations.restoreUsers(BackupSecretOptions.absolute(target));
@@ -140,7 +130,7 @@ public final class RestoreCommand extends RemoteCommand {
     }
 
     /** A user who may restore need not be allowed to list keys. */
-    private static boolean isEmpty(ControllerOption cluster, Output out) throws CommandFailedException {
+    private boolean isEmpty() throws CommandFailedException {
         try (QuorateClient client = BulkClient.open(cluster, out::note)) {
             return client.page(ListOptions.of("").pageSize(1)) instanceof PageResult.Page page
                     && page.items().isEmpty()
@@ -149,8 +139,7 @@ public final class RestoreCommand extends RemoteCommand {
     }
 
     /** Returns the failure if everything that could be restored is, but that is nothing, or incomplete. */
-    private Optional<CommandFailedException> write(
-            Catalog catalog, RestorePoints.Restorable point, Bytes keys, ControllerOption cluster, Output out)
+    private Optional<CommandFailedException> write(Catalog catalog, RestorePoints.Restorable point, Bytes keys)
             throws CommandFailedException {
         ProgressMeter meter = new ProgressMeter(out, " It is safe to run the restore again.");
         ImportOptions options = new ImportOptions(keyPrefix, !overwrite, false, false, false, acceptsLoss);
@@ -168,7 +157,7 @@ public final class RestoreCommand extends RemoteCommand {
         } finally {
             meter.finish();
         }
-        report(result, point, out);
+        report(result, point);
         return !acceptsLoss && warnings.hasLoss()
                 ? Optional.of(
                         CommandFailedException.usage(
@@ -176,8 +165,7 @@ public final class RestoreCommand extends RemoteCommand {
                 : ifNothingWritten(result.counts(), point);
     }
 
-    private static void report(Importer.Result result, RestorePoints.Restorable point, Output out)
-            throws CommandFailedException {
+    private void report(Importer.Result result, RestorePoints.Restorable point) throws CommandFailedException {
         Map<String, Object> json = result.counts().json();
         json.putAll(BackupTargetCommands.json(point));
         out.print("as of " + point.time() + ": " + result.counts(), json);

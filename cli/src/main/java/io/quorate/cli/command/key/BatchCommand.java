@@ -3,7 +3,6 @@ package io.quorate.cli.command.key;
 import io.quorate.api.Command;
 import io.quorate.api.Problem;
 import io.quorate.cli.command.KeyClient;
-import io.quorate.cli.command.Output;
 import io.quorate.client.BatchItem;
 import io.quorate.client.BatchItemResult;
 import io.quorate.client.transaction.CommitResult;
@@ -53,7 +52,7 @@ public final class BatchCommand extends KeyClientCommand {
     private boolean atomic;
 
     @Override
-    void run(KeyClient client, Output out) throws CommandFailedException {
+    void run(KeyClient client) throws CommandFailedException {
         ValueFile.Repeatable content = new ValueFile(file).repeatable();
         long requests = BatchInput.validate(content, atomic);
         if (idempotencyKey != null && requests > 1) {
@@ -64,7 +63,7 @@ public final class BatchCommand extends KeyClientCommand {
         try (BatchInput input = new BatchInput(content, atomic, CHANGED)) {
             for (long left = requests; left > 0; left--) {
                 BatchInput.Request request = input.next().orElseThrow(() -> CommandFailedException.usage(CHANGED));
-                Optional<RequestFailedException> failure = send(client, request, out);
+                Optional<RequestFailedException> failure = send(client, request);
                 firstFailure = firstFailure.or(() -> failure);
                 if (failure.filter(why -> FATAL_EXIT_CODES.contains(why.exitCode()))
                                 .isPresent()
@@ -80,15 +79,15 @@ public final class BatchCommand extends KeyClientCommand {
     }
 
     /** Sends one request and returns its first failure. */
-    private Optional<RequestFailedException> send(KeyClient client, BatchInput.Request request, Output out)
+    private Optional<RequestFailedException> send(KeyClient client, BatchInput.Request request)
             throws RequestFailedException {
         return switch (request) {
-            case BatchInput.Request.Independent(List<BatchItem> items) -> sendIndependent(client, items, out);
-            case BatchInput.Request.Atomic(List<Command> commands) -> sendAtomic(client, commands, out);
+            case BatchInput.Request.Independent(List<BatchItem> items) -> sendIndependent(client, items);
+            case BatchInput.Request.Atomic(List<Command> commands) -> sendAtomic(client, commands);
         };
     }
 
-    private Optional<RequestFailedException> sendIndependent(KeyClient client, List<BatchItem> items, Output out)
+    private Optional<RequestFailedException> sendIndependent(KeyClient client, List<BatchItem> items)
             throws RequestFailedException {
         List<BatchItemResult> results = client.batch(items, Optional.ofNullable(idempotencyKey));
         Optional<RequestFailedException> firstFailure = Optional.empty();
@@ -100,7 +99,7 @@ public final class BatchCommand extends KeyClientCommand {
         return firstFailure;
     }
 
-    private Optional<RequestFailedException> sendAtomic(KeyClient client, List<Command> commands, Output out) {
+    private Optional<RequestFailedException> sendAtomic(KeyClient client, List<Command> commands) {
         try {
             CommitResult.Applied applied = client.commit(commands, Optional.ofNullable(idempotencyKey));
             for (int i = 0; i < commands.size(); i++) {

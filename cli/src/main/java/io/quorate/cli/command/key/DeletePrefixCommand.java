@@ -1,8 +1,6 @@
 package io.quorate.cli.command.key;
 
 import io.quorate.api.Bytes;
-import io.quorate.cli.command.ControllerOption;
-import io.quorate.cli.command.Output;
 import io.quorate.cli.command.RemoteCommand;
 import io.quorate.client.DeletePrefixResult;
 import io.quorate.client.QuorateClient;
@@ -44,12 +42,12 @@ public final class DeletePrefixCommand extends RemoteCommand {
     private DatabaseOption database = new DatabaseOption();
 
     @Override
-    protected void execute(ControllerOption cluster, Output out) throws CommandFailedException {
+    protected void execute() throws CommandFailedException {
         if (!yes) {
             throw CommandFailedException.usage("This deletes every key of one database that starts with '" + prefix
                     + "'. Add --yes to confirm; 'quorate scan --count' shows how many there are.");
         }
-        requireReachable(cluster);
+        requireReachable();
         database.resolve(cluster);
         if (database.isGiven() && prefix.isEmpty()) {
             throw CommandFailedException.usage("To empty a Redis database, use FLUSHDB.");
@@ -82,13 +80,13 @@ public final class DeletePrefixCommand extends RemoteCommand {
             if (deleted == 0) {
                 throw failure;
             }
-            throw stopped(deleted, failure, out);
+            throw stopped(deleted, failure);
         }
         out.print(deleted + " keys deleted", json(deleted));
     }
 
     /** A wrong address fails immediately. Any other error is left to the first deletion, which retries. */
-    private static void requireReachable(ControllerOption cluster) throws CommandFailedException {
+    private void requireReachable() throws CommandFailedException {
         try (AdminClient controllers = cluster.client()) {
             controllers.json("/map");
         } catch (RequestFailedException failure) {
@@ -98,7 +96,7 @@ public final class DeletePrefixCommand extends RemoteCommand {
         }
     }
 
-    private static CommandFailedException stopped(long deleted, RequestFailedException failure, Output out) {
+    private CommandFailedException stopped(long deleted, RequestFailedException failure) {
         if (out.isJson()) {
             Map<String, Object> json = json(deleted);
             json.putAll(failure.json());

@@ -1,8 +1,6 @@
 package io.quorate.cli.command.key;
 
-import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.KeyClient;
-import io.quorate.cli.command.Output;
 import io.quorate.cli.command.RemoteCommand;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
@@ -25,16 +23,16 @@ abstract class KeyClientCommand extends RemoteCommand {
     DatabaseOption database = new DatabaseOption();
 
     /** Sends the requests and prints the result. */
-    abstract void run(KeyClient client, Output out) throws CommandFailedException;
+    abstract void run(KeyClient client) throws CommandFailedException;
 
     /** Runs the command with a client that has the default settings. */
-    void run(ControllerOption controller, Output out) throws CommandFailedException {
-        try (KeyClient client = new KeyClient(client(controller, builder -> {
+    void run() throws CommandFailedException {
+        try (KeyClient client = new KeyClient(client(builder -> {
             if (transfersFile()) {
                 builder.deadline(FILE_TIMEOUT.multipliedBy(2)).attemptTimeout(FILE_TIMEOUT);
             }
         }))) {
-            run(client, out);
+            run(client);
         }
     }
 
@@ -42,16 +40,15 @@ abstract class KeyClientCommand extends RemoteCommand {
         return false;
     }
 
-    QuorateClient client(ControllerOption controller, Consumer<QuorateClientBuilder> settings)
-            throws CommandFailedException {
-        return worker.client(controller, settings);
+    QuorateClient client(Consumer<QuorateClientBuilder> settings) throws CommandFailedException {
+        return worker.client(cluster, settings);
     }
 
     @Override
-    protected void execute(ControllerOption controller, Output out) throws CommandFailedException {
+    protected void execute() throws CommandFailedException {
         try {
-            database.resolve(controller);
-            run(controller, out);
+            database.resolve(cluster);
+            run();
         } catch (RequestFailedException failure) {
             throw worker.withAdvice(failure);
         }

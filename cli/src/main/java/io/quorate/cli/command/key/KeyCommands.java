@@ -5,7 +5,6 @@ import io.quorate.api.Problem;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.KeyClient;
 import io.quorate.cli.command.KeyText;
-import io.quorate.cli.command.Output;
 import io.quorate.cli.command.Terminal;
 import io.quorate.client.ElementsResult;
 import io.quorate.client.ReadResult;
@@ -44,12 +43,12 @@ public final class KeyCommands {
         private @Nullable String file;
 
         @Override
-        void run(KeyClient client, Output out) throws CommandFailedException {
+        void run(KeyClient client) throws CommandFailedException {
             ReadResult result = client.read(keyBytes(), flags.options());
             if (file == null && result instanceof ReadResult.NotServed(Refusal why) && why.is(Problem.BAD_REQUEST)) {
                 CollectionPrinter.print(client, keyBytes(), firstPage(client, why), out);
             } else {
-                print(KeyClient.found(keyBytes(), result), out);
+                print(KeyClient.found(keyBytes(), result));
             }
         }
 
@@ -67,7 +66,7 @@ public final class KeyCommands {
             }
         }
 
-        private void print(ReadResult.Found found, Output out) throws CommandFailedException {
+        private void print(ReadResult.Found found) throws CommandFailedException {
             Bytes bytes = found.value().bytes();
             if (file == null && (out.isJson() || bytes.asUtf8().isPresent())) {
                 out.print(bytes.asUtf8().orElse(""), json(found));
@@ -123,20 +122,20 @@ public final class KeyCommands {
         private @Nullable String prefixArgument;
 
         @Override
-        protected void run(AdminClient client, Output out) throws CommandFailedException {
+        protected void run(AdminClient client) throws CommandFailedException {
             if (prefixOption != null && prefixArgument != null) {
                 throw CommandFailedException.usage("Specify the prefix either as an argument or with --prefix.");
             }
             Optional<String> cursor = Optional.empty();
             do {
                 JsonNode page = page(client, cursor);
-                page.path(worker == null ? "items" : "keys").forEach(listed -> print(listed, out));
+                page.path(worker == null ? "items" : "keys").forEach(this::print);
                 cursor = Optional.of(page.path("cursor").asString("")).filter(text -> !text.isEmpty());
             } while (cursor.isPresent() && !out.isClosed());
         }
 
         /** In text, only a terminal receives the summary of a collection, because scripts expect only keys. */
-        private static void print(JsonNode listed, Output out) {
+        private void print(JsonNode listed) {
             JsonNode summary = listed.path("collection");
             JsonNode key = key(listed);
             Map<String, Object> json = new LinkedHashMap<>(Map.of("key", key));

@@ -3,7 +3,6 @@ package io.quorate.cli.command.key;
 import io.quorate.api.Lifetime;
 import io.quorate.api.LifetimeText;
 import io.quorate.cli.command.KeyClient;
-import io.quorate.cli.command.Output;
 import io.quorate.cli.command.ShutdownHook;
 import io.quorate.client.lock.Lease;
 import io.quorate.platform.failure.CommandFailedException;
@@ -68,7 +67,7 @@ public final class LockCommand extends KeyClientCommand {
     }
 
     @Override
-    void run(KeyClient client, Output out) throws CommandFailedException {
+    void run(KeyClient client) throws CommandFailedException {
         Duration timeToLive = ttl == null ? Lease.DEFAULT_TTL : duration("--ttl", ttl);
         Duration wait = timeout == null ? ChronoUnit.FOREVER.getDuration() : duration("--timeout", timeout);
         try (Lease lease = client.lock(name, timeToLive, wait)) {

@@ -1,10 +1,8 @@
 package io.quorate.cli.command.key;
 
 import io.quorate.api.Bytes;
-import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.KeyClient;
 import io.quorate.cli.command.KeyText;
-import io.quorate.cli.command.Output;
 import io.quorate.cli.command.Terminal;
 import io.quorate.client.ListOptions;
 import io.quorate.client.ListedKey;
@@ -67,7 +65,7 @@ public final class ScanCommand extends KeyClientCommand {
     private @Nullable String from;
 
     @Override
-    void run(ControllerOption controller, Output out) throws CommandFailedException {
+    void run() throws CommandFailedException {
         if (limit != null && limit < 1) {
             throw CommandFailedException.usage("--limit must be at least 1.");
         }
@@ -75,12 +73,12 @@ public final class ScanCommand extends KeyClientCommand {
             throw CommandFailedException.usage("--count cannot be combined with --values, --limit or --from.");
         }
         if (!count) {
-            super.run(controller, out);
+            super.run();
             return;
         }
-        try (KeyClient counter = new KeyClient(client(controller, builder -> builder.deadline(COUNT_TIMEOUT)));
-                QuorateClient probe = client(controller, _ -> {})) {
-            Thread reports = Thread.ofVirtual().start(() -> report(probe, out));
+        try (KeyClient counter = new KeyClient(client(builder -> builder.deadline(COUNT_TIMEOUT)));
+                QuorateClient probe = client(_ -> {})) {
+            Thread reports = Thread.ofVirtual().start(() -> report(probe));
             try {
                 long keys = count(counter, probe);
                 out.print(Long.toString(keys), Map.of("count", keys));
@@ -111,7 +109,7 @@ public final class ScanCommand extends KeyClientCommand {
      * Reports progress until the thread is interrupted. A count is one call that retries internally. A page of one key
      * needs the same partitions, so requesting one distinguishes a slow count from a blocked one.
      */
-    private void report(QuorateClient probe, Output out) {
+    private void report(QuorateClient probe) {
         ListOptions oneKey = new ListOptions(database.storedKey(prefix), 1, Optional.empty(), false);
         String before = "";
         while (Pause.millis(REPORT_MILLIS)) {
@@ -127,7 +125,7 @@ public final class ScanCommand extends KeyClientCommand {
     }
 
     @Override
-    void run(KeyClient client, Output out) throws RequestFailedException {
+    void run(KeyClient client) throws RequestFailedException {
         long printed = 0;
         try {
             int pageSize = limit == null ? ListOptions.PAGE_SIZE : (int) Math.min(limit, ListOptions.PAGE_SIZE);
@@ -144,12 +142,12 @@ public final class ScanCommand extends KeyClientCommand {
             }
         } catch (ListingEndedException ended) {
             OptionalLong remaining = limit == null ? OptionalLong.empty() : OptionalLong.of(limit - printed);
-            ended.cursor().ifPresent(cursor -> printResumeCommand(cursor, remaining, out));
+            ended.cursor().ifPresent(cursor -> printResumeCommand(cursor, remaining));
             throw RequestFailedException.notApplied(ended.why());
         }
     }
 
-    private void printResumeCommand(String cursor, OptionalLong remaining, Output out) {
+    private void printResumeCommand(String cursor, OptionalLong remaining) {
         List<String> args = spec.root().commandLine().getParseResult().originalArgs();
         out.note("Continue with: " + ResumeCommandLine.of(args, cursor, remaining));
     }

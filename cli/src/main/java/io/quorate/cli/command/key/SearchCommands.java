@@ -1,9 +1,8 @@
 package io.quorate.cli.command.key;
 
 import io.quorate.api.Problem;
-import io.quorate.cli.command.ControllerOption;
+import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.KeyText;
-import io.quorate.cli.command.Output;
 import io.quorate.cli.command.RemoteCommand;
 import io.quorate.cli.command.Table;
 import io.quorate.platform.failure.CommandFailedException;
@@ -42,23 +41,21 @@ public final class SearchCommands {
     }
 
     @Command(name = "indexes", description = "Lists the search indexes of a Redis database, with their size and lag.")
-    public static final class Indexes extends RemoteCommand {
+    public static final class Indexes extends AdminCommand {
         @Option(names = "--db", paramLabel = "N", description = DATABASE)
         private int database;
 
         @Override
-        protected void execute(ControllerOption cluster, Output out) throws CommandFailedException {
-            try (AdminClient client = cluster.client()) {
-                JsonNode list = client.json("/ui/api/indexes?db=" + database);
-                Table table = new Table("INDEX", "ON", "PREFIXES", "DOCUMENTS", "SIZE", "PENDING", "FAILURES", "STATE");
-                list.path("indexes").forEach(index -> addRow(table, index));
-                out.print(table.toString(), list);
-                for (JsonNode index : list.path("indexes")) {
-                    if (index.has("lastFailure") && !out.isJson()) {
-                        String key = index.has("lastFailureKey") ? ", at " + text(index, "lastFailureKey") : "";
-                        out.note("Last error of " + text(index, "name") + key + ": "
-                                + Printable.of(text(index, "lastFailure")));
-                    }
+        protected void run(AdminClient client) throws RequestFailedException {
+            JsonNode list = client.json("/ui/api/indexes?db=" + database);
+            Table table = new Table("INDEX", "ON", "PREFIXES", "DOCUMENTS", "SIZE", "PENDING", "FAILURES", "STATE");
+            list.path("indexes").forEach(index -> addRow(table, index));
+            out.print(table.toString(), list);
+            for (JsonNode index : list.path("indexes")) {
+                if (index.has("lastFailure") && !out.isJson()) {
+                    String key = index.has("lastFailureKey") ? ", at " + text(index, "lastFailureKey") : "";
+                    out.note("Last error of " + text(index, "name") + key + ": "
+                            + Printable.of(text(index, "lastFailure")));
                 }
             }
         }
@@ -145,7 +142,7 @@ public final class SearchCommands {
         private String vectorType = "FLOAT32";
 
         @Override
-        protected void execute(ControllerOption cluster, Output out) throws CommandFailedException {
+        protected void execute() throws CommandFailedException {
             String body = body();
             try (AdminClient client = cluster.client(TIMEOUT)) {
                 var response = client.toController("POST", "/ui/api/search?db=" + database, Optional.of(body));
@@ -153,7 +150,7 @@ public final class SearchCommands {
                     // Parsing would change the numbers in documents.
                     out.line(response.text());
                 } else {
-                    print(response.json(), out);
+                    print(response.json());
                 }
             } catch (RequestFailedException failure) {
                 throw failure.isUnknown()
@@ -191,7 +188,7 @@ public final class SearchCommands {
             return body.toString();
         }
 
-        private static void print(JsonNode found, Output out) {
+        private void print(JsonNode found) {
             List<JsonNode> results = found.path("results").valueStream().toList();
             List<Map<String, String>> rows = results.stream().map(Search::cells).toList();
             List<String> columns = rows.stream()

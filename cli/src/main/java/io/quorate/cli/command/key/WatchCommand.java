@@ -1,8 +1,6 @@
 package io.quorate.cli.command.key;
 
 import io.quorate.api.Problem;
-import io.quorate.cli.command.ControllerOption;
-import io.quorate.cli.command.Output;
 import io.quorate.cli.command.RemoteCommand;
 import io.quorate.cli.command.ShutdownHook;
 import io.quorate.client.QuorateClient;
@@ -60,23 +58,23 @@ public final class WatchCommand extends RemoteCommand {
     private volatile @Nullable String position;
 
     @Override
-    protected void execute(ControllerOption controller, Output out) throws CommandFailedException {
-        database.resolve(controller);
+    protected void execute() throws CommandFailedException {
+        database.resolve(cluster);
         WatchOptions options = new WatchOptions(database.storedKey(prefix), Optional.ofNullable(from), !withoutValues);
-        try (QuorateClient client = worker.client(controller, _ -> {})) {
-            ShutdownHook end = ShutdownHook.graceful(() -> stopOnSignal(out));
+        try (QuorateClient client = worker.client(cluster, _ -> {})) {
+            ShutdownHook end = ShutdownHook.graceful(this::stopOnSignal);
             try (Watch watch = client.watch(options)) {
-                print(watch, out);
-                printPosition(out);
+                print(watch);
+                printPosition();
             } catch (WatchEndedException ended) {
-                throw failure(ended, out);
+                throw failure(ended);
             } finally {
                 end.cancel();
             }
         }
     }
 
-    private void print(Watch watch, Output out) {
+    private void print(Watch watch) {
         ZoneId zone = ZoneId.systemDefault();
         for (WatchEvent event : watch) {
             printing.lock();
@@ -97,10 +95,10 @@ public final class WatchCommand extends RemoteCommand {
     }
 
     /** Never releases the lock, so that no event is printed after the position. */
-    private void stopOnSignal(Output out) {
+    private void stopOnSignal() {
         try {
             boolean betweenLines = printing.tryLock(PRINT_SECONDS, TimeUnit.SECONDS);
-            printPosition(out);
+            printPosition();
             if (!betweenLines) {
                 out.note("The line that was being printed will be repeated.");
             }
@@ -109,7 +107,7 @@ public final class WatchCommand extends RemoteCommand {
         }
     }
 
-    private void printPosition(Output out) {
+    private void printPosition() {
         String reached = position == null ? from : position;
         if (reached != null) {
             List<String> args = spec.root().commandLine().getParseResult().originalArgs();
@@ -118,10 +116,10 @@ public final class WatchCommand extends RemoteCommand {
         }
     }
 
-    private RequestFailedException failure(WatchEndedException ended, Output out) {
+    private RequestFailedException failure(WatchEndedException ended) {
         Refusal why = ended.why();
         if (position != null && !why.is(Problem.POSITION_GONE)) {
-            printPosition(out);
+            printPosition();
         }
         return worker.withAdvice(RequestFailedException.notApplied(why));
     }

@@ -3,9 +3,7 @@ package io.quorate.cli.command.key;
 import io.quorate.api.Command;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Value;
-import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.KeyClient;
-import io.quorate.cli.command.Output;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.WriteResult.Applied;
 import io.quorate.client.WriteResult.Copies;
@@ -33,14 +31,25 @@ public final class WriteCommands {
 
         /** Marks a Redis database before its first key, as the write of a Redis client does. */
         @Override
-        void run(ControllerOption controller, Output out) throws CommandFailedException {
+        void run() throws CommandFailedException {
             database.requireInside(key);
             if (database.stored() > 0) {
-                try (QuorateClient client = client(controller, _ -> {})) {
+                try (QuorateClient client = client(_ -> {})) {
                     new DatabaseMarkers(client, false).mark(database.stored());
                 }
             }
-            super.run(controller, out);
+            super.run();
+        }
+
+        /** Prints the result, followed by the timeline if {@code --explain} was given. */
+        void print(String text, Map<String, Object> json, Applied applied) {
+            applied.explanation().ifPresent(explanation -> json.put("explanation", ExplanationText.json(explanation)));
+            out.print(text, json);
+            if (!out.isJson()) {
+                applied.explanation()
+                        .ifPresent(explanation ->
+                                ExplanationText.lines(explanation).forEach(out::line));
+            }
         }
     }
 
@@ -48,16 +57,6 @@ public final class WriteCommands {
         Copies copies = applied.copies().orElse(NOT_REPORTED);
         return "revision " + applied.revision() + ", on " + copies.acks() + " of " + copies.replicas()
                 + " replicas (quorum " + copies.quorum() + ")";
-    }
-
-    /** Prints the result, followed by the timeline if {@code --explain} was given. */
-    private static void print(Output out, String text, Map<String, Object> json, Applied applied) {
-        applied.explanation().ifPresent(explanation -> json.put("explanation", ExplanationText.json(explanation)));
-        out.print(text, json);
-        if (!out.isJson()) {
-            applied.explanation()
-                    .ifPresent(explanation -> ExplanationText.lines(explanation).forEach(out::line));
-        }
     }
 
     private static Map<String, Object> json(String key, Applied applied) {
@@ -102,11 +101,11 @@ public final class WriteCommands {
         private @Nullable String ttl;
 
         @Override
-        void run(KeyClient client, Output out) throws CommandFailedException {
+        void run(KeyClient client) throws CommandFailedException {
             Lifetime lifetime = ttl == null ? Lifetime.FOREVER : WriteFlags.parseTtl(ttl);
             Applied applied =
                     client.write(new Command.Put(keyBytes(), value(), flags.condition(), lifetime), flags.options());
-            print(out, "written, " + written(applied), json(key, applied), applied);
+            print("written, " + written(applied), json(key, applied), applied);
         }
 
         @Override
@@ -143,10 +142,10 @@ public final class WriteCommands {
         private long amount;
 
         @Override
-        void run(KeyClient client, Output out) throws RequestFailedException {
+        void run(KeyClient client) throws RequestFailedException {
             Applied applied = client.write(new Command.Add(keyBytes(), amount, flags.condition()), flags.options());
             String sum = applied.sum().isPresent() ? Long.toString(applied.sum().getAsLong()) : "";
-            print(out, sum, json(key, applied), applied);
+            print(sum, json(key, applied), applied);
         }
     }
 
@@ -160,10 +159,10 @@ public final class WriteCommands {
         private String ttl = "";
 
         @Override
-        void run(KeyClient client, Output out) throws RequestFailedException {
+        void run(KeyClient client) throws RequestFailedException {
             Command expire = new Command.Retime(keyBytes(), WriteFlags.parseTtl(ttl), flags.condition());
             Applied applied = client.write(expire, flags.options());
-            print(out, "changed, " + written(applied), json(key, applied), applied);
+            print("changed, " + written(applied), json(key, applied), applied);
         }
     }
 
@@ -173,13 +172,13 @@ public final class WriteCommands {
             description = "Deletes a key; returns when the write quorum has the deletion on disk.")
     public static final class Del extends WriteCommand {
         @Override
-        void run(KeyClient client, Output out) throws RequestFailedException {
+        void run(KeyClient client) throws RequestFailedException {
             Applied applied = client.write(new Command.Delete(keyBytes(), flags.condition()), flags.options());
             Map<String, Object> json = new LinkedHashMap<>();
             json.put("key", key);
             json.put("existed", applied.existed());
             json.put("revision", applied.revision().toString());
-            print(out, applied.existed() ? "deleted" : "the key did not exist", json, applied);
+            print(applied.existed() ? "deleted" : "the key did not exist", json, applied);
         }
     }
 }

@@ -1,7 +1,5 @@
 package io.quorate.cli.command.transfer;
 
-import io.quorate.cli.command.ControllerOption;
-import io.quorate.cli.command.Output;
 import io.quorate.cli.command.ProgressMeter;
 import io.quorate.cli.command.RemoteCommand;
 import io.quorate.cli.command.key.BulkClient;
@@ -81,9 +79,9 @@ public final class ExportCommand extends RemoteCommand {
     private boolean acceptsLoss;
 
     @Override
-    protected void execute(ControllerOption cluster, Output out) throws CommandFailedException {
+    protected void execute() throws CommandFailedException {
         location.validate();
-        Optional<RdbFormat> rdb = rdbFormat(out);
+        Optional<RdbFormat> rdb = rdbFormat();
         String resumeHint = location.isStandardStream() ? "" : " Continue with --resume.";
         ProgressMeter meter = new ProgressMeter(out, resumeHint);
         AtomicLong keys = new AtomicLong();
@@ -118,7 +116,7 @@ public final class ExportCommand extends RemoteCommand {
     }
 
     /** The name of the file does not choose the format, because scripts for earlier releases expect JSON under any name. */
-    private Optional<RdbFormat> rdbFormat(Output out) throws CommandFailedException {
+    private Optional<RdbFormat> rdbFormat() throws CommandFailedException {
         Optional<RdbFormat> rdb = switch (Objects.requireNonNullElse(format, "json")) {
             case "json" -> Optional.empty();
             case "rdb" -> Optional.of(RdbFormat.VALKEY_9);

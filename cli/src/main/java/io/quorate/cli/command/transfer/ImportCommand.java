@@ -1,9 +1,7 @@
 package io.quorate.cli.command.transfer;
 
 import io.quorate.api.Problem;
-import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.KeyText;
-import io.quorate.cli.command.Output;
 import io.quorate.cli.command.ProgressMeter;
 import io.quorate.cli.command.RedisTlsOptions;
 import io.quorate.cli.command.RemoteCommand;
@@ -126,14 +124,14 @@ public final class ImportCommand extends RemoteCommand {
     private RedisTlsOptions tls = new RedisTlsOptions();
 
     @Override
-    protected void execute(ControllerOption cluster, Output out) throws CommandFailedException {
+    protected void execute() throws CommandFailedException {
         validate();
         try (Cluster target = BulkClient.cluster(cluster, out::note)) {
-            run(input(target), target, out);
+            run(input(target), target);
         }
     }
 
-    private void run(ImportInput input, Cluster target, Output out) throws CommandFailedException {
+    private void run(ImportInput input, Cluster target) throws CommandFailedException {
         ImportOptions options = new ImportOptions(keyPrefix, onlyAbsent, dryRun, resume, skipMalformed, acceptsLoss);
         String resumeHint = input.path().isEmpty() || dryRun ? "" : " Continue with --resume.";
         ProgressMeter meter = new ProgressMeter(out, resumeHint);
@@ -147,7 +145,7 @@ public final class ImportCommand extends RemoteCommand {
         } finally {
             meter.finish();
         }
-        printNotes(result, out);
+        printNotes(result);
         Map<String, Object> json = result.counts().json();
         result.stopped().ifPresent(why -> json.put("stopped", why));
         out.print((dryRun ? "Dry run, nothing was written: " : "") + result.counts(), json);
@@ -199,7 +197,7 @@ public final class ImportCommand extends RemoteCommand {
         }
     }
 
-    private void printNotes(Importer.Result result, Output out) {
+    private void printNotes(Importer.Result result) {
         if (result.libraries() > 0) {
             out.note("Function libraries: " + result.libraries() + ".");
         }

@@ -2,7 +2,6 @@ package io.quorate.cli.command.transfer;
 
 import io.quorate.api.Bytes;
 import io.quorate.cli.command.ControllerOption;
-import io.quorate.cli.command.Output;
 import io.quorate.cli.command.RemoteCommand;
 import io.quorate.cli.command.ShutdownHook;
 import io.quorate.cli.command.key.BulkClient;
@@ -82,7 +81,7 @@ public final class MirrorCommand extends RemoteCommand {
     private @Nullable String metrics;
 
     @Override
-    protected void execute(ControllerOption cluster, Output out) throws CommandFailedException {
+    protected void execute() throws CommandFailedException {
         DatabaseMarkers.requireNamedDatabases(prefix);
         ClusterSite source = site(cluster);
         ClusterSite target = targetSite();
@@ -106,7 +105,7 @@ public final class MirrorCommand extends RemoteCommand {
                         () -> out.note("Interrupted before the copy was complete. Run it again to continue."))
                 : ShutdownHook.graceful(() -> {});
         try {
-            reportProgress(mirror, out);
+            reportProgress(mirror);
             if (once && !mirror.copyDefinitions()) {
                 throw CommandFailedException.usage(
                         "The keys are copied, but not the search indexes or function libraries that the warnings above name."
@@ -138,7 +137,7 @@ public final class MirrorCommand extends RemoteCommand {
         return ClusterSite.of(BulkClient.cluster(cluster, _ -> {}));
     }
 
-    private void reportProgress(Mirror mirror, Output out) throws RequestFailedException {
+    private void reportProgress(Mirror mirror) throws RequestFailedException {
         CompletableFuture<RequestFailedException> end = mirror.start();
         String shown = "";
         boolean done = false;
