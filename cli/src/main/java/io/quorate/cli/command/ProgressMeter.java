@@ -6,7 +6,7 @@ import java.util.function.LongConsumer;
  * Shows the number of keys transferred and the rate: updated in place on a terminal, otherwise on a new line every 10
  * seconds. If the process is interrupted, it prints how to resume.
  */
-public final class ProgressMeter implements LongConsumer {
+public final class ProgressMeter implements LongConsumer, AutoCloseable {
     private static final long TERMINAL_INTERVAL_NANOS = 250_000_000;
     private static final long LOG_INTERVAL_NANOS = 10_000_000_000L;
     private static final double SECOND_NANOS = 1e9;
@@ -45,8 +45,9 @@ public final class ProgressMeter implements LongConsumer {
         }
     }
 
-    public void finish() {
-        interrupted.cancel();
+    @Override
+    public void close() {
+        interrupted.close();
         endLine();
     }
 

@@ -1,7 +1,7 @@
 package io.quorate.cli.command;
 
 /** Runs an action when the process receives SIGTERM or SIGINT (Ctrl-C). */
-public final class ShutdownHook {
+public final class ShutdownHook implements AutoCloseable {
     private final Thread hook;
 
     private ShutdownHook(Thread hook) {
@@ -24,7 +24,8 @@ public final class ShutdownHook {
     }
 
     /** Removes the hook before a normal exit. Does not return if a signal has already arrived. */
-    public void cancel() {
+    @Override
+    public void close() {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException ending) {

@@ -141,11 +141,11 @@ public final class RestoreCommand extends AdminCommand {
     /** Returns the failure if everything that could be restored is, but that is nothing, or incomplete. */
     private Optional<CommandFailedException> write(Catalog catalog, RestorePoints.Restorable point, Bytes keys)
             throws CommandFailedException {
-        ProgressMeter meter = new ProgressMeter(out, " It is safe to run the restore again.");
         ImportOptions options = new ImportOptions(keyPrefix, !overwrite, false, false, false, acceptsLoss);
         Warnings warnings = new Warnings(out::note);
         Importer.Result result;
-        try (Cluster destination = BulkClient.cluster(cluster, out::note)) {
+        try (ProgressMeter meter = new ProgressMeter(out, " It is safe to run the restore again.");
+                Cluster destination = BulkClient.cluster(cluster, out::note)) {
             result = catalog.retryingWithoutLostFiles(() -> {
                 try (Replay replay = Replay.ofAll(catalog, point.point(), keys)) {
                     ImportInput input = ImportInput.backup(replay, keys);
@@ -154,8 +154,6 @@ public final class RestoreCommand extends AdminCommand {
                     throw new IllegalStateException("importing records does not access files", e);
                 }
             });
-        } finally {
-            meter.finish();
         }
         report(result, point);
         return !acceptsLoss && warnings.hasLoss()

@@ -285,7 +285,7 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
 
     @Override
     public void close() {
-        shutdownHook.cancel();
+        shutdownHook.close();
         remove();
     }
 

@@ -62,7 +62,7 @@ public final class LockCommand extends KeyClientCommand {
             return failure == ExitCode.OK ? exitCode : failure;
         } finally {
             released.complete(true);
-            hook.cancel();
+            hook.close();
         }
     }
 

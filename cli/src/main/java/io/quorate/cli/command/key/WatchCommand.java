@@ -69,7 +69,7 @@ public final class WatchCommand extends RemoteCommand {
             } catch (WatchEndedException ended) {
                 throw failure(ended);
             } finally {
-                end.cancel();
+                end.close();
             }
         }
     }

@@ -89,12 +89,9 @@ public final class MigrateCommands extends CommandGroup {
 
         @Override
         int run() throws IOException, CommandFailedException {
-            ProgressMeter meter = new ProgressMeter(out, "");
             DryRun.Result result;
-            try {
+            try (ProgressMeter meter = new ProgressMeter(out, "")) {
                 result = new DryRun(sides.route(false), meter).run();
-            } finally {
-                meter.finish();
             }
             List<String> lines = new ArrayList<>(result.databases());
             result.findings()
@@ -149,7 +146,7 @@ public final class MigrateCommands extends CommandGroup {
                 Migration.follow(route, state(), resync, overwrites, progress);
             } finally {
                 reporter.interrupt();
-                signal.cancel();
+                signal.close();
             }
             out.event("cutover", "The cutover is complete.");
             return ExitCode.OK;
@@ -168,12 +165,10 @@ public final class MigrateCommands extends CommandGroup {
 
         @Override
         int run() throws IOException, CommandFailedException {
-            ProgressMeter meter = new ProgressMeter(out, "");
             Comparison.Result result;
-            try (Comparison comparison = new Comparison(sides.route(isReverse), state(), this::print, out::note)) {
+            try (ProgressMeter meter = new ProgressMeter(out, "");
+                    Comparison comparison = new Comparison(sides.route(isReverse), state(), this::print, out::note)) {
                 result = comparison.run(meter);
-            } finally {
-                meter.finish();
             }
             out.print(
                     "Compared %s: %s%s."

@@ -37,7 +37,7 @@ final class Foreground {
             node.stop();
             lifecycle.stopped();
         });
-        try {
+        try (hook) {
             start(node, lifecycle);
             printAddresses(node, output);
             if (config.role() == Role.NODE && node.awaitReady(READY_NOTICE, unmet -> printWaiting(unmet, output))) {
@@ -46,8 +46,6 @@ final class Foreground {
             }
             IdleMemory.start();
             failure.join();
-        } finally {
-            hook.cancel();
         }
         output.note(lifecycle.explain(failure.join()));
         lifecycle.stopped();

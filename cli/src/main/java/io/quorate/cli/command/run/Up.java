@@ -115,7 +115,7 @@ public final class Up extends PrintingCommand implements RunningCluster.Events {
                 IdleMemory.start();
                 cluster.awaitShutdown(FOREVER);
             }
-            hook.cancel();
+            hook.close();
             cluster.failure().ifPresent(out::note);
             shutDown(cluster);
             if (trainingSeconds != null && cluster.failure().isEmpty()) {
@@ -125,7 +125,7 @@ public final class Up extends PrintingCommand implements RunningCluster.Events {
             }
             return cluster.failure().isPresent() ? ExitCode.FAILED : ExitCode.OK;
         } finally {
-            hook.cancel();
+            hook.close();
             cluster.stopAll();
         }
     }

@@ -83,10 +83,10 @@ public final class ExportCommand extends RemoteCommand {
         location.validate();
         Optional<RdbFormat> rdb = rdbFormat();
         String resumeHint = location.isStandardStream() ? "" : " Continue with --resume.";
-        ProgressMeter meter = new ProgressMeter(out, resumeHint);
         AtomicLong keys = new AtomicLong();
         Warnings warnings = new Warnings(out::note);
-        try (Cluster source = BulkClient.cluster(cluster, out::note);
+        try (ProgressMeter meter = new ProgressMeter(out, resumeHint);
+                Cluster source = BulkClient.cluster(cluster, out::note);
                 ExportTarget target = target(rdb, source, warnings)) {
             new Exporter(source.keys(), source::redis, prefix, target, meter.andThen(keys::set), warnings)
                     .run(source.identity().id(), resume);
@@ -97,8 +97,6 @@ public final class ExportCommand extends RemoteCommand {
             throw new CommandFailedException(
                     e instanceof RequestFailedException failure ? failure.exitCode() : ExitCode.FAILED,
                     keys + " keys were exported before this error: " + Sentence.terminated(reason) + resumeHint);
-        } finally {
-            meter.finish();
         }
         if (location.isStandardStream()) {
             out.note(keys.get() + " keys written");

@@ -134,16 +134,13 @@ public final class ImportCommand extends RemoteCommand {
     private void run(ImportInput input, Cluster target) throws CommandFailedException {
         ImportOptions options = new ImportOptions(keyPrefix, onlyAbsent, dryRun, resume, skipMalformed, acceptsLoss);
         String resumeHint = input.path().isEmpty() || dryRun ? "" : " Continue with --resume.";
-        ProgressMeter meter = new ProgressMeter(out, resumeHint);
         Warnings warnings = new Warnings(out::note);
         Importer.Result result;
-        try {
+        try (ProgressMeter meter = new ProgressMeter(out, resumeHint)) {
             result = new Importer(input, options, target, System::currentTimeMillis, warnings, meter).run();
         } catch (IOException e) {
             String shown = location.redis().map(RedisAddress::toString).orElseGet(location::displayName);
             throw CommandFailedException.usage(shown + " cannot be read: " + FileFailure.reason(e) + ".");
-        } finally {
-            meter.finish();
         }
         printNotes(result);
         Map<String, Object> json = result.counts().json();

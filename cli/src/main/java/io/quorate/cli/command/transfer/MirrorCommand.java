@@ -104,15 +104,13 @@ public final class MirrorCommand extends RemoteCommand {
                 ? ShutdownHook.beforeExit(
                         () -> out.note("Interrupted before the copy was complete. Run it again to continue."))
                 : ShutdownHook.graceful(() -> {});
-        try {
+        try (signal) {
             reportProgress(mirror);
             if (once && !mirror.copyDefinitions()) {
                 throw CommandFailedException.usage(
                         "The keys are copied, but not the search indexes or function libraries that the warnings above name."
                                 + " Remove the cause, and run the command again.");
             }
-        } finally {
-            signal.cancel();
         }
     }
 
