@@ -63,7 +63,9 @@ public final class BatchCommand extends KeyClientCommand {
         try (BatchInput input = new BatchInput(content, atomic, CHANGED)) {
             for (long left = requests; left > 0; left--) {
                 BatchInput.Request request = input.next().orElseThrow(() -> CommandFailedException.usage(CHANGED));
-                Optional<RequestFailedException> failure = send(client, request);
+                Optional<RequestFailedException> failure = request.atomic()
+                        ? sendAtomic(client, request.commands())
+                        : sendIndependent(client, request.items());
                 firstFailure = firstFailure.or(() -> failure);
                 if (failure.filter(why -> FATAL_EXIT_CODES.contains(why.exitCode()))
                                 .isPresent()
@@ -78,15 +80,7 @@ public final class BatchCommand extends KeyClientCommand {
         }
     }
 
-    /** Sends one request and returns its first failure. */
-    private Optional<RequestFailedException> send(KeyClient client, BatchInput.Request request)
-            throws RequestFailedException {
-        return switch (request) {
-            case BatchInput.Request.Independent(List<BatchItem> items) -> sendIndependent(client, items);
-            case BatchInput.Request.Atomic(List<Command> commands) -> sendAtomic(client, commands);
-        };
-    }
-
+    /** Returns the first failure. */
     private Optional<RequestFailedException> sendIndependent(KeyClient client, List<BatchItem> items)
             throws RequestFailedException {
         List<BatchItemResult> results = client.batch(items, Optional.ofNullable(idempotencyKey));

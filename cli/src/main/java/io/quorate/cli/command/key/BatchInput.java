@@ -45,13 +45,20 @@ final class BatchInput implements AutoCloseable {
 
     private static final Set<String> MEMBERS = Set.of("atomic", "items");
 
-    /** The content of one request. */
-    sealed interface Request {
-        /** Items that succeed or fail independently. */
-        record Independent(List<BatchItem> items) implements Request {}
-
-        /** Commands that are applied all or nothing. */
-        record Atomic(List<Command> commands) implements Request {}
+    /**
+     * The content of one request.
+     *
+     * @param atomic whether the items are applied all or nothing, or else succeed or fail independently
+     */
+    record Request(List<BatchItem> items, boolean atomic) {
+        List<Command> commands() {
+            return items.stream()
+                    .map(item -> switch (item) {
+                        case BatchItem.Write(Command command) -> command;
+                        case BatchItem.Read(Bytes key) -> new Command.Get(key);
+                    })
+                    .toList();
+        }
     }
 
     private final JsonDocuments objects;
@@ -137,14 +144,13 @@ final class BatchInput implements AutoCloseable {
             return;
         }
         endBatch();
-        if (object.path("atomic").booleanValue(false)) {
-            requests.add(new Request.Atomic(commands(batch)));
-        } else {
+        boolean isAtomic = object.path("atomic").booleanValue(false);
+        if (!isAtomic) {
             for (BatchItem item : batch) {
                 requireIndependent(item);
             }
-            requests.add(new Request.Independent(batch));
         }
+        requests.add(new Request(batch, isAtomic));
     }
 
     /** Rejects an item that is valid only in an atomic batch. */
@@ -167,17 +173,6 @@ final class BatchInput implements AutoCloseable {
             throw CommandFailedException.usage(
                     "A batch must have 1 to " + WriteRequest.MAX_COMMANDS + " items, not " + size + ".");
         }
-    }
-
-    private static List<Command> commands(List<BatchItem> items) {
-        List<Command> commands = new ArrayList<>();
-        for (BatchItem item : items) {
-            switch (item) {
-                case BatchItem.Write(Command command) -> commands.add(command);
-                case BatchItem.Read(Bytes key) -> commands.add(new Command.Get(key));
-            }
-        }
-        return commands;
     }
 
     /** The item is parsed as the server parses it. Limits on its value are left to the server. */
@@ -246,8 +241,7 @@ final class BatchInput implements AutoCloseable {
 
     private void endBatch() {
         if (!pending.isEmpty()) {
-            requests.add(
-                    atomic ? new Request.Atomic(commands(pending)) : new Request.Independent(List.copyOf(pending)));
+            requests.add(new Request(List.copyOf(pending), atomic));
             pending.clear();
             pendingBytes = 0;
         }

@@ -32,7 +32,7 @@ class BatchInputTest {
         for (Bytes file :
                 List.of(Bytes.utf8(content), Bytes.wrap(("\uFEFF" + content).getBytes(StandardCharsets.UTF_16LE)))) {
             try (BatchInput input = new BatchInput(() -> new ByteArrayInputStream(file.toArray()), false, "")) {
-                assertThat(input.next()).hasValue(new BatchInput.Request.Independent(List.of(item)));
+                assertThat(input.next()).hasValue(new BatchInput.Request(List.of(item), false));
                 assertThat(input.next()).isEmpty();
             }
         }
