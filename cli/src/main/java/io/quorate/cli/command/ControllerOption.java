@@ -160,16 +160,11 @@ public final class ControllerOption {
 
     /** Returns the security files of the 'quorate up' cluster, if it is secured and no other cluster was selected. */
     private Optional<SecurityFiles> localSecureCluster() {
-        boolean remote =
-                controllers != null || (data == null && environmentAddresses().isPresent());
+        boolean remote = controllers != null
+                || (data == null && variable(Setting.CONTROLLER_ADDRESSES).isPresent());
         return remote
                 ? Optional.empty()
                 : Optional.of(new SecurityFiles(root())).filter(SecurityFiles::isAuthenticationRequired);
-    }
-
-    private static Optional<String> environmentAddresses() {
-        return Optional.ofNullable(System.getenv(Setting.CONTROLLER_ADDRESSES.variable()))
-                .filter(text -> !text.isBlank());
     }
 
     public ClusterDirectory directory() {
@@ -186,7 +181,7 @@ public final class ControllerOption {
             return directory().existingPlan().controllerAddresses();
         }
         String given = Optional.ofNullable(controllers)
-                .or(ControllerOption::environmentAddresses)
+                .or(() -> variable(Setting.CONTROLLER_ADDRESSES))
                 .orElse(Setting.CONTROLLER_ADDRESSES.defaultValue());
         List<String> addresses = new ArrayList<>();
         for (String address : given.split(",", -1)) {
