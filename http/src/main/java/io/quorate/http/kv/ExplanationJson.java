@@ -3,53 +3,56 @@ package io.quorate.http.kv;
 import io.quorate.api.Explanation;
 import io.quorate.api.Explanation.ReplicaTimes;
 import io.quorate.api.Outcome;
-import io.quorate.http.message.ResponseJson;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Writes the timing trace of a write as JSON. Times are in microseconds since the gateway received the write. */
-final class ExplanationJson {
+public final class ExplanationJson {
     static final String MEMBER = "explanation";
 
     private ExplanationJson() {}
 
     /** Writes the trace, if the client requested one. */
     static void write(JsonGenerator json, Outcome.Applied applied) {
-        applied.explanation().ifPresent(explanation -> write(json, explanation));
+        applied.explanation()
+                .ifPresent(explanation ->
+                        json.writeName(MEMBER).writeRawValue(of(explanation).toString()));
     }
 
-    private static void write(JsonGenerator json, Explanation explanation) {
-        json.writeObjectPropertyStart(MEMBER);
-        json.writeStringProperty("takenBy", explanation.takenBy());
-        json.writeStringProperty("leader", explanation.leader());
-        json.writeNumberProperty("partition", explanation.partition());
-        json.writeNumberProperty("term", explanation.revision().term());
-        json.writeNumberProperty("index", explanation.revision().index());
-        json.writeNumberProperty("quorum", explanation.quorum());
-        json.writeNumberProperty("arrivedMicros", explanation.arrivedMicros());
-        json.writeNumberProperty("appendedMicros", explanation.appendedMicros());
-        json.writeNumberProperty("committedMicros", explanation.committedMicros());
-        json.writeNumberProperty("answeredMicros", explanation.answeredMicros());
-        json.writeNumberProperty("explainedMicros", explanation.explainedMicros());
-        ResponseJson.objects(json, "replicas", explanation.replicas(), replica -> write(json, explanation, replica));
-        json.writeEndObject();
-    }
-
-    private static void write(JsonGenerator json, Explanation explanation, ReplicaTimes replica) {
-        json.writeStringProperty("worker", replica.worker());
-        json.writeStringProperty("role", replica.worker().equals(explanation.leader()) ? "leader" : "follower");
-        time(json, "receivedMicros", replica.receivedMicros());
-        time(json, "onDiskMicros", replica.onDiskMicros());
-        time(json, "acknowledgedMicros", replica.acknowledgedMicros());
-        time(json, "appliedMicros", replica.appliedMicros());
-        time(json, "committedWithoutItMicros", explanation.committedWithout(replica.worker()));
-    }
-
-    private static void time(JsonGenerator json, String name, OptionalLong micros) {
-        if (micros.isPresent()) {
-            json.writeNumberProperty(name, micros.getAsLong());
-        } else {
-            json.writeNullProperty(name);
+    /** Returns the trace, in which an unknown time is null. */
+    public static ObjectNode of(Explanation explanation) {
+        ObjectNode json = JsonMapper.shared()
+                .createObjectNode()
+                .put("takenBy", explanation.takenBy())
+                .put("leader", explanation.leader())
+                .put("partition", explanation.partition())
+                .put("term", explanation.revision().term())
+                .put("index", explanation.revision().index())
+                .put("quorum", explanation.quorum())
+                .put("arrivedMicros", explanation.arrivedMicros())
+                .put("appendedMicros", explanation.appendedMicros())
+                .put("committedMicros", explanation.committedMicros())
+                .put("answeredMicros", explanation.answeredMicros())
+                .put("explainedMicros", explanation.explainedMicros());
+        ArrayNode replicas = json.putArray("replicas");
+        for (ReplicaTimes replica : explanation.replicas()) {
+            replicas.addObject()
+                    .put("worker", replica.worker())
+                    .put("role", replica.worker().equals(explanation.leader()) ? "leader" : "follower")
+                    .put("receivedMicros", orNull(replica.receivedMicros()))
+                    .put("onDiskMicros", orNull(replica.onDiskMicros()))
+                    .put("acknowledgedMicros", orNull(replica.acknowledgedMicros()))
+                    .put("appliedMicros", orNull(replica.appliedMicros()))
+                    .put("committedWithoutItMicros", orNull(explanation.committedWithout(replica.worker())));
         }
+        return json;
+    }
+
+    private static @Nullable Long orNull(OptionalLong micros) {
+        return micros.isPresent() ? micros.getAsLong() : null;
     }
 }

@@ -2,14 +2,15 @@ package io.quorate.cli.command.key;
 
 import io.quorate.api.Explanation;
 import io.quorate.api.Explanation.ReplicaTimes;
+import io.quorate.http.kv.ExplanationJson;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Renders the output of {@code --explain}: a timeline of a write, with one row per replica. */
 final class ExplanationText {
@@ -35,40 +36,11 @@ final class ExplanationText {
     }
 
     /** Returns the explanation for {@code -o json}. Times are in microseconds; unknown times are omitted. */
-    static Map<String, Object> json(Explanation explanation) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("takenBy", explanation.takenBy());
-        json.put("leader", explanation.leader());
-        json.put("partition", explanation.partition());
-        json.put("term", explanation.revision().term());
-        json.put("index", explanation.revision().index());
-        json.put("quorum", explanation.quorum());
-        json.put("arrivedMicros", explanation.arrivedMicros());
-        json.put("appendedMicros", explanation.appendedMicros());
-        json.put("committedMicros", explanation.committedMicros());
-        json.put("answeredMicros", explanation.answeredMicros());
-        json.put("explainedMicros", explanation.explainedMicros());
-        json.put(
-                "replicas",
-                explanation.replicas().stream()
-                        .map(replica -> json(explanation, replica))
-                        .toList());
+    static JsonNode json(Explanation explanation) {
+        JsonNode json = ExplanationJson.of(explanation);
+        json.path("replicas")
+                .forEach(replica -> ((ObjectNode) replica).without("role").removeNulls());
         return json;
-    }
-
-    private static Map<String, Object> json(Explanation explanation, ReplicaTimes replica) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("worker", replica.worker());
-        put(json, "receivedMicros", replica.receivedMicros());
-        put(json, "onDiskMicros", replica.onDiskMicros());
-        put(json, "acknowledgedMicros", replica.acknowledgedMicros());
-        put(json, "appliedMicros", replica.appliedMicros());
-        put(json, "committedWithoutItMicros", explanation.committedWithout(replica.worker()));
-        return json;
-    }
-
-    private static void put(Map<String, Object> json, String name, OptionalLong micros) {
-        micros.ifPresent(time -> json.put(name, time));
     }
 
     private List<String> lines() {
