@@ -1,6 +1,7 @@
 package io.quorate.cli.command;
 
 import java.io.PrintWriter;
+import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -27,6 +28,11 @@ public final class Output {
 
     public boolean isJson() {
         return format == Format.json;
+    }
+
+    /** Formats a size, as in {@code 1,024.0 MiB}. */
+    public static String size(long bytes) {
+        return String.format(Locale.ROOT, "%,.1f MiB", bytes / (double) (1 << 20));
     }
 
     /** Prints one result in the selected format. */

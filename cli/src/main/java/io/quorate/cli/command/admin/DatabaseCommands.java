@@ -20,7 +20,6 @@ import io.quorate.transfer.redis.RespClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -48,8 +47,8 @@ public final class DatabaseCommands extends CommandGroup {
                     Integer.toString(each.database()),
                     each.partition().map(Object::toString).orElse("all"),
                     each.keys().map(Object::toString).orElse("?"),
-                    each.bytes().map(DatabaseCommands::size).orElse("?"),
-                    each.maxBytes() == 0 ? "-" : size(each.maxBytes()),
+                    each.bytes().map(Output::size).orElse("?"),
+                    each.maxBytes() == 0 ? "-" : Output.size(each.maxBytes()),
                     each.maxBytes() == 0 ? "-" : each.policy(),
                     each.maxBytes() == 0
                             ? "-"
@@ -58,15 +57,12 @@ public final class DatabaseCommands extends CommandGroup {
                                     .orElse("?"));
         }
         list.defaultLimit()
-                .ifPresent(limit -> table.row("default", "-", "-", "-", size(limit.maxBytes()), limit.policy(), "-"));
+                .ifPresent(limit ->
+                        table.row("default", "-", "-", "-", Output.size(limit.maxBytes()), limit.policy(), "-"));
         out.print(table.toString(), list);
         if (list.databases().getFirst().keys().isEmpty()) {
             out.note("The keys cannot be counted now, so databases may be missing.");
         }
-    }
-
-    private static String size(long bytes) {
-        return String.format(Locale.ROOT, "%,.1f MiB", bytes / (double) (1 << 20));
     }
 
     @Command(name = "list", description = "Lists the databases that have keys or a limit, by their clients' numbers.")

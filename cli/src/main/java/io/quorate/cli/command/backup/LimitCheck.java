@@ -1,6 +1,7 @@
 package io.quorate.cli.command.backup;
 
 import io.quorate.api.Bytes;
+import io.quorate.cli.command.Output;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SizeLimit;
@@ -15,7 +16,6 @@ import io.quorate.storage.backup.Replay;
 import io.quorate.transfer.admin.AdminClient;
 import io.quorate.transfer.admin.RequestFailedException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -85,9 +85,9 @@ final class LimitCheck {
                                         + " Raise the limit with 'quorate database limit %2$d %5$dMiB', choose a longer prefix, or add"
                                         + " --accept-loss.")
                                 .formatted(
-                                        size(each.getValue()),
+                                        Output.size(each.getValue()),
                                         database.database(),
-                                        size(database.maxBytes()),
+                                        Output.size(database.maxBytes()),
                                         earlierLimit(point, each.getKey()),
                                         SizeLimit.mebibytesFor(each.getValue())));
             }
@@ -120,11 +120,8 @@ final class LimitCheck {
     private static String earlierLimit(RestorePoint point, int database) {
         return point.redis()
                 .map(then -> then.limitOf(database).maxBytes())
-                .map(bytes -> " At the restore point, its limit was " + (bytes == 0 ? "none" : size(bytes)) + ".")
+                .map(bytes ->
+                        " At the restore point, its limit was " + (bytes == 0 ? "none" : Output.size(bytes)) + ".")
                 .orElse("");
-    }
-
-    private static String size(long bytes) {
-        return String.format(Locale.ROOT, "%,.1f MiB", bytes / (double) (1 << 20));
     }
 }

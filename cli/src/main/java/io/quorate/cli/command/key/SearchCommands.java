@@ -3,6 +3,7 @@ package io.quorate.cli.command.key;
 import io.quorate.api.Problem;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.KeyText;
+import io.quorate.cli.command.Output;
 import io.quorate.cli.command.RemoteCommand;
 import io.quorate.cli.command.Table;
 import io.quorate.platform.failure.CommandFailedException;
@@ -13,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -73,8 +73,7 @@ public final class SearchCommands {
                             .map(prefix -> KeyText.printable(prefix.asString("") + "*", KeyText.MAX_VALUE_CHARS))
                             .collect(Collectors.joining(" ")),
                     index.path("documents"),
-                    String.format(
-                            Locale.ROOT, "%,.1f MiB", index.path("sizeBytes").asDouble(0) / (1 << 20)),
+                    Output.size(index.path("sizeBytes").asLong(0)),
                     index.path("pendingKeys"),
                     index.path("failures"),
                     index.path("building").asBoolean(false)
