@@ -52,33 +52,26 @@ public final class Output {
 
     /** Prints a line regardless of the format. */
     public void line(String text) {
-        PrintWriter out = spec.commandLine().getOut();
-        out.println(text);
-        out.flush();
+        write(spec.commandLine().getOut(), text + System.lineSeparator());
     }
 
     /** Prints a progress line, which overwrites the previous one if {@code inPlace} is set. */
     public void progress(String text, boolean inPlace) {
-        if (inPlace) {
-            PrintWriter out = spec.commandLine().getOut();
-            out.print("\r" + text);
-            out.flush();
-        } else {
-            line(text);
-        }
+        write(spec.commandLine().getOut(), inPlace ? "\r" + text : text + System.lineSeparator());
     }
 
     /** Prints a message to stderr. */
     public void note(String text) {
-        PrintWriter err = spec.commandLine().getErr();
-        err.println(text);
-        err.flush();
+        write(spec.commandLine().getErr(), text + System.lineSeparator());
     }
 
     /** Overwrites the current line of stderr. */
     public void noteInPlace(String text) {
-        PrintWriter err = spec.commandLine().getErr();
-        err.print("\r" + text);
-        err.flush();
+        write(spec.commandLine().getErr(), "\r" + text);
+    }
+
+    private static void write(PrintWriter stream, String text) {
+        stream.print(text);
+        stream.flush();
     }
 }
