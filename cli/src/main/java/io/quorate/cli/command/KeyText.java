@@ -5,6 +5,7 @@ import io.quorate.api.CollectionSummary;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Formats keys and values, which are arbitrary bytes, for output. */
@@ -34,6 +35,13 @@ public final class KeyText {
                 .limit(maxChars)
                 .forEach(codePoint -> result.appendCodePoint(Character.isISOControl(codePoint) ? '·' : codePoint));
         return result + (text.codePointCount(0, text.length()) > maxChars ? "…" : "");
+    }
+
+    /** Returns a JSON object with the key, to which more members can be added. */
+    public static Map<String, Object> json(Bytes key) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        putBytes(json, "key", key);
+        return json;
     }
 
     /** Adds the value, and its content type if it is raw. */

@@ -9,7 +9,6 @@ import io.quorate.cli.command.KeyText;
 import io.quorate.cli.command.Output;
 import io.quorate.client.ElementsResult.Page;
 import io.quorate.transfer.admin.RequestFailedException;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -36,8 +35,7 @@ final class CollectionPrinter {
 
     private static void print(Bytes key, Page page, Output out) {
         if (out.isJson()) {
-            Map<String, Object> json = new LinkedHashMap<>();
-            KeyText.putBytes(json, "key", key);
+            Map<String, Object> json = KeyText.json(key);
             json.put("type", page.summary().type());
             json.put("length", page.summary().length());
             json.put("revision", page.revision().toString());

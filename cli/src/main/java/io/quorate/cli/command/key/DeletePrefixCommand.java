@@ -82,7 +82,7 @@ public final class DeletePrefixCommand extends RemoteCommand {
             }
             throw stopped(deleted, failure);
         }
-        out.print(deleted + " keys deleted", json(deleted));
+        out.print(deleted + " keys deleted", Map.of("deleted", deleted));
     }
 
     /** A wrong address fails immediately. Any other error is left to the first deletion, which retries. */
@@ -98,7 +98,7 @@ public final class DeletePrefixCommand extends RemoteCommand {
 
     private CommandFailedException stopped(long deleted, RequestFailedException failure) {
         if (out.isJson()) {
-            Map<String, Object> json = json(deleted);
+            Map<String, Object> json = new LinkedHashMap<>(Map.of("deleted", deleted));
             json.putAll(failure.json());
             if (!failure.isUnknown()) {
                 json.put("outcome", "partly_applied");
@@ -110,11 +110,5 @@ public final class DeletePrefixCommand extends RemoteCommand {
                 deleted + " keys were deleted before this error: " + (failure.isUnknown() ? "Unknown outcome: " : "")
                         + Sentence.terminated(String.valueOf(failure.getMessage()))
                         + " Run the command again to continue.");
-    }
-
-    private static Map<String, Object> json(long deleted) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("deleted", deleted);
-        return json;
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.cli.command.key;
 
-import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.cli.command.KeyClient;
 import io.quorate.cli.command.KeyText;
@@ -10,7 +9,6 @@ import io.quorate.client.ReadResult;
 import io.quorate.client.WriteResult;
 import io.quorate.client.transaction.CommitResult;
 import io.quorate.transfer.admin.RequestFailedException;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -47,7 +45,7 @@ record ItemLine(String text, Map<String, Object> json, Optional<RequestFailedExc
 
     private static ItemLine applied(BatchItem item, WriteResult.Applied applied) {
         OptionalLong sum = applied.sum();
-        Map<String, Object> json = json(item.key());
+        Map<String, Object> json = KeyText.json(item.key());
         json.put("outcome", "applied");
         json.put("revision", applied.revision().toString());
         json.put("existed", applied.existed());
@@ -57,7 +55,7 @@ record ItemLine(String text, Map<String, Object> json, Optional<RequestFailedExc
     }
 
     private static ItemLine found(BatchItem item, ReadResult.Found found) {
-        Map<String, Object> json = json(item.key());
+        Map<String, Object> json = KeyText.json(item.key());
         KeyText.putValue(json, found.value());
         json.put("revision", found.revision().toString());
         found.timeToLive().ifPresent(left -> json.put("expiresMillis", System.currentTimeMillis() + left.toMillis()));
@@ -67,24 +65,18 @@ record ItemLine(String text, Map<String, Object> json, Optional<RequestFailedExc
 
     /** In an atomic batch, reading a missing key is not a failure. */
     private static ItemLine missing(BatchItem item) {
-        Map<String, Object> json = json(item.key());
+        Map<String, Object> json = KeyText.json(item.key());
         json.put("existed", false);
         return new ItemLine(columns(item, "missing", "", ""), json, Optional.empty());
     }
 
     private static ItemLine failed(BatchItem item, RequestFailedException failure) {
-        Map<String, Object> json = json(item.key());
+        Map<String, Object> json = KeyText.json(item.key());
         json.putAll(failure.json());
         String outcome =
                 failure.isUnknown() ? "unknown" : String.valueOf(failure.json().get("error"));
         return new ItemLine(
                 columns(item, outcome, String.valueOf(failure.getMessage()), ""), json, Optional.of(failure));
-    }
-
-    private static Map<String, Object> json(Bytes key) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        KeyText.putBytes(json, "key", key);
-        return json;
     }
 
     private static String columns(BatchItem item, String outcome, String detail, String revision) {

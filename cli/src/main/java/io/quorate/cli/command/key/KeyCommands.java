@@ -81,8 +81,7 @@ public final class KeyCommands {
         }
 
         private Map<String, Object> json(ReadResult.Found found) {
-            Map<String, Object> json = new LinkedHashMap<>();
-            json.put("key", key);
+            Map<String, Object> json = KeyText.json(Bytes.utf8(key));
             KeyText.putBytes(json, "value", found.value().bytes());
             json.put("revision", found.revision().toString());
             found.timeToLive()
@@ -91,8 +90,7 @@ public final class KeyCommands {
         }
 
         private Map<String, Object> written(ReadResult.Found found) {
-            Map<String, Object> json = new LinkedHashMap<>();
-            json.put("key", key);
+            Map<String, Object> json = KeyText.json(Bytes.utf8(key));
             json.put("file", String.valueOf(file));
             json.put("bytes", found.value().bytes().length());
             json.put("revision", found.revision().toString());

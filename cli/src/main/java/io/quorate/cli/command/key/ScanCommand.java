@@ -17,7 +17,6 @@ import io.quorate.platform.threads.Pause;
 import io.quorate.transfer.admin.RequestFailedException;
 import io.quorate.transfer.cluster.DatabaseMarkers;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -162,8 +161,7 @@ public final class ScanCommand extends KeyClientCommand {
     }
 
     private Map<String, Object> json(ListedKey each) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        KeyText.putBytes(json, "key", database.clientKey(each.key()));
+        Map<String, Object> json = KeyText.json(database.clientKey(each.key()));
         each.value().ifPresent(value -> KeyText.putValue(json, value));
         json.put("revision", each.revision().toString());
         each.expiresMillis().ifPresent(millis -> json.put("expiresMillis", millis));

@@ -1,16 +1,17 @@
 package io.quorate.cli.command.key;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Value;
 import io.quorate.cli.command.KeyClient;
+import io.quorate.cli.command.KeyText;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.WriteResult.Applied;
 import io.quorate.client.WriteResult.Copies;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.transfer.admin.RequestFailedException;
 import io.quorate.transfer.cluster.DatabaseMarkers;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -61,8 +62,7 @@ public final class WriteCommands {
 
     private static Map<String, Object> json(String key, Applied applied) {
         Copies copies = applied.copies().orElse(NOT_REPORTED);
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("key", key);
+        Map<String, Object> json = KeyText.json(Bytes.utf8(key));
         json.put("revision", applied.revision().toString());
         applied.sum().ifPresent(sum -> json.put("value", Long.toString(sum)));
         json.put("acks", copies.acks());
@@ -174,8 +174,7 @@ public final class WriteCommands {
         @Override
         void run(KeyClient client) throws RequestFailedException {
             Applied applied = client.write(new Command.Delete(keyBytes(), flags.condition()), flags.options());
-            Map<String, Object> json = new LinkedHashMap<>();
-            json.put("key", key);
+            Map<String, Object> json = KeyText.json(Bytes.utf8(key));
             json.put("existed", applied.existed());
             json.put("revision", applied.revision().toString());
             print(applied.existed() ? "deleted" : "the key did not exist", json, applied);
