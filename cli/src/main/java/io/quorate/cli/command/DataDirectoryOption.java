@@ -9,7 +9,6 @@ public final class DataDirectoryOption {
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            defaultValue = "quorate-data",
             description = "Data directory of the cluster. Default: ./quorate-data.")
     private Path root = Path.of("quorate-data");
 

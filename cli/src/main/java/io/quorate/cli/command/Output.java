@@ -17,7 +17,6 @@ public final class Output {
     @Option(
             names = {"-o", "--output"},
             paramLabel = "text|json",
-            defaultValue = "text",
             description = "Output format: text, or json for one JSON object per line. Default: text.")
     private Format format = Format.text;
 

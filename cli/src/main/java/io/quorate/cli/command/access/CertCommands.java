@@ -125,12 +125,8 @@ public final class CertCommands extends CommandGroup {
                 description = "The host names and IP addresses of the node. Default: localhost,127.0.0.1.")
         private List<String> names = List.of();
 
-        @Option(
-                names = "--days",
-                paramLabel = "N",
-                defaultValue = "730",
-                description = "The validity period, 1 to 3650 days. Default: 730.")
-        private int days;
+        @Option(names = "--days", paramLabel = "N", description = "The validity period, 1 to 3650 days. Default: 730.")
+        private int days = 730;
 
         @Option(names = "--replace", description = "Overwrites existing files, for example to renew a certificate.")
         private boolean replace;

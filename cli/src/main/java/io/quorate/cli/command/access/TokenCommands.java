@@ -26,12 +26,8 @@ public final class TokenCommands extends CommandGroup {
         @Parameters(index = "0", paramLabel = "USER", description = "The user whose permissions the token has.")
         private String user = "";
 
-        @Option(
-                names = "--days",
-                paramLabel = "N",
-                defaultValue = "90",
-                description = "The validity period, 1 to 3650 days. Default: 90.")
-        private int days;
+        @Option(names = "--days", paramLabel = "N", description = "The validity period, 1 to 3650 days. Default: 90.")
+        private int days = 90;
 
         @Override
         protected void run(AdminClient admin) throws RequestFailedException {

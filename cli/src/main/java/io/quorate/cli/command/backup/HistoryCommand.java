@@ -42,9 +42,8 @@ public final class HistoryCommand extends AdminCommand {
     @Option(
             names = "--limit",
             paramLabel = "N",
-            defaultValue = "100",
             description = "The maximum number of versions, counting from the newest. Default: 100.")
-    private int limit;
+    private int limit = 100;
 
     @Mixin
     private BackupSecretOptions secrets = new BackupSecretOptions();
