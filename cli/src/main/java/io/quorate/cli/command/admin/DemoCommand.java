@@ -37,18 +37,21 @@ public final class DemoCommand extends AdminCommand {
     protected void run(AdminClient admin) throws CommandFailedException {
         ClusterControl nodes = new ClusterControl(cluster.directory());
         Steps steps = new Steps(admin, out);
-        steps.showHealth();
-        KeyRoute map = steps.showMapping();
+        steps.show("1. Health of the cluster", "health", admin.health());
+        KeyRoute map = admin.route(KEY);
+        steps.show("2. Replicas of '" + KEY + "'", "map", map);
+        String victim = map.primaryId()
+                .orElseThrow(() -> new CommandFailedException("The key's partition has no leader yet. Try again."));
         steps.write(3, VALUE);
         steps.readFromEveryReplica(4, map, VALUE);
-        String victim = map.primaryId().orElseThrow();
         int workers = admin.health().workersUp();
         out.event("stop", "5. Stop " + victim + ", the leader of the key's partition");
         out.event("stopped", "   " + nodes.stop(victim));
         boolean completed = false;
         try {
             steps.write(6, NEXT_VALUE);
-            steps.awaitDown(victim);
+            out.event("waiting", "7. The controller waits for heartbeats of " + victim + "…");
+            steps.await(victim, "down");
             steps.watchRepair(workers);
             completed = true;
         } finally {
@@ -65,19 +68,6 @@ public final class DemoCommand extends AdminCommand {
 
     /** The steps of the demo. Each prints its title and its result. */
     private record Steps(AdminClient admin, Output out) {
-        void showHealth() throws RequestFailedException {
-            show("1. Health of the cluster", "health", admin.health());
-        }
-
-        KeyRoute showMapping() throws CommandFailedException {
-            KeyRoute map = admin.route(KEY);
-            show("2. Replicas of '" + KEY + "'", "map", map);
-            if (map.primaryId().isEmpty()) {
-                throw new CommandFailedException("The key's partition has no leader yet. Try again.");
-            }
-            return map;
-        }
-
         void write(int step, String value) throws RequestFailedException {
             JsonNode response = admin.worker(
                             replicaAddresses(admin.route(KEY)),
@@ -86,7 +76,7 @@ public final class DemoCommand extends AdminCommand {
             show(step + ". Write '" + value + "'", "write", response);
         }
 
-        private void show(String title, String event, Object response) {
+        void show(String title, String event, Object response) {
             out.print(
                     title + System.lineSeparator() + "   " + AdminJson.write(response),
                     Map.of("event", event, "answer", response));
@@ -125,11 +115,6 @@ public final class DemoCommand extends AdminCommand {
             } catch (RequestFailedException failed) {
                 return "(" + failed.getMessage() + ")";
             }
-        }
-
-        void awaitDown(String worker) throws RequestFailedException {
-            out.event("waiting", "7. The controller waits for heartbeats of " + worker + "…");
-            await(worker, "down");
         }
 
         void await(String worker, String status) throws RequestFailedException {
