@@ -123,9 +123,8 @@ public final class Simulate extends PrintingCommand {
         if (minutes <= 0 || minutes > MAX_MINUTES) {
             throw usageError("--minutes must be greater than 0 and at most " + MAX_MINUTES + ".");
         }
-        String action = bugsAction;
-        if (action != null) {
-            return switch (action) {
+        if (bugsAction != null) {
+            return switch (bugsAction) {
                 case "list" -> listInjectedBugs();
                 case "all" -> searchInjectedBugs(Optional.empty());
                 case String file
@@ -134,17 +133,10 @@ public final class Simulate extends PrintingCommand {
             };
         }
         Range range = range();
-        Path file = trace;
-        if (file != null) {
-            if (range.first() != range.last()) {
-                throw usageError("--trace requires a single seed.");
-            }
-            return runWithTrace(run(range.first(), injectedBug()), file);
+        if ((trace != null || faults != null) && range.first() != range.last()) {
+            throw usageError((trace != null ? "--trace" : "--faults") + " requires a single seed.");
         }
-        if (faults != null && range.first() != range.last()) {
-            throw usageError("--faults requires a single seed.");
-        }
-        return runSeeds(range, injectedBug());
+        return trace == null ? runSeeds(range, injectedBug()) : runWithTrace(run(range.first(), injectedBug()), trace);
     }
 
     private ParameterException usageError(String message) {
@@ -155,25 +147,24 @@ public final class Simulate extends PrintingCommand {
     private record Range(long first, long last) {}
 
     private Range range() {
-        String text = seeds;
-        Long one = seed;
-        if (text == null) {
-            long number = one == null ? System.nanoTime() & Integer.MAX_VALUE : one;
+        if (seeds == null) {
+            long number = seed == null ? System.nanoTime() & Integer.MAX_VALUE : seed;
             return new Range(number, number);
         }
-        if (one != null) {
+        if (seed != null) {
             throw usageError("Specify either --seed or --seeds, not both.");
         }
-        int dots = text.indexOf("..");
+        int dots = seeds.indexOf("..");
         try {
-            Range range = new Range(Long.parseLong(text.substring(0, dots)), Long.parseLong(text.substring(dots + 2)));
+            Range range =
+                    new Range(Long.parseLong(seeds.substring(0, dots)), Long.parseLong(seeds.substring(dots + 2)));
             if (range.first() <= range.last()) {
                 return range;
             }
         } catch (NumberFormatException | IndexOutOfBoundsException e) {
             // Reported below.
         }
-        throw usageError("--seeds must be an ascending range such as 1..200, not '" + text + "'.");
+        throw usageError("--seeds must be an ascending range such as 1..200, not '" + seeds + "'.");
     }
 
     private Optional<InjectedBug> injectedBug() {
