@@ -1,7 +1,6 @@
 package io.quorate.http.controller;
 
 import static io.quorate.http.controller.JsonBody.onSuccess;
-import static io.quorate.http.controller.JsonBody.respond;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
@@ -79,7 +78,7 @@ final class AccessHandler {
                         token -> new Access.Token(
                                 token.user(),
                                 Instant.ofEpochMilli(token.endsMillis()).toString())));
-        respond(exchange, access);
+        exchange.respond(access);
     }
 
     private static <A, B> Map<String, B> mapValues(Map<String, A> map, Function<A, B> function) {
@@ -103,10 +102,8 @@ final class AccessHandler {
                 ? AccessRules.ALL_GRANTS
                 : user.map(rules::grants).orElse(List.of());
         List<String> roles = user.map(User::roles).orElse(List.of());
-        respond(
-                exchange,
-                new AdminApi.Identity(
-                        name, roles, grants.stream().map(Grant::text).toList(), AdminJson.name(rules.security())));
+        exchange.respond(new AdminApi.Identity(
+                name, roles, grants.stream().map(Grant::text).toList(), AdminJson.name(rules.security())));
     }
 
     void putUser(Exchange exchange) {

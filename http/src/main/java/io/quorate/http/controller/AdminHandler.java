@@ -1,7 +1,6 @@
 package io.quorate.http.controller;
 
 import static io.quorate.http.controller.JsonBody.onSuccess;
-import static io.quorate.http.controller.JsonBody.respond;
 
 import io.quorate.api.Limits;
 import io.quorate.api.Problem;
@@ -54,7 +53,7 @@ final class AdminHandler {
         FORGET.read(exchange, (request, _) -> {
             exchange.auditDetail(request.workers());
             service.submit(
-                    request, onSuccess(exchange, () -> respond(exchange, new AdminApi.Forgotten(request.workers()))));
+                    request, onSuccess(exchange, () -> exchange.respond(new AdminApi.Forgotten(request.workers()))));
         });
     }
 
@@ -74,7 +73,7 @@ final class AdminHandler {
                 Optional.of(service.redisConfig())
                         .filter(config -> !config.equals(RedisConfig.NONE))
                         .map(AdminApi.RedisSettings::of));
-        respond(exchange, settings);
+        exchange.respond(settings);
     }
 
     /** The security mode is part of the access rules, so it is committed first, in a separate command. */
@@ -108,7 +107,7 @@ final class AdminHandler {
             AdminRequest.Drain drain =
                     new AdminRequest.Drain(body.workers(), body.leave().orElse(true));
             exchange.auditDetail(json);
-            service.submit(drain, onSuccess(exchange, () -> respond(exchange, drain)));
+            service.submit(drain, onSuccess(exchange, () -> exchange.respond(drain)));
         });
     }
 
@@ -126,7 +125,7 @@ final class AdminHandler {
                         AdminJson.name(step.writes()),
                         step.missingReplicas()))
                 .toList();
-        respond(exchange, new Plan(service.map().partitions(), plan.bytes(), plan.millis(), steps));
+        exchange.respond(new Plan(service.map().partitions(), plan.bytes(), plan.millis(), steps));
     }
 
     private static Change change(Query query) {
@@ -149,7 +148,7 @@ final class AdminHandler {
     }
 
     void salvagePlan(Exchange exchange) {
-        respond(exchange, response(service.salvagePlan()));
+        exchange.respond(response(service.salvagePlan()));
     }
 
     void salvage(Exchange exchange) {
@@ -163,7 +162,7 @@ final class AdminHandler {
             Salvage plan = response(service.salvagePlan());
             exchange.auditDetail("lost " + plan.lost() + ", removed workers " + request.gone() + ", partitions "
                     + plan.losses().stream().map(Salvage.Loss::partition).toList());
-            service.submit(request, onSuccess(exchange, () -> respond(exchange, plan)));
+            service.submit(request, onSuccess(exchange, () -> exchange.respond(plan)));
         });
     }
 

@@ -1,7 +1,6 @@
 package io.quorate.http.controller;
 
 import static io.quorate.http.controller.JsonBody.onSuccess;
-import static io.quorate.http.controller.JsonBody.respond;
 
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.port.BackupService;
@@ -45,8 +44,7 @@ final class BackupHandler {
     /** Unlike {@link #status}, this does not make an idle cluster write its restore points, so it may be polled. */
     void overview(Exchange exchange) {
         boolean withTimeline = exchange.query(List.of("timeline")).flag("timeline");
-        respond(
-                exchange,
+        exchange.respond(
                 new Overview(response(service.status()), withTimeline ? service.timeline() : Optional.empty()));
     }
 
@@ -87,7 +85,7 @@ final class BackupHandler {
     }
 
     private Consumer<Optional<String>> respondWithStatus(Exchange exchange) {
-        return onSuccess(exchange, () -> respond(exchange, response(service.status())));
+        return onSuccess(exchange, () -> exchange.respond(response(service.status())));
     }
 
     private static AdminApi.BackupStatus response(BackupService.Status status) {

@@ -1,7 +1,5 @@
 package io.quorate.http.controller;
 
-import static io.quorate.http.controller.JsonBody.respond;
-
 import io.quorate.core.cluster.Incarnation;
 import io.quorate.core.cluster.SalvageRecord;
 import io.quorate.core.cluster.Software;
@@ -65,15 +63,12 @@ final class ClusterHandler {
                 Optional.of(controllers),
                 service.redisConfig().profile() ? Optional.of(true) : Optional.empty(),
                 machine(status.software()));
-        respond(exchange, health);
+        exchange.respond(health);
     }
 
     void workers(Exchange exchange) {
-        respond(
-                exchange,
-                new AdminApi.Workers(service.workers().stream()
-                        .map(view -> worker(view, exchange))
-                        .toList()));
+        exchange.respond(new AdminApi.Workers(
+                service.workers().stream().map(view -> worker(view, exchange)).toList()));
     }
 
     private static AdminApi.Worker worker(WorkerView view, Exchange exchange) {
@@ -128,13 +123,9 @@ final class ClusterHandler {
                 maintenance.salvages().stream().map(ClusterHandler::salvage).toList(),
                 service.map().partitioner().toString(),
                 service.survival(view));
-        respond(
-                exchange,
-                new AdminApi.Partitions(
-                        summary,
-                        view.partitions().stream()
-                                .map(ClusterHandler::partition)
-                                .toList()));
+        exchange.respond(new AdminApi.Partitions(
+                summary,
+                view.partitions().stream().map(ClusterHandler::partition).toList()));
     }
 
     private static AdminApi.Partition partition(PartitionView view) {
@@ -156,10 +147,8 @@ final class ClusterHandler {
     }
 
     void events(Exchange exchange) {
-        respond(
-                exchange,
-                new AdminApi.Events(
-                        service.events().stream().map(ClusterHandler::event).toList()));
+        exchange.respond(new AdminApi.Events(
+                service.events().stream().map(ClusterHandler::event).toList()));
     }
 
     private static AdminApi.Event event(ClusterEvent event) {

@@ -1,7 +1,5 @@
 package io.quorate.http.controller;
 
-import static io.quorate.http.controller.JsonBody.respond;
-
 import io.quorate.api.Problem;
 import io.quorate.http.controller.AdminApi.GroupUpdate;
 import io.quorate.http.controller.GroupService.Controller;
@@ -29,7 +27,7 @@ final class GroupHandler {
         List<Controller> members = group.members().stream()
                 .map(member -> new Controller(member.id(), exchange.forClient(member.address()), member.peer()))
                 .toList();
-        respond(exchange, new AdminApi.Group(members));
+        exchange.respond(new AdminApi.Group(members));
     }
 
     void update(Exchange exchange) {

@@ -1,6 +1,5 @@
 package io.quorate.http.controller;
 
-import io.quorate.api.Bytes;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.message.ProblemException;
 import io.quorate.platform.text.Sentence;
@@ -38,11 +37,6 @@ record JsonBody<T>(Class<T> type, int maxBytes, String expected) {
 
     ProblemException invalid() {
         return ProblemException.badRequest("Invalid request body. Expected " + expected + ".");
-    }
-
-    /** Sends a record as a 200 response. */
-    static void respond(Exchange exchange, Object response) {
-        exchange.json(200, Bytes.utf8(AdminJson.write(response)));
     }
 
     /** Returns a service callback that rejects the request with the service's problem, or else runs the action. */

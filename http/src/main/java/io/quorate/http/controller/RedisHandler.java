@@ -51,7 +51,7 @@ final class RedisHandler {
                     exchange,
                     config -> config.withProfile(update.profile().orElse(config.profile()), inUse)
                             .with(update.database(), update.redeliver(), update.allowFlush()),
-                    () -> JsonBody.respond(exchange, AdminApi.RedisSettings.of(service.redisConfig())));
+                    () -> exchange.respond(AdminApi.RedisSettings.of(service.redisConfig())));
         });
     }
 
@@ -85,7 +85,7 @@ final class RedisHandler {
             change(
                     exchange,
                     config -> config.withDefaultLimit(update.maxBytes(), policy),
-                    () -> JsonBody.respond(exchange, defaultLimit()));
+                    () -> exchange.respond(defaultLimit()));
         });
     }
 
@@ -131,10 +131,8 @@ final class RedisHandler {
     }
 
     private void respond(Exchange exchange, DatabaseCounts counts) {
-        JsonBody.respond(
-                exchange,
-                new AdminApi.DatabaseList(
-                        list(counts), Optional.of(defaultLimit()).filter(limit -> limit.maxBytes() > 0)));
+        exchange.respond(new AdminApi.DatabaseList(
+                list(counts), Optional.of(defaultLimit()).filter(limit -> limit.maxBytes() > 0)));
     }
 
     private List<AdminApi.Database> list(DatabaseCounts counts) {

@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JsonGenerator;
+import tools.jackson.databind.json.JsonMapper;
 
 /** One HTTP request and its response. Confined to the event loop. */
 public final class Exchange {
@@ -277,6 +278,11 @@ public final class Exchange {
 
     public void json(int status, Bytes body) {
         end(status, MediaTypes.JSON, body);
+    }
+
+    /** Responds with status 200 and a record as JSON. */
+    public void respond(Object body) {
+        json(200, Bytes.utf8(JsonMapper.shared().writeValueAsString(body)));
     }
 
     /** Responds without a body. */

@@ -144,21 +144,19 @@ public final class ClusterMonitor {
         List<ControllerService.WorkerView> views = service.workers();
         Map<String, Software> releases = new TreeMap<>(status.controllers());
         views.forEach(worker -> releases.put(worker.worker(), worker.software()));
-        MonitorJson.respond(
-                exchange,
-                new Overview(
-                        now.wallMillis(),
-                        ticksPerPoll() * TrafficHistory.INTERVAL_MILLIS,
-                        history.points(),
-                        workers,
-                        status.clusterLevel(),
-                        releases,
-                        views.stream()
-                                .filter(ControllerService.WorkerView::diskLow)
-                                .map(ControllerService.WorkerView::worker)
-                                .toList(),
-                        service.maintenance(),
-                        certificates.imminentExpiry().map(Instant::toEpochMilli)));
+        exchange.respond(new Overview(
+                now.wallMillis(),
+                ticksPerPoll() * TrafficHistory.INTERVAL_MILLIS,
+                history.points(),
+                workers,
+                status.clusterLevel(),
+                releases,
+                views.stream()
+                        .filter(ControllerService.WorkerView::diskLow)
+                        .map(ControllerService.WorkerView::worker)
+                        .toList(),
+                service.maintenance(),
+                certificates.imminentExpiry().map(Instant::toEpochMilli)));
     }
 
     /** The workers authenticate the user themselves, and omit the keys that the user may not read. */
@@ -176,7 +174,7 @@ public final class ClusterMonitor {
                             .filter(worker -> !responses.containsKey(worker))
                             .sorted()
                             .toList();
-                    MonitorJson.respond(exchange, Activity.merged(responses.values(), unreported));
+                    exchange.respond(Activity.merged(responses.values(), unreported));
                 }));
     }
 }

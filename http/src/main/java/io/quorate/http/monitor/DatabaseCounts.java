@@ -30,8 +30,8 @@ public record DatabaseCounts(boolean known, List<Size> databases) {
 
     public static void respond(Exchange exchange, WorkerService service) {
         exchange.query(List.of());
-        service.countDatabases(exchange.guarded(counts ->
-                MonitorJson.respond(exchange, counts.map(DatabaseCounts::sum).orElse(UNKNOWN))));
+        service.countDatabases(exchange.guarded(
+                counts -> exchange.respond(counts.map(DatabaseCounts::sum).orElse(UNKNOWN))));
     }
 
     private static DatabaseCounts sum(List<KeyCounts> ofPartitions) {

@@ -1,25 +1,18 @@
 package io.quorate.http.monitor;
 
-import io.quorate.api.Bytes;
-import io.quorate.http.exchange.Exchange;
 import io.quorate.http.outgoing.NodeHttpClient;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Converts the records of this package and of {@code core.activity} to and from JSON. */
-public final class MonitorJson {
+/** Reads the records of this package and of {@code core.activity} from JSON. */
+final class MonitorJson {
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .build();
 
     private MonitorJson() {}
-
-    public static void respond(Exchange exchange, Object body) {
-
-        exchange.json(200, Bytes.wrap(MAPPER.writeValueAsBytes(body)));
-    }
 
     /** Returns a worker's response; empty if it failed or is invalid. */
     static <T> Optional<T> read(NodeHttpClient.Result result, Class<T> type) {

@@ -43,7 +43,6 @@ import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.ResponseJson;
 import io.quorate.http.monitor.Activity;
 import io.quorate.http.monitor.DatabaseCounts;
-import io.quorate.http.monitor.MonitorJson;
 import io.quorate.http.scan.KeyPages;
 import io.quorate.http.scan.KvPrefixHandler;
 import io.quorate.http.search.SearchHandler;
@@ -223,13 +222,10 @@ public final class WorkerHttp {
                 loop -> Optional.of(loop.service())
                         .filter(each -> LoopId.of(each.status().worker()).number() == number)
                         .map(WorkerService::sample),
-                samples -> MonitorJson.respond(
-                        exchange,
-                        samples.stream()
-                                .flatMap(Optional::stream)
-                                .findFirst()
-                                .orElseThrow(
-                                        () -> ProblemException.badRequest("Loop " + number + " is not running."))));
+                samples -> exchange.respond(samples.stream()
+                        .flatMap(Optional::stream)
+                        .findFirst()
+                        .orElseThrow(() -> ProblemException.badRequest("Loop " + number + " is not running."))));
     }
 
     private void activity(Exchange exchange) {
@@ -238,8 +234,7 @@ public final class WorkerHttp {
         readLoops(
                 exchange,
                 loop -> Activity.of(loop.service(), reader),
-                all -> MonitorJson.respond(
-                        exchange, all.size() == 1 ? all.getFirst() : Activity.merged(all, List.of())));
+                all -> exchange.respond(all.size() == 1 ? all.getFirst() : Activity.merged(all, List.of())));
     }
 
     private void health(Exchange exchange, WorkerStatus status) {
