@@ -49,19 +49,19 @@ class ControllerHttpTest {
                 5,
                 Optional.of("w2"),
                 true,
-                List.of(new ReplicaView("w2", 120, 0, true, -1), new ReplicaView("w1", 118, 2, true, -1)),
-                List.of(new ReplicaView("w4", 0, -1, true, 45)),
                 "moving",
-                "w4 replaces w3");
+                "w4 replaces w3",
+                List.of(new ReplicaView("w2", 120, 0, true, -1), new ReplicaView("w1", 118, 2, true, -1)),
+                List.of(new ReplicaView("w4", 0, -1, true, 45)));
         PartitionView leaderless = new PartitionView(
                 1,
                 7,
                 Optional.empty(),
                 false,
-                List.of(new ReplicaView("w9", 1, -1, false, -1)),
-                List.of(),
                 "stuck",
-                "x");
+                "x",
+                List.of(new ReplicaView("w9", 1, -1, false, -1)),
+                List.of());
         return new ClusterView(List.of(healthy, leaderless), 3, 2, 1, 1, 1, 9);
     }
 

@@ -263,10 +263,10 @@ class UiHttpTest {
                 5,
                 Optional.of("w2"),
                 true,
-                List.of(new ReplicaView("w2", 9, 0, true, -1), new ReplicaView("w9", 1, -1, false, -1)),
-                List.of(new ReplicaView("w1", 0, 12, true, 40)),
                 "moving",
-                "w1 replaces w9");
+                "w1 replaces w9",
+                List.of(new ReplicaView("w2", 9, 0, true, -1), new ReplicaView("w9", 1, -1, false, -1)),
+                List.of(new ReplicaView("w1", 0, 12, true, 40)));
         controller.view = new ClusterView(List.of(partition), 3, 2, 1, 0, 1, 8);
         assertThat(send(port, "GET", "/ui/api/cluster")
                         .json()

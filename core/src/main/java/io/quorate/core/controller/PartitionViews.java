@@ -87,10 +87,10 @@ final class PartitionViews {
                 partition.term(),
                 partition.leader().map(Member::worker),
                 partition.established(),
-                replicas,
-                learners,
                 condition.name,
-                condition.detail);
+                condition.detail,
+                replicas,
+                learners);
     }
 
     /** @param detail the cause, and what an operator can do if the partition may not recover automatically */

@@ -183,7 +183,7 @@ public interface ControllerService {
             long mapVersion) {}
 
     /**
-     * One partition.
+     * One partition, with the members that {@code GET /partitions} has for it.
      *
      * @param leader the elected leader's worker, if any
      * @param state {@code healthy}, {@code electing}, {@code under-replicated}, {@code moving} or {@code stuck}
@@ -194,10 +194,10 @@ public interface ControllerService {
             long term,
             Optional<String> leader,
             boolean established,
-            List<ReplicaView> replicas,
-            List<ReplicaView> learners,
             String state,
-            String detail) {}
+            String detail,
+            List<ReplicaView> replicas,
+            List<ReplicaView> learners) {}
 
     /**
      * One replica of a partition.

@@ -9,7 +9,7 @@ import io.quorate.api.Partitioner;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.message.HealthReport;
-import io.quorate.core.port.ControllerService.ReplicaView;
+import io.quorate.core.port.ControllerService.PartitionView;
 import io.quorate.core.port.ControllerService.SettingsProgress.InForce;
 import io.quorate.core.port.Survival;
 import io.quorate.core.redis.Databases;
@@ -116,17 +116,7 @@ public final class AdminApi {
     }
 
     /** {@code GET /partitions}. */
-    public record Partitions(Summary summary, List<Partition> partitions) {}
-
-    public record Partition(
-            int partition,
-            long term,
-            Optional<String> leader,
-            boolean established,
-            String state,
-            String detail,
-            List<ReplicaView> replicas,
-            List<ReplicaView> learners) {}
+    public record Partitions(Summary summary, List<PartitionView> partitions) {}
 
     @JsonInclude(NON_ABSENT)
     public record Summary(

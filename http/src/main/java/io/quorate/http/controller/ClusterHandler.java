@@ -8,7 +8,6 @@ import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.ControllerService.ClusterView;
 import io.quorate.core.port.ControllerService.ControllerStatus;
 import io.quorate.core.port.ControllerService.Maintenance;
-import io.quorate.core.port.ControllerService.PartitionView;
 import io.quorate.core.port.ControllerService.SettingsProgress;
 import io.quorate.core.port.ControllerService.WorkerView;
 import io.quorate.http.controller.AdminApi.Health;
@@ -123,21 +122,7 @@ final class ClusterHandler {
                 maintenance.salvages().stream().map(ClusterHandler::salvage).toList(),
                 service.map().partitioner().toString(),
                 service.survival(view));
-        exchange.respond(new AdminApi.Partitions(
-                summary,
-                view.partitions().stream().map(ClusterHandler::partition).toList()));
-    }
-
-    private static AdminApi.Partition partition(PartitionView view) {
-        return new AdminApi.Partition(
-                view.partition(),
-                view.term(),
-                view.leader(),
-                view.established(),
-                view.state(),
-                view.detail(),
-                view.replicas(),
-                view.learners());
+        exchange.respond(new AdminApi.Partitions(summary, view.partitions()));
     }
 
     private static AdminApi.PastSalvage salvage(SalvageRecord salvage) {

@@ -3,6 +3,7 @@ package io.quorate.cli.command.admin;
 import io.quorate.api.Partitioning;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.Table;
+import io.quorate.core.port.ControllerService.PartitionView;
 import io.quorate.core.port.ControllerService.ReplicaView;
 import io.quorate.http.controller.AdminApi;
 import io.quorate.transfer.admin.AdminClient;
@@ -38,10 +39,10 @@ public final class MapCommand extends AdminCommand {
         }
     }
 
-    private static String table(List<AdminApi.Partition> partitions, boolean hasSlots) {
+    private static String table(List<PartitionView> partitions, boolean hasSlots) {
         Table table = new Table(
                 hasSlots ? "PARTITION (SLOTS)" : "PARTITION", "TERM", "LEADER", "REPLICAS", "LEARNERS", "STATE");
-        for (AdminApi.Partition partition : partitions) {
+        for (PartitionView partition : partitions) {
             int number = partition.partition();
             int slots = Partitioning.SLOTS / partitions.size();
             table.row(

@@ -1,6 +1,6 @@
 package io.quorate.cli.command.admin;
 
-import io.quorate.http.controller.AdminApi;
+import io.quorate.core.port.ControllerService.PartitionView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -13,9 +13,9 @@ record UnhealthyPartitions(String state, String detail, List<Integer> partitions
     private static final int MAX_LINES = 12;
 
     /** Groups the unhealthy partitions, the worst first. */
-    static List<UnhealthyPartitions> group(List<AdminApi.Partition> partitions) {
+    static List<UnhealthyPartitions> group(List<PartitionView> partitions) {
         Map<List<String>, UnhealthyPartitions> groups = new LinkedHashMap<>();
-        for (AdminApi.Partition each : partitions) {
+        for (PartitionView each : partitions) {
             if (!each.state().equals("healthy")) {
                 groups.computeIfAbsent(
                                 List.of(each.state(), each.detail()),

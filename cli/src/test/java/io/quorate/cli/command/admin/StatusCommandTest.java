@@ -4,6 +4,7 @@ import static io.quorate.cli.command.AdminSamples.list;
 import static io.quorate.cli.command.AdminSamples.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.port.ControllerService.PartitionView;
 import io.quorate.http.controller.AdminApi;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ class StatusCommandTest {
                 parse(summary, AdminApi.Summary.class),
                 Optional.empty(),
                 Map.of(),
-                UnhealthyPartitions.group(list(partitions, AdminApi.Partition.class)),
+                UnhealthyPartitions.group(list(partitions, PartitionView.class)),
                 security,
                 List.of()));
     }
