@@ -5,9 +5,7 @@ import io.quorate.api.Command;
 import io.quorate.api.Condition;
 import io.quorate.api.IdempotencyKey;
 import io.quorate.api.WriteRequest;
-import io.quorate.core.port.WorkerService;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.HttpSettings;
 import io.quorate.http.exchange.WorkerCalls;
 import io.quorate.http.message.ProblemException;
 import io.quorate.platform.text.JsonDocuments;
@@ -26,31 +24,26 @@ public final class BatchHandler {
             "The body must be {\"items\":[{\"op\":\"put\",\"key\":\"…\",\"value\":\"…\"},…]}; add"
                     + " \"atomic\":true for an all-or-nothing batch.";
 
-    private final WorkerService service;
-    private final HttpSettings settings;
+    private BatchHandler() {}
 
-    public BatchHandler(WorkerService service, HttpSettings settings) {
-        this.service = service;
-        this.settings = settings;
-    }
-
-    public void handle(Exchange exchange) {
+    public static void handle(WorkerCalls calls) {
+        Exchange exchange = calls.exchange();
         exchange.requireJson();
         WriteParameters parameters = WriteParameters.of(exchange, exchange.query(List.of(WriteParameters.W)), false);
         if (!parameters.condition().equals(Condition.ALWAYS)) {
             throw ProblemException.badRequest(
                     "Specify the conditions of a batch in its items, with ifMatch or ifNoneMatch.");
         }
-        exchange.readBody(
-                settings.maxJsonBodyBytes(), () -> Representations.tooLarge(settings.maxSmallValueBytes()), body -> {
-                    JsonNode document = document(body);
-                    List<Command> items = items(document.path("items"));
-                    if (document.path("atomic").booleanValue(false)) {
-                        executeAtomically(exchange, items, parameters);
-                    } else {
-                        executeIndependently(exchange, items, parameters);
-                    }
-                });
+        int maxValueBytes = calls.settings().maxSmallValueBytes();
+        exchange.readBody(calls.settings().maxJsonBodyBytes(), () -> Representations.tooLarge(maxValueBytes), body -> {
+            JsonNode document = document(body);
+            List<Command> items = items(document.path("items"), maxValueBytes);
+            if (document.path("atomic").booleanValue(false)) {
+                executeAtomically(calls, items, parameters);
+            } else {
+                executeIndependently(calls, items, parameters);
+            }
+        });
     }
 
     private static JsonNode document(Bytes body) {
@@ -74,7 +67,7 @@ public final class BatchHandler {
         return document;
     }
 
-    private List<Command> items(JsonNode array) {
+    private static List<Command> items(JsonNode array, int maxValueBytes) {
         if (array.isEmpty() || array.size() > WriteRequest.MAX_COMMANDS) {
             throw ProblemException.badRequest(
                     "A batch must have 1 to " + WriteRequest.MAX_COMMANDS + " items, not " + array.size() + ".");
@@ -82,8 +75,7 @@ public final class BatchHandler {
         List<Command> items = new ArrayList<>();
         for (JsonNode item : array) {
             try {
-                items.add(BatchOperation.of(
-                        item, value -> Representations.checked(value, settings.maxSmallValueBytes())));
+                items.add(BatchOperation.of(item, value -> Representations.checked(value, maxValueBytes)));
             } catch (ProblemException rejection) {
                 throw rejection.withDetail(
                         "Item " + items.size() + ": " + rejection.detail() + " Nothing was written.");
@@ -92,10 +84,9 @@ public final class BatchHandler {
         return items;
     }
 
-    private void executeIndependently(Exchange exchange, List<Command> items, WriteParameters parameters) {
+    private static void executeIndependently(WorkerCalls calls, List<Command> items, WriteParameters parameters) {
         validateIndependent(items, parameters.idempotency());
-        var calls = new WorkerCalls(service, settings, exchange);
-        BatchResponse response = new BatchResponse(exchange, items);
+        BatchResponse response = new BatchResponse(calls.exchange(), items);
         BatchReads reads = new BatchReads(calls, items, response);
         for (int number = 0; number < items.size(); number++) {
             int item = number;
@@ -136,17 +127,16 @@ public final class BatchHandler {
         return new WriteRequest(command, idempotency.of(List.of(command))).withAcks(parameters.acks());
     }
 
-    private void executeAtomically(Exchange exchange, List<Command> items, WriteParameters parameters) {
-        if (service.map().partitions() == 0) {
+    private static void executeAtomically(WorkerCalls calls, List<Command> items, WriteParameters parameters) {
+        if (calls.service().map().partitions() == 0) {
             throw ProblemException.withoutMap();
         }
         WriteRequest request = parameters.request(items);
-        new WorkerCalls(service, settings, exchange)
-                .write(
+        calls.write(
+                request,
+                TooFewAcks.checked(
                         request,
-                        TooFewAcks.checked(
-                                request,
-                                tooFew -> tooFew.respondAtomic(exchange),
-                                outcome -> BatchResponse.respondAtomic(exchange, request, outcome)));
+                        tooFew -> tooFew.respondAtomic(calls.exchange()),
+                        outcome -> BatchResponse.respondAtomic(calls.exchange(), request, outcome)));
     }
 }

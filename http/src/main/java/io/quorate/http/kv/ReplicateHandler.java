@@ -4,9 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
-import io.quorate.core.port.WorkerService;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.HttpSettings;
 import io.quorate.http.exchange.WorkerCalls;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.RequestKeys;
@@ -27,28 +25,24 @@ public final class ReplicateHandler {
     private static final String USAGE =
             "The body must be {\"value\": \"…\", \"originTimeMillis\": …, \"origin\": \"…\"}; for binary data,"
                     + " use valueBase64 and contentType.";
-    private final WorkerService service;
-    private final HttpSettings settings;
 
-    public ReplicateHandler(WorkerService service, HttpSettings settings) {
-        this.service = service;
-        this.settings = settings;
-    }
+    private ReplicateHandler() {}
 
-    public void handle(Exchange exchange) {
+    public static void handle(WorkerCalls calls) {
+        Exchange exchange = calls.exchange();
         exchange.requireJson();
         exchange.query(List.of());
         Bytes key = RequestKeys.of(exchange.path(), PREFIX);
+        int maxValueBytes = calls.settings().maxSmallValueBytes();
         exchange.readBody(
-                settings.maxJsonBodyBytes(),
-                () -> Representations.tooLarge(settings.maxSmallValueBytes()),
-                body -> new WorkerCalls(service, settings, exchange)
-                        .write(
-                                WriteRequest.of(command(key, body)),
-                                outcome -> WriteResponses.replicate(exchange, key, outcome)));
+                calls.settings().maxJsonBodyBytes(),
+                () -> Representations.tooLarge(maxValueBytes),
+                body -> calls.write(
+                        WriteRequest.of(command(key, body, maxValueBytes)),
+                        outcome -> WriteResponses.replicate(exchange, key, outcome)));
     }
 
-    private Command command(Bytes key, Bytes body) {
+    private static Command command(Bytes key, Bytes body, int maxValueBytes) {
         JsonNode document;
         try {
             document = JsonDocuments.only(TextDecoding.decode(body));
@@ -58,7 +52,7 @@ public final class ReplicateHandler {
         if (!document.isObject() || !MEMBERS.containsAll(document.propertyNames())) {
             throw ProblemException.badRequest(USAGE);
         }
-        Value value = Representations.checked(ValueMembers.value(document), settings.maxSmallValueBytes());
+        Value value = Representations.checked(ValueMembers.value(document), maxValueBytes);
         String origin = origin(document.path("origin"));
         return new Command.Replicate(key, value, timeMillis(document.path("originTimeMillis")), origin);
     }

@@ -5,9 +5,7 @@ import io.quorate.api.Command;
 import io.quorate.api.Outcome;
 import io.quorate.api.Session;
 import io.quorate.api.WriteRequest;
-import io.quorate.core.port.WorkerService;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.HttpSettings;
 import io.quorate.http.exchange.WorkerCalls;
 import io.quorate.http.message.KvHeaders;
 import io.quorate.http.message.ProblemException;
@@ -19,15 +17,10 @@ import java.util.List;
 public final class SessionHandler {
     private static final String KEY = "key";
 
-    private final WorkerService service;
-    private final HttpSettings settings;
+    private SessionHandler() {}
 
-    public SessionHandler(WorkerService service, HttpSettings settings) {
-        this.service = service;
-        this.settings = settings;
-    }
-
-    public void handle(Exchange exchange) {
+    public static void handle(WorkerCalls calls) {
+        Exchange exchange = calls.exchange();
         Bytes key = exchange.query(List.of(KEY))
                 .bytes(KEY)
                 .filter(given -> !given.isEmpty())
@@ -35,9 +28,8 @@ public final class SessionHandler {
                 .orElseThrow(() ->
                         ProblemException.badRequest("A session belongs to one partition. Specify any of its keys, as in"
                                 + " /sessions?key=mykey."));
-        int partition = WorkerCalls.partitioning(service).of(key);
-        new WorkerCalls(service, settings, exchange)
-                .write(WriteRequest.of(new Command.OpenSession(key)), outcome -> respond(exchange, partition, outcome));
+        int partition = WorkerCalls.partitioning(calls.service()).of(key);
+        calls.write(WriteRequest.of(new Command.OpenSession(key)), outcome -> respond(exchange, partition, outcome));
     }
 
     private static void respond(Exchange exchange, int partition, Outcome outcome) {

@@ -16,7 +16,6 @@ import io.quorate.api.Problem;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.cluster.Incarnation;
 import io.quorate.core.cluster.LoopId;
-import io.quorate.core.port.AccessService;
 import io.quorate.core.port.Gate;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.port.WorkerService.KeyPage;
@@ -32,6 +31,7 @@ import io.quorate.http.exchange.Probes;
 import io.quorate.http.exchange.RequestMeter;
 import io.quorate.http.exchange.Route;
 import io.quorate.http.exchange.Routes;
+import io.quorate.http.exchange.WorkerCalls;
 import io.quorate.http.kv.BatchHandler;
 import io.quorate.http.kv.CollectionExecutor;
 import io.quorate.http.kv.CollectionReads;
@@ -68,7 +68,7 @@ import tools.jackson.core.JsonGenerator;
 /** A worker's HTTP server. It calls the service on the worker's event loop and expects callbacks on that loop. */
 public final class WorkerHttp {
     private final WorkerService service;
-    private final AccessService access;
+    private final HttpSettings settings;
     private final WatchMetrics watchMetrics = new WatchMetrics();
     private final LoopServers loops;
     private final Loop self;
@@ -90,15 +90,13 @@ public final class WorkerHttp {
             RequestMeter meter,
             LoopServers loops) {
         this.service = service;
-        this.access = settings.access();
+        this.settings = settings;
         this.loops = loops;
         this.self = new Loop(context, service);
         this.probes = new Probes(settings.certificates(), scrape);
         var watch = new WatchHandler(service, settings, new WatchScheduler(vertx, context, watchMetrics));
         this.routes = new Routes(
-                Stream.concat(dataRoutes(settings, watch).stream(), nodeRoutes().stream())
-                        .toList(),
-                "");
+                Stream.concat(dataRoutes(watch).stream(), nodeRoutes().stream()).toList(), "");
         this.listener = new HttpListener(vertx, context, settings, memory, routes::permission, this::route, meter);
     }
 
@@ -120,7 +118,7 @@ public final class WorkerHttp {
     }
 
     /** The handlers authorize the individual keys. */
-    private List<Route> dataRoutes(HttpSettings settings, WatchHandler watch) {
+    private List<Route> dataRoutes(WatchHandler watch) {
         var kv = new KvHandler(service, settings);
         var prefixes = new KvPrefixHandler(service, settings);
         var collections = new CollectionExecutor(service, settings);
@@ -132,8 +130,8 @@ public final class WorkerHttp {
                 post("/kv/{key}", AUTHENTICATED, kv::add),
                 patch("/kv/{key}", AUTHENTICATED, kv::patch),
                 delete("/kv/{key}", AUTHENTICATED, kv::delete),
-                post("/batch", AUTHENTICATED, new BatchHandler(service, settings)::handle),
-                post("/sessions", AUTHENTICATED, new SessionHandler(service, settings)::handle),
+                post("/batch", AUTHENTICATED, withCalls(BatchHandler::handle)),
+                post("/sessions", AUTHENTICATED, withCalls(SessionHandler::handle)),
                 get("/kv", AUTHENTICATED, prefixes::list),
                 delete("/kv", AUTHENTICATED, prefixes::delete),
                 get("/collections/{key}", AUTHENTICATED, exchange -> CollectionReads.handle(exchange, collections)),
@@ -143,7 +141,11 @@ public final class WorkerHttp {
                 get("/indexes", AUTHENTICATED, search::indexes),
                 post("/search", AUTHENTICATED, search::search),
                 get("/keys", AUTHENTICATED, this::keys),
-                post("/replicate/{key}", AUTHENTICATED, new ReplicateHandler(service, settings)::handle));
+                post("/replicate/{key}", AUTHENTICATED, withCalls(ReplicateHandler::handle)));
+    }
+
+    private Consumer<Exchange> withCalls(Consumer<WorkerCalls> handler) {
+        return exchange -> handler.accept(new WorkerCalls(service, settings, exchange));
     }
 
     private List<Route> nodeRoutes() {
@@ -171,7 +173,7 @@ public final class WorkerHttp {
     }
 
     private void route(Exchange exchange) {
-        if (access.gate().isLoading() && routes.permission(exchange) == AUTHENTICATED) {
+        if (settings.access().gate().isLoading() && routes.permission(exchange) == AUTHENTICATED) {
             throw ProblemException.of(Problem.NOT_READY, Gate.REASON);
         }
         routes.dispatch(exchange);
@@ -256,11 +258,12 @@ public final class WorkerHttp {
     private void keys(Exchange exchange) {
         KeyQuery query = KeyPages.query(exchange.query(KeyPages.PARAMETERS));
         if (!exchange.permissions().canRead(query.prefix())) {
-            throw ProblemException.of(access.deny(exchange.caller(), exchange.method() + " " + exchange.path()));
+            throw ProblemException.of(
+                    settings.access().deny(exchange.caller(), exchange.method() + " " + exchange.path()));
         }
-        if (access.auditsAllRequests()) {
+        if (settings.access().auditsAllRequests()) {
             String prefix = query.prefix().asUtf8().orElseGet(query.prefix()::toString);
-            access.audit("asked", exchange.caller(), "list " + prefix, "served");
+            settings.access().audit("asked", exchange.caller(), "list " + prefix, "served");
         }
         this.<KeyPage>askLoops(
                 exchange,
