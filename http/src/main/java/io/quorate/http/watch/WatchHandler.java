@@ -10,7 +10,7 @@ import io.quorate.core.watch.ClusterWatch;
 import io.quorate.core.watch.WatchPosition;
 import io.quorate.core.watch.WatchScope;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.HttpSettings;
+import io.quorate.http.exchange.WorkerCalls;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.Query;
 import io.quorate.http.message.RequestKeys;
@@ -31,27 +31,24 @@ public final class WatchHandler {
     public static final List<String> PARAMETERS = List.of("prefix", "from", "values", "duration");
     private static final CharSequence LAST_EVENT_ID = HttpHeaders.createOptimized("Last-Event-ID");
 
-    private final WorkerService service;
-    private final HttpSettings settings;
     private final WatchScheduler scheduler;
 
-    public WatchHandler(WorkerService service, HttpSettings settings, WatchScheduler scheduler) {
-        this.service = service;
-        this.settings = settings;
+    public WatchHandler(WatchScheduler scheduler) {
         this.scheduler = scheduler;
     }
 
-    public void handle(Exchange exchange) {
+    public void handle(WorkerCalls calls) {
+        Exchange exchange = calls.exchange();
         Query query = exchange.query(PARAMETERS);
         Bytes prefix = RequestKeys.prefix(query);
         boolean withValues = query.text("values").isEmpty() || query.flag("values");
         long durationMillis = durationMillis(query);
-        WatchScope scope = scope(prefix);
+        WatchScope scope = scope(calls.service(), prefix);
         ClusterWatch watch = new ClusterWatch(scope, prefix, position(exchange, query, scope), WAIT_MILLIS);
         WatchFormat format = WatchFormat.negotiate(exchange.header(HttpHeaders.ACCEPT));
         WatchStream.Options options =
                 new WatchStream.Options(format, withValues, durationMillis, () -> mayContinue(exchange, prefix));
-        scheduler.add(new WatchStream(service, exchange, watch, options, settings.requestTimeoutMillis(), scheduler));
+        scheduler.add(new WatchStream(calls, watch, options, scheduler));
     }
 
     private static boolean mayContinue(Exchange exchange, Bytes prefix) {
@@ -76,7 +73,7 @@ public final class WatchHandler {
     }
 
     /** Returns the partitions to watch, or rejects the request if they would exceed a limit. */
-    private WatchScope scope(Bytes prefix) {
+    private WatchScope scope(WorkerService service, Bytes prefix) {
         int partitions = service.map().partitions();
         Optional<UUID> cluster = service.status().cluster();
         if (partitions == 0 || cluster.isEmpty()) {

@@ -7,10 +7,10 @@ import io.quorate.api.WatchRequest;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
-import io.quorate.core.port.WorkerService;
 import io.quorate.core.watch.ClusterWatch;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.ResponseStream;
+import io.quorate.http.exchange.WorkerCalls;
 import io.quorate.http.message.ProblemException;
 import io.vertx.core.http.HttpHeaders;
 import java.io.ByteArrayOutputStream;
@@ -34,30 +34,21 @@ final class WatchStream {
      */
     record Options(WatchFormat format, boolean withValues, long durationMillis, BooleanSupplier allowed) {}
 
-    private final WorkerService service;
+    private final WorkerCalls calls;
     private final Exchange exchange;
     private final ClusterWatch watch;
     private final Options options;
-    private final long timeoutMillis;
     private final WatchScheduler scheduler;
     private final long startedNanos = System.nanoTime();
     private @Nullable ResponseStream stream;
     private int idleTicks;
     private boolean ended;
 
-    /** @param timeoutMillis the request timeout, in addition to the long-poll wait */
-    WatchStream(
-            WorkerService service,
-            Exchange exchange,
-            ClusterWatch watch,
-            Options options,
-            long timeoutMillis,
-            WatchScheduler scheduler) {
-        this.service = service;
-        this.exchange = exchange;
+    WatchStream(WorkerCalls calls, ClusterWatch watch, Options options, WatchScheduler scheduler) {
+        this.calls = calls;
+        this.exchange = calls.exchange();
         this.watch = watch;
         this.options = options;
-        this.timeoutMillis = timeoutMillis;
         this.scheduler = scheduler;
     }
 
@@ -72,10 +63,11 @@ final class WatchStream {
         }
         for (WatchRequest request : watch.nextRequests()) {
             scheduler.requestsInFlight(1);
-            service.as(exchange.caller())
+            calls.service()
+                    .as(exchange.caller())
                     .send(
                             new ClientRequest.Watch(request),
-                            timeoutMillis + request.waitMillis(),
+                            calls.settings().requestTimeoutMillis() + request.waitMillis(),
                             exchange.guarded(reply -> handleReply(request.partition(), (ClientReply.Watched) reply)));
         }
     }
@@ -126,7 +118,7 @@ final class WatchStream {
         }
         scheduler.addBufferedBytes(watch.bufferedBytes() - bufferedBefore);
         if (changes == 0) {
-            watch.failure().ifPresent(failure -> endWith(to, failure));
+            watch.failure().ifPresent(this::endWith);
             return 0;
         }
         idleTicks = 0;
@@ -140,15 +132,10 @@ final class WatchStream {
         ResponseStream to = stream;
         if (to == null) {
             exchange.reject(problem(failure));
-            end();
         } else {
-            endWith(to, failure);
+            to.write(options.format().problem(problem(failure)));
+            to.end();
         }
-    }
-
-    private void endWith(ResponseStream to, WatchOutcome.NotServed failure) {
-        to.write(options.format().problem(problem(failure)));
-        to.end();
         end();
     }
 

@@ -94,7 +94,7 @@ public final class WorkerHttp {
         this.loops = loops;
         this.self = new Loop(context, service);
         this.probes = new Probes(settings.certificates(), scrape);
-        var watch = new WatchHandler(service, settings, new WatchScheduler(vertx, context, watchMetrics));
+        var watch = new WatchHandler(new WatchScheduler(vertx, context, watchMetrics));
         this.routes = new Routes(
                 Stream.concat(dataRoutes(watch).stream(), nodeRoutes().stream()).toList(), "");
         this.listener = new HttpListener(vertx, context, settings, memory, routes::permission, this::route, meter);
@@ -137,7 +137,7 @@ public final class WorkerHttp {
                 get("/collections/{key}", AUTHENTICATED, exchange -> CollectionReads.handle(exchange, collections)),
                 put("/collections/{key}", AUTHENTICATED, elements::handle),
                 post("/collections/{key}", AUTHENTICATED, elements::edit),
-                getWithoutHead("/watch", AUTHENTICATED, watch::handle),
+                getWithoutHead("/watch", AUTHENTICATED, withCalls(watch::handle)),
                 get("/indexes", AUTHENTICATED, search::indexes),
                 post("/search", AUTHENTICATED, search::search),
                 get("/keys", AUTHENTICATED, this::keys),
