@@ -1,7 +1,6 @@
 package io.quorate.http.message;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.cluster.Software;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -46,12 +45,6 @@ public final class ResponseJson {
         } else {
             json.writeNullProperty(name);
         }
-    }
-
-    public static void software(JsonGenerator json, Software software) {
-        json.writeStringProperty("version", software.version());
-        json.writeNumberProperty("level", software.level());
-        json.writeBooleanProperty("certified", software.certified());
     }
 
     public static void strings(JsonGenerator json, String name, Iterable<String> values) {

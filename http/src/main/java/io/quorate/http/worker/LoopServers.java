@@ -4,14 +4,11 @@ import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.ProcessId;
 import io.quorate.core.port.WorkerService;
-import io.quorate.core.port.WorkerService.WorkerStatus;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
@@ -30,6 +27,9 @@ public final class LoopServers {
 
     /** One loop. Use its members only on its context. */
     record Loop(Context context, WorkerService service) {}
+
+    /** The results of the checks of one loop, by name. */
+    record Checks(String worker, SequencedMap<String, Boolean> results) {}
 
     private final int loops;
     private final List<Loop> serving = new CopyOnWriteArrayList<>();
@@ -67,12 +67,13 @@ public final class LoopServers {
         return Future.all(replies).map(all -> all.<T>list());
     }
 
-    /** Returns the status of the whole worker. A loop without replicas may be missing, so that adding one fails no probe. */
-    WorkerStatus combine(List<WorkerStatus> all, ClusterMap map) {
-        WorkerStatus first = Collections.min(all, Comparator.comparing(WorkerStatus::worker));
-        ProcessId process = LoopId.processOf(first.worker());
+    /**
+     * Returns the checks of the whole worker. A loop without replicas may be missing, so that adding one fails no probe.
+     */
+    SequencedMap<String, Boolean> combine(List<Checks> all, ClusterMap map) {
+        ProcessId process = LoopId.processOf(all.getFirst().worker());
         SequencedMap<String, Boolean> checks = new LinkedHashMap<>();
-        all.forEach(loop -> loop.checks().forEach((name, passes) -> checks.merge(name, passes, Boolean::logicalAnd)));
+        all.forEach(loop -> loop.results().forEach((name, passes) -> checks.merge(name, passes, Boolean::logicalAnd)));
         if (loops > 1) {
             List<LoopId> started =
                     all.stream().map(loop -> LoopId.of(loop.worker())).toList();
@@ -85,14 +86,6 @@ public final class LoopServers {
                                     .filter(loop -> loop.process().equals(process) && loop.number() <= loops)
                                     .allMatch(started::contains));
         }
-        return new WorkerStatus(
-                process.id(),
-                first.cluster(),
-                first.incarnation(),
-                all.stream().mapToInt(WorkerStatus::partitionsHeld).sum(),
-                all.stream().mapToInt(WorkerStatus::partitionsLed).sum(),
-                all.stream().anyMatch(WorkerStatus::draining),
-                checks,
-                first.software());
+        return checks;
     }
 }

@@ -49,12 +49,15 @@ import io.quorate.http.search.SearchHandler;
 import io.quorate.http.watch.WatchHandler;
 import io.quorate.http.watch.WatchMetrics;
 import io.quorate.http.watch.WatchScheduler;
+import io.quorate.http.worker.LoopServers.Checks;
 import io.quorate.http.worker.LoopServers.Loop;
 import io.quorate.platform.heap.ClientMemory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -62,6 +65,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import tools.jackson.core.JsonGenerator;
 
@@ -157,10 +161,7 @@ public final class WorkerHttp {
                 get("/counts", NODE, exchange -> DatabaseCounts.respond(exchange, service)),
                 get("/activity", MONITOR, this::activity),
                 get("/map", NONE, new MapHandler(service::map)::handle),
-                get(
-                        "/health",
-                        NONE,
-                        exchange -> status(exchange, WorkerService::status, status -> health(exchange, status))),
+                get("/health", NONE, this::health),
                 get("/livez", NONE, probes::live),
                 get(
                         "/readyz",
@@ -190,31 +191,11 @@ public final class WorkerHttp {
         askLoops(exchange, (loop, reply) -> reply.accept(read.apply(loop)), callback);
     }
 
-    private void status(
-            Exchange exchange, Function<WorkerService, WorkerStatus> ofLoop, Consumer<WorkerStatus> callback) {
+    private void probe(Exchange exchange, Function<WorkerService, SequencedMap<String, Boolean>> checks) {
         readLoops(
                 exchange,
-                loop -> ofLoop.apply(loop.service()),
-                all -> callback.accept(loops.combine(all, service.map())));
-    }
-
-    private void probe(Exchange exchange, Function<WorkerService, SequencedMap<String, Boolean>> checks) {
-        status(
-                exchange,
-                loop -> withChecks(loop.status(), checks.apply(loop)),
-                status -> probes.ready(exchange, status.checks()));
-    }
-
-    private static WorkerStatus withChecks(WorkerStatus status, SequencedMap<String, Boolean> checks) {
-        return new WorkerStatus(
-                status.worker(),
-                status.cluster(),
-                status.incarnation(),
-                status.partitionsHeld(),
-                status.partitionsLed(),
-                status.draining(),
-                checks,
-                status.software());
+                loop -> new Checks(loop.service().status().worker(), checks.apply(loop.service())),
+                all -> probes.ready(exchange, loops.combine(all, service.map())));
     }
 
     private void stats(Exchange exchange) {
@@ -239,19 +220,31 @@ public final class WorkerHttp {
                 all -> exchange.respond(all.size() == 1 ? all.getFirst() : Activity.merged(all, List.of())));
     }
 
-    private void health(Exchange exchange, WorkerStatus status) {
-        exchange.json(200, json -> {
-            json.writeStringProperty("status", "worker up");
-            json.writeStringProperty("id", status.worker());
-            ResponseJson.orNull(json, "cluster", status.cluster());
-            json.writeNumberProperty("incarnation", Incarnation.starts(status.incarnation()));
-            json.writeNumberProperty("partitionsHeld", status.partitionsHeld());
-            json.writeNumberProperty("partitionsLed", status.partitionsLed());
-            json.writeBooleanProperty("draining", status.draining());
-            json.writeBooleanProperty("ready", status.ready());
-            json.writeNumberProperty("mapVersion", service.map().version());
-            ResponseJson.software(json, status.software());
-        });
+    private void health(Exchange exchange) {
+        readLoops(exchange, loop -> loop.service().status(), all -> exchange.json(200, json -> writeHealth(json, all)));
+    }
+
+    private void writeHealth(JsonGenerator json, List<WorkerStatus> all) {
+        WorkerStatus first = Collections.min(all, Comparator.comparing(WorkerStatus::worker));
+        List<Checks> checks = all.stream()
+                .map(loop -> new Checks(loop.worker(), loop.checks()))
+                .toList();
+        json.writeStringProperty("status", "worker up");
+        json.writeStringProperty("id", LoopId.processOf(first.worker()).id());
+        ResponseJson.orNull(json, "cluster", first.cluster());
+        json.writeNumberProperty("incarnation", Incarnation.starts(first.incarnation()));
+        writeSum(json, "partitionsHeld", all, WorkerStatus::partitionsHeld);
+        writeSum(json, "partitionsLed", all, WorkerStatus::partitionsLed);
+        json.writeBooleanProperty("draining", all.stream().anyMatch(WorkerStatus::draining));
+        json.writeBooleanProperty("ready", !loops.combine(checks, service.map()).containsValue(false));
+        json.writeNumberProperty("mapVersion", service.map().version());
+        json.writeStringProperty("version", first.software().version());
+        json.writeNumberProperty("level", first.software().level());
+        json.writeBooleanProperty("certified", first.software().certified());
+    }
+
+    private static <T> void writeSum(JsonGenerator json, String name, List<T> ofLoops, ToLongFunction<T> number) {
+        json.writeNumberProperty(name, ofLoops.stream().mapToLong(number).sum());
     }
 
     /** Returns one page of the keys stored on this worker. */
@@ -287,16 +280,11 @@ public final class WorkerHttp {
     }
 
     private static void write(JsonGenerator json, List<PullReport> reports) {
-        json.writeNumberProperty(
-                "partitions", reports.stream().mapToLong(PullReport::partitions).sum());
-        json.writeNumberProperty(
-                "behind", reports.stream().mapToLong(PullReport::behind).sum());
-        json.writeNumberProperty(
-                "repaired", reports.stream().mapToLong(PullReport::repaired).sum());
-        json.writeNumberProperty(
-                "snapshots", reports.stream().mapToLong(PullReport::snapshots).sum());
-        json.writeNumberProperty(
-                "bytes", reports.stream().mapToLong(PullReport::bytes).sum());
+        writeSum(json, "partitions", reports, PullReport::partitions);
+        writeSum(json, "behind", reports, PullReport::behind);
+        writeSum(json, "repaired", reports, PullReport::repaired);
+        writeSum(json, "snapshots", reports, PullReport::snapshots);
+        writeSum(json, "bytes", reports, PullReport::bytes);
         json.writeNumberProperty(
                 "millis", reports.stream().mapToLong(PullReport::millis).max().orElseThrow());
     }
