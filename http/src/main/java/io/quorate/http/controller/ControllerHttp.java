@@ -17,7 +17,6 @@ import io.quorate.core.access.AccessRules;
 import io.quorate.core.port.BackupService;
 import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.Gate;
-import io.quorate.http.exchange.Certificates;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpListener;
 import io.quorate.http.exchange.HttpSettings;
@@ -57,20 +56,11 @@ public final class ControllerHttp {
     private static final long MAX_UPSTREAM_RESPONSE_BYTES = 64L << 20;
 
     private final ClusterHandler cluster;
+    private final HttpSettings settings;
     private final Gate gate;
-    private final Certificates certificates;
-    private final MapHandler map;
-    private final HeartbeatHandler heartbeat;
-    private final AdminHandler admin;
     private final RedisHandler redis;
     private final GroupService controllers;
-    private final GroupHandler group;
-    private final BackupHandler backup;
     private final AccessHandler access;
-    private final UiLoginHandler login;
-    private final ClusterDocument document;
-    private final UiKvHandler uiKv;
-    private final UiKeysHandler uiKeys;
     private final ClusterMonitor monitor;
     private final Context context;
     private final Probes probes;
@@ -102,27 +92,22 @@ public final class ControllerHttp {
         this.streams = new StreamProxy(vertx, context, dialer, settings.requestTimeoutMillis());
         this.proxy = new ActiveControllerProxy(service, controllers, upstream, settings);
         this.cluster = new ClusterHandler(service, controllers);
-        this.map = new MapHandler(service::map);
         RedisConfigChanges redisChanges = new RedisConfigChanges(service, upstream);
         this.redis = new RedisHandler(service, upstream, redisChanges);
+        this.settings = settings;
         this.gate = settings.access().gate();
-        this.heartbeat = new HeartbeatHandler(redisChanges, gate, mayReport);
-        this.certificates = settings.certificates();
-        this.admin = new AdminHandler(service);
         this.controllers = controllers;
-        this.group = new GroupHandler(controllers);
-        this.backup = new BackupHandler(backups);
         this.access = new AccessHandler(service);
-        this.login = new UiLoginHandler(settings.access(), service);
-        this.document = new ClusterDocument(service);
-        this.uiKv = new UiKvHandler(service, upstream, streams, settings);
-        this.uiKeys = new UiKeysHandler(service, upstream, settings);
         this.monitor = new ClusterMonitor(vertx, service, upstream, settings.certificates());
         this.context = context;
         this.service = service;
         this.probes = new Probes(settings.certificates(), scrape);
+        var backup = new BackupHandler(backups);
         Routes table = new Routes(
-                Stream.of(routes(), consoleRoutes(), StaticFiles.routes())
+                Stream.of(
+                                routes(new HeartbeatHandler(redisChanges, gate, mayReport), backup),
+                                consoleRoutes(backup),
+                                StaticFiles.routes())
                         .flatMap(List::stream)
                         .toList(),
                 "; keys are served by the workers under /kv/{key}");
@@ -130,13 +115,15 @@ public final class ControllerHttp {
         this.listener = new HttpListener(vertx, context, settings, memory, table::permission, table::dispatch, meter);
     }
 
-    private List<Route> routes() {
+    private List<Route> routes(HeartbeatHandler heartbeat, BackupHandler backup) {
+        var admin = new AdminHandler(service);
+        var group = new GroupHandler(controllers);
         return List.of(
                 post("/heartbeat", NODE, heartbeat::handle),
                 post("/default-limit", NODE, active(redis::defaultLimit)),
-                post("/declaration", NODE, exchange -> access.declare(exchange, certificates)),
+                post("/declaration", NODE, exchange -> access.declare(exchange, settings.certificates())),
                 get("/health", NONE, this::health),
-                get("/map", NONE, active(map::handle)),
+                get("/map", NONE, active(new MapHandler(service::map)::handle)),
                 get("/workers", MONITOR, active(cluster::workers)),
                 get("/partitions", MONITOR, active(cluster::partitions)),
                 post("/admin/settings", ADMIN, active(admin::updateSettings)),
@@ -179,16 +166,18 @@ public final class ControllerHttp {
         return redis.scraped();
     }
 
-    private List<Route> consoleRoutes() {
+    private List<Route> consoleRoutes(BackupHandler backup) {
+        var login = new UiLoginHandler(settings.access(), service);
+        var uiKv = new UiKvHandler(service, upstream, streams, settings);
         return List.of(
                 post("/ui/api/sign-in", NONE, active(login::signIn)),
                 post("/ui/api/sign-out", AUTHENTICATED, active(login::signOut)),
                 get("/ui/api/whoami", AUTHENTICATED, access::whoAmI),
-                get("/ui/api/cluster", MONITOR, active(document::handle)),
+                get("/ui/api/cluster", MONITOR, active(new ClusterDocument(service)::handle)),
                 get("/ui/api/events", MONITOR, active(cluster::events)),
                 get("/ui/api/overview", MONITOR, active(monitor::overview)),
                 get("/ui/api/backup", MONITOR, active(backup::overview)),
-                get("/ui/api/keys", AUTHENTICATED, active(uiKeys::handle)),
+                get("/ui/api/keys", AUTHENTICATED, active(new UiKeysHandler(service, upstream, settings)::handle)),
                 get("/ui/api/kv", AUTHENTICATED, active(uiKv::list)),
                 delete("/ui/api/kv", AUTHENTICATED, active(uiKv::deleteAll)),
                 getWithoutHead("/ui/api/kv/{key}", AUTHENTICATED, active(uiKv::get)),
@@ -199,11 +188,10 @@ public final class ControllerHttp {
                 post("/ui/api/collections/{key}", AUTHENTICATED, active(uiKv::putElements)),
                 getWithoutHead("/ui/api/indexes", AUTHENTICATED, active(uiKv::indexes)),
                 post("/ui/api/search", AUTHENTICATED, active(uiKv::search)),
-                getWithoutHead("/ui/api/watch", AUTHENTICATED, this::watch));
-    }
-
-    private void watch(Exchange exchange) {
-        proxy.activeStream(exchange, streams, uiKv::watch);
+                getWithoutHead(
+                        "/ui/api/watch",
+                        AUTHENTICATED,
+                        exchange -> proxy.activeStream(exchange, streams, uiKv::watch)));
     }
 
     private void rollout(Exchange exchange) {
