@@ -45,20 +45,21 @@ final class BatchResponse {
                 item,
                 switch (outcome) {
                     case ReadOutcome.Found(Record record, ReadOutcome.Served _) -> found(key, record);
-                    case ReadOutcome.Missing _ ->
-                        problem(key, Problem.KEY_NOT_FOUND, "Key '" + key + "' does not exist.");
-                    case ReadOutcome.NotServed(Problem problem, String detail) -> problem(key, problem, detail);
+                    case ReadOutcome.Missing _ -> notRead(key, ProblemException.keyNotFound(key));
+                    case ReadOutcome.NotServed(Problem problem, String detail) ->
+                        notRead(key, ProblemException.of(problem, detail));
                 });
     }
 
     private Consumer<JsonGenerator> found(Bytes key, Record record) {
         int length = record.value().bytes().length();
         if (valueBytes + length > MAX_VALUE_BYTES) {
-            return problem(
+            return notRead(
                     key,
-                    Problem.VALUE_TOO_LARGE,
-                    "The values read by this batch exceed the limit of " + MAX_VALUE_BYTES
-                            + " bytes. Read this key separately.");
+                    ProblemException.of(
+                            Problem.VALUE_TOO_LARGE,
+                            "The values read by this batch exceed the limit of " + MAX_VALUE_BYTES
+                                    + " bytes. Read this key separately."));
         }
         valueBytes += length;
         // The error for a collection includes its record, so that clients that copy keys learn its revision.
@@ -73,31 +74,25 @@ final class BatchResponse {
     }
 
     void written(int item, WriteRequest request, Outcome outcome) {
-        Command command = request.command();
+        complete(item, json -> write(json, request, outcome));
+    }
+
+    private static void write(JsonGenerator json, WriteRequest request, Outcome outcome) {
+        Bytes key = request.key();
         Optional<TooFewAcks> few = TooFewAcks.of(request, outcome);
-        if (few.isPresent()) {
-            complete(
-                    item,
-                    problem(
-                            command.key(),
-                            few.get().problem(),
-                            Problems.APPLIED,
-                            json -> few.get().write(json)));
-            return;
+        switch (outcome) {
+            case Outcome.Applied _
+            when few.isPresent() -> {
+                problem(json, key, few.get().problem(), Problems.APPLIED);
+                few.get().write(json);
+            }
+            case Outcome.Applied applied -> applied(json, request.command(), applied);
+            case Outcome.ConditionFailed failed -> conditionFailed(json, request.command(), failed);
+            case Outcome.NotApplied(Problem problem, String detail) ->
+                problem(json, key, ProblemException.of(problem, detail), Problems.NOT_APPLIED);
+            case Outcome.Unknown(String detail, boolean _) ->
+                problem(json, key, ProblemException.of(Problem.DEADLINE, detail), Problems.UNKNOWN);
         }
-        complete(
-                item,
-                switch (outcome) {
-                    case Outcome.Applied applied -> json -> applied(json, command, applied);
-                    case Outcome.ConditionFailed failed -> conditionFailed(command, failed);
-                    case Outcome.NotApplied(Problem problem, String detail) -> problem(command.key(), problem, detail);
-                    case Outcome.Unknown(String detail, boolean _) ->
-                        problem(
-                                command.key(),
-                                ProblemException.of(Problem.DEADLINE, detail),
-                                Problems.UNKNOWN,
-                                _ -> {});
-                });
     }
 
     private static void applied(JsonGenerator json, Command command, Outcome.Applied applied) {
@@ -110,34 +105,23 @@ final class BatchResponse {
         applied.result().ifPresent(number -> ResponseJson.bytes(json, "value", number));
     }
 
-    private static Consumer<JsonGenerator> conditionFailed(Command command, Outcome.ConditionFailed failed) {
-        if (command instanceof Command.Retime && WriteResponses.isMiss(command, failed)) {
-            return problem(command.key(), Problem.KEY_NOT_FOUND, "Key '" + command.key() + "' does not exist.");
-        }
-        return problem(
-                command.key(),
-                ProblemException.of(Problem.CONDITION_FAILED, "The condition failed; nothing was written."),
-                Problems.NOT_APPLIED,
-                json -> current(json, failed.current()));
-    }
-
-    private static void current(JsonGenerator json, Revision current) {
-        if (!current.equals(Revision.NONE)) {
-            json.writeStringProperty("revision", current.toString());
+    private static void conditionFailed(JsonGenerator json, Command command, Outcome.ConditionFailed failed) {
+        ProblemException rejection = command instanceof Command.Retime && WriteResponses.isMiss(command, failed)
+                ? ProblemException.keyNotFound(command.key())
+                : ProblemException.of(Problem.CONDITION_FAILED, "The condition failed; nothing was written.");
+        problem(json, command.key(), rejection, Problems.NOT_APPLIED);
+        if (!failed.current().equals(Revision.NONE)) {
+            json.writeStringProperty("revision", failed.current().toString());
         }
     }
 
-    private static Consumer<JsonGenerator> problem(Bytes key, Problem problem, String detail) {
-        return problem(key, ProblemException.of(problem, detail), Problems.NOT_APPLIED, _ -> {});
+    private static Consumer<JsonGenerator> notRead(Bytes key, ProblemException rejection) {
+        return json -> problem(json, key, rejection, Problems.NOT_APPLIED);
     }
 
-    private static Consumer<JsonGenerator> problem(
-            Bytes key, ProblemException rejection, String outcome, Consumer<JsonGenerator> more) {
-        return json -> {
-            ResponseJson.bytes(json, "key", key);
-            Problems.write(json, rejection, outcome);
-            more.accept(json);
-        };
+    private static void problem(JsonGenerator json, Bytes key, ProblemException rejection, String outcome) {
+        ResponseJson.bytes(json, "key", key);
+        Problems.write(json, rejection, outcome);
     }
 
     private void complete(int item, Consumer<JsonGenerator> result) {

@@ -3,7 +3,6 @@ package io.quorate.http.kv;
 import io.quorate.api.Bytes;
 import io.quorate.api.Element;
 import io.quorate.api.Limits;
-import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.json.ElementJson;
 import io.quorate.core.redis.Arguments;
@@ -43,7 +42,7 @@ public final class CollectionReads {
         Arguments command = snapshot.id().isEmpty() ? page : CopyCommandsV1.at(snapshot.id(), page);
         Runnable read = () -> executor.run(exchange, key, false, 0, List.of(command), replies -> {
             if (replies.getFirst() instanceof Reply.Null) {
-                throw ProblemException.of(Problem.KEY_NOT_FOUND, "Key '" + key + "' does not exist.");
+                throw ProblemException.keyNotFound(key);
             }
             respond(exchange, key, TransferCommands.page(replies.getFirst()), snapshot, executor);
         });

@@ -147,8 +147,7 @@ final class KvReads {
             case ReadOutcome.Missing(Served served) -> {
                 served(exchange, served);
                 exchange.reject(
-                        ProblemException.of(
-                                Problem.KEY_NOT_FOUND, "Key '" + read.request().key() + "' does not exist."),
+                        ProblemException.keyNotFound(read.request().key()),
                         Problems.NOT_APPLIED,
                         read.explanation(served));
             }

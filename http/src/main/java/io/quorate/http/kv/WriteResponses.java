@@ -34,7 +34,7 @@ final class WriteResponses {
     static void expire(Exchange exchange, WriteRequest request, Outcome outcome) {
         if (outcome instanceof Outcome.ConditionFailed failed && isMiss(request.command(), failed)) {
             exchange.with(KvHeaders.OUTCOME, Problems.NOT_APPLIED);
-            exchange.reject(ProblemException.of(Problem.KEY_NOT_FOUND, "Key '" + request.key() + "' does not exist."));
+            exchange.reject(ProblemException.keyNotFound(request.key()));
         } else {
             put(exchange, request.key(), outcome);
         }

@@ -1,5 +1,6 @@
 package io.quorate.http.message;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.core.access.Denial;
 import io.quorate.core.port.AccessService.AuthResult;
@@ -24,6 +25,10 @@ public final class ProblemException extends RuntimeException {
 
     public static ProblemException badRequest(String detail) {
         return of(Problem.BAD_REQUEST, detail);
+    }
+
+    public static ProblemException keyNotFound(Bytes key) {
+        return of(Problem.KEY_NOT_FOUND, "Key '" + key + "' does not exist.");
     }
 
     /** For requests that need the number of partitions before the worker has received the map. */
