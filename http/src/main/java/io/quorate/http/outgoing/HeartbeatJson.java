@@ -13,6 +13,7 @@ import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.DeserializationFeature;
@@ -55,15 +56,6 @@ public final class HeartbeatJson {
             .set("watermark", MAPPER.valueToTree(Watermark.NONE))
             .set("software", MAPPER.valueToTree(Software.FIRST_RELEASE));
 
-    /** The optional members of a replica report that default to false. */
-    private static final List<String> REPORT_FLAGS = List.of("damaged", "verified");
-
-    /** An optional member of a replica report; defaults to an empty list. */
-    private static final String TERM_ENDS = "termEnds";
-
-    /** An optional member of {@code software}; defaults to false. */
-    private static final String CERTIFIED = "certified";
-
     /** An optional member of {@code software}; defaults to an empty string. */
     private static final String MACHINE = "machine";
 
@@ -94,20 +86,14 @@ public final class HeartbeatJson {
 
     public static Bytes write(Heartbeat heartbeat) {
         ObjectNode members = MAPPER.valueToTree(heartbeat);
-        if (heartbeat.health().isEmpty()) {
-            members.remove("health");
-        }
-        if (heartbeat.controller().isEmpty()) {
-            members.remove("controller");
-        }
+        members.remove(Stream.of("health", "controller", "partitioner")
+                .filter(name -> members.path(name).isNull())
+                .toList());
         if (!heartbeat.awaitsProfile()) {
             members.remove("awaitsProfile");
         }
         if (heartbeat.software().machine().isEmpty()) {
             members.withObjectProperty("software").remove(MACHINE);
-        }
-        if (heartbeat.partitioner().isEmpty()) {
-            members.remove("partitioner");
         }
         if (heartbeat.address().redis().equals(RedisEndpoints.NONE)) {
             members.withObjectProperty("address").remove("redis");
@@ -131,17 +117,17 @@ public final class HeartbeatJson {
                 ((ObjectNode) user).remove(OLD_PASSWORD);
             }
         }
-        if (response instanceof HeartbeatResponse.Accepted accepted
-                && accepted.redis().equals(RedisConfig.NONE)) {
-            members.remove("redis");
-        }
-        if (response instanceof HeartbeatResponse.Accepted) {
+        if (response instanceof HeartbeatResponse.Accepted accepted) {
+            if (accepted.redis().equals(RedisConfig.NONE)) {
+                members.remove("redis");
+            }
+            if (!accepted.degraded()) {
+                members.remove("degraded");
+            }
             // Release 0.6.0 takes a controller without this member for one that is too old.
             members.putNull("levelProblem");
         }
-        return response instanceof HeartbeatResponse.Accepted accepted && !accepted.degraded()
-                ? members.without("degraded")
-                : members;
+        return members;
     }
 
     /** Returns empty unless the body contains a valid reply of this version. */
@@ -172,12 +158,11 @@ public final class HeartbeatJson {
 
     private static ObjectNode withDefaults(ObjectNode received) {
         for (JsonNode report : received.path("reports")) {
-            if (report instanceof ObjectNode members) {
-                REPORT_FLAGS.forEach(flag -> members.putIfAbsent(flag, members.booleanNode(false)));
-                members.putIfAbsent(TERM_ENDS, members.arrayNode());
-            }
+            addDefault(report, "damaged", false);
+            addDefault(report, "verified", false);
+            addDefault(report, "termEnds", List.of());
         }
-        addDefault(received.path("software"), CERTIFIED, false);
+        addDefault(received.path("software"), "certified", false);
         addDefault(received.path("software"), MACHINE, "");
         addDefault(received.path("address"), "redis", RedisEndpoints.NONE);
         addDefault(received.path("map"), "partitioner", Partitioner.SHA256);
