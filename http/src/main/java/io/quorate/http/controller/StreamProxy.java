@@ -136,19 +136,19 @@ public final class StreamProxy {
                 fallBack(new NodeHttpClient.Result.Lost("timeout"));
                 sending.reset();
             });
-            sending.send().onComplete(head -> {
-                if (head.failed()) {
-                    fallBack(new NodeHttpClient.Result.Lost(NodeHttpClient.reason(head.cause())));
-                } else if (head.result().statusCode() == 200) {
-                    exchange.guarded(this::onHeaders).accept(head.result());
-                } else {
-                    NodeHttpClient.readFully(head.result(), MAX_PROBLEM_BYTES)
-                            .onComplete(whole -> fallBack(
-                                    whole.succeeded()
-                                            ? whole.result()
-                                            : new NodeHttpClient.Result.Lost(NodeHttpClient.reason(whole.cause()))));
-                }
-            });
+            sending.send().onComplete(this::onResponse, this::onLost);
+        }
+
+        private void onResponse(HttpClientResponse response) {
+            if (response.statusCode() == 200) {
+                exchange.guarded(this::onHeaders).accept(response);
+            } else {
+                NodeHttpClient.readFully(response, MAX_PROBLEM_BYTES).onComplete(this::fallBack, this::onLost);
+            }
+        }
+
+        private void onLost(Throwable cause) {
+            fallBack(new NodeHttpClient.Result.Lost(NodeHttpClient.reason(cause)));
         }
 
         private void onHeaders(HttpClientResponse response) {
@@ -204,16 +204,14 @@ public final class StreamProxy {
 
         /** Aborts the response, so that the client does not mistake it for complete. */
         void abort() {
-            ResponseStream started = downstream;
-            if (started == null) {
-                HttpClientRequest sent = upstreamRequest;
+            if (downstream == null) {
                 fallBack(new NodeHttpClient.Result.Lost("the request was aborted"));
-                if (sent != null) {
-                    sent.reset();
+                if (upstreamRequest != null) {
+                    upstreamRequest.reset();
                 }
             } else {
                 stop();
-                started.abort();
+                downstream.abort();
             }
         }
 

@@ -114,13 +114,9 @@ public final class NodeHttpClient {
                         request.address(),
                         options(request, address.get()).setTimeout(request.timeoutMillis()),
                         request.timeoutMillis())
-                .onComplete(connected -> {
-                    if (connected.succeeded()) {
-                        transmit(connected.result(), request, callback);
-                    } else {
-                        callback.accept(new Result.NotSent(reason(connected.cause())));
-                    }
-                });
+                .onComplete(
+                        sending -> transmit(sending, request, callback),
+                        cause -> callback.accept(new Result.NotSent(reason(cause))));
     }
 
     /** Closes the connections. Later requests are not sent. */
@@ -148,13 +144,8 @@ public final class NodeHttpClient {
         Future<HttpClientResponse> response = request.body().isEmpty()
                 ? sending.send()
                 : sending.send(Buffer.buffer(request.body().toArray()));
-        response.compose(head -> readFully(head, maxResponseBytes)).onComplete(received -> {
-            if (received.succeeded()) {
-                callback.accept(received.result());
-            } else {
-                callback.accept(new Result.Lost(reason(received.cause())));
-            }
-        });
+        response.compose(head -> readFully(head, maxResponseBytes))
+                .onComplete(callback::accept, cause -> callback.accept(new Result.Lost(reason(cause))));
     }
 
     /** Buffers a whole response; fails if the body exceeds the limit. */
