@@ -16,6 +16,8 @@ import java.util.regex.Pattern;
 
 /** How a request identifies its write so that retries are deduplicated. */
 sealed interface Idempotency {
+    Pattern SESSION = Pattern.compile("([\\d-]{1,64}) *; *sequence=(\\d{1,18}) *; *lowest=(\\d{1,18})");
+
     /** The write is not idempotent. */
     record None() implements Idempotency {}
 
@@ -41,42 +43,34 @@ sealed interface Idempotency {
         if (key != null && session.isPresent()) {
             throw ProblemException.badRequest("Idempotency-Key and Quorate-Session are mutually exclusive.");
         }
-        return session.map(Parser::sequenced).orElseGet(() -> key == null ? new None() : Parser.keyed(key));
+        return session.map(Idempotency::sequenced).orElseGet(() -> key == null ? new None() : keyed(key));
     }
 
-    final class Parser {
-        private static final Pattern SESSION =
-                Pattern.compile("([\\d-]{1,64}) *; *sequence=(\\d{1,18}) *; *lowest=(\\d{1,18})");
-
-        private Parser() {}
-
-        private static Idempotency keyed(String text) {
-            boolean isValid = !text.isBlank()
-                    && text.length() <= IdempotencyKey.MAX_CHARS
-                    && text.chars().allMatch(character -> character >= ' ' && character <= '~');
-            if (!isValid) {
-                throw ProblemException.badRequest("Idempotency-Key must be 1 to " + IdempotencyKey.MAX_CHARS
-                        + " printable ASCII characters, for example a UUID.");
-            }
-            return new Keyed(text);
+    private static Idempotency keyed(String text) {
+        boolean isValid = !text.isBlank()
+                && text.length() <= IdempotencyKey.MAX_CHARS
+                && text.chars().allMatch(character -> character >= ' ' && character <= '~');
+        if (!isValid) {
+            throw ProblemException.badRequest("Idempotency-Key must be 1 to " + IdempotencyKey.MAX_CHARS
+                    + " printable ASCII characters, for example a UUID.");
         }
+        return new Keyed(text);
+    }
 
-        private static Idempotency sequenced(String text) {
-            Matcher parts = SESSION.matcher(text.strip());
-            Optional<Session> session = parts.matches() ? Session.parse(parts.group(1)) : Optional.empty();
-            if (session.isEmpty()) {
-                throw ProblemException.badRequest(
-                        "Quorate-Session must contain a session from POST /sessions, the write's"
-                                + " sequence number and the lowest outstanding sequence number, as in: 5-3-118;"
-                                + " sequence=7; lowest=5.");
-            }
-            long sequence = Long.parseLong(parts.group(2));
-            long lowest = Long.parseLong(parts.group(3));
-            if (!SessionSequence.isValid(sequence, lowest)) {
-                throw ProblemException.badRequest("Sequence numbers start at 1, and sequence must be 0 to "
-                        + (SessionSequence.MAX_OPEN - 1) + " greater than lowest.");
-            }
-            return new Sequenced(session.get(), sequence, lowest);
+    private static Idempotency sequenced(String text) {
+        Matcher parts = SESSION.matcher(text.strip());
+        Optional<Session> session = parts.matches() ? Session.parse(parts.group(1)) : Optional.empty();
+        if (session.isEmpty()) {
+            throw ProblemException.badRequest("Quorate-Session must contain a session from POST /sessions, the write's"
+                    + " sequence number and the lowest outstanding sequence number, as in: 5-3-118;"
+                    + " sequence=7; lowest=5.");
         }
+        long sequence = Long.parseLong(parts.group(2));
+        long lowest = Long.parseLong(parts.group(3));
+        if (!SessionSequence.isValid(sequence, lowest)) {
+            throw ProblemException.badRequest("Sequence numbers start at 1, and sequence must be 0 to "
+                    + (SessionSequence.MAX_OPEN - 1) + " greater than lowest.");
+        }
+        return new Sequenced(session.get(), sequence, lowest);
     }
 }
