@@ -49,9 +49,7 @@ final class ActiveControllerProxy {
                 exchange,
                 local,
                 address -> streams.forward(
-                        exchange,
-                        request(exchange, address, Bytes.EMPTY),
-                        exchange.guarded(response -> handleResponse(exchange, address, response, onFailure))),
+                        exchange, request(exchange, address, Bytes.EMPTY), onResponse(exchange, address, onFailure)),
                 onFailure);
     }
 
@@ -94,11 +92,12 @@ final class ActiveControllerProxy {
     }
 
     private void forward(Exchange exchange, String active, Consumer<Failure> onFailure) {
+        Consumer<Bytes> send =
+                body -> upstream.send(request(exchange, active, body), onResponse(exchange, active, onFailure));
         if (exchange.method().equals("GET") || exchange.method().equals("HEAD")) {
-            forward(exchange, active, Bytes.EMPTY, onFailure);
+            send.accept(Bytes.EMPTY);
         } else {
-            int limit = Math.max(settings.maxJsonBodyBytes(), MAX_CONTROLLER_BODY_BYTES);
-            exchange.readBody(limit, body -> forward(exchange, active, body, onFailure));
+            exchange.readBody(Math.max(settings.maxJsonBodyBytes(), MAX_CONTROLLER_BODY_BYTES), send);
         }
     }
 
@@ -108,23 +107,19 @@ final class ActiveControllerProxy {
                 .orElse("No controller is active. Try again.");
     }
 
-    private void forward(Exchange exchange, String active, Bytes body, Consumer<Failure> onFailure) {
-        upstream.send(
-                request(exchange, active, body),
-                exchange.guarded(response -> handleResponse(exchange, active, response, onFailure)));
-    }
-
-    private static void handleResponse(
-            Exchange exchange, String active, NodeHttpClient.Result response, Consumer<Failure> onFailure) {
-        switch (response) {
-            case NodeHttpClient.Result.Response received -> ProxyResponse.send(exchange, received);
-            case NodeHttpClient.Result.NotSent(String detail) ->
-                onFailure.accept(new Failure(
-                        Problem.NOT_READY, unreachable(active, detail), Problems.NOT_APPLIED, Optional.of(active)));
-            case NodeHttpClient.Result.Lost(String detail) ->
-                onFailure.accept(new Failure(
-                        Problem.DEADLINE, unreachable(active, detail), Problems.UNKNOWN, Optional.of(active)));
-        }
+    private static Consumer<NodeHttpClient.Result> onResponse(
+            Exchange exchange, String active, Consumer<Failure> onFailure) {
+        return exchange.guarded(response -> {
+            switch (response) {
+                case NodeHttpClient.Result.Response received -> ProxyResponse.send(exchange, received);
+                case NodeHttpClient.Result.NotSent(String detail) ->
+                    onFailure.accept(new Failure(
+                            Problem.NOT_READY, unreachable(active, detail), Problems.NOT_APPLIED, Optional.of(active)));
+                case NodeHttpClient.Result.Lost(String detail) ->
+                    onFailure.accept(new Failure(
+                            Problem.DEADLINE, unreachable(active, detail), Problems.UNKNOWN, Optional.of(active)));
+            }
+        });
     }
 
     private NodeHttpClient.Request request(Exchange exchange, String active, Bytes body) {
