@@ -60,7 +60,12 @@ final class WriteResponses {
     /** Responds to {@code /replicate}. An outdated record is not an error; the local one is retained. */
     static void replicate(Exchange exchange, Bytes key, Outcome outcome) {
         if (outcome instanceof Outcome.ConditionFailed failed) {
-            exchange.with(KvHeaders.OUTCOME, Problems.NOT_APPLIED).json(200, notWritten(key, failed.current()));
+            exchange.with(KvHeaders.OUTCOME, Problems.NOT_APPLIED).json(200, json -> {
+                ResponseJson.bytes(json, "key", key);
+                json.writeStringProperty("revision", failed.current().toString());
+                json.writeBooleanProperty("written", false);
+                json.writeStringProperty("detail", "The local record is at least as recent and was retained.");
+            });
         } else {
             put(exchange, key, outcome);
         }
@@ -87,15 +92,6 @@ final class WriteResponses {
         json.writeNumberProperty("quorum", applied.quorum());
     }
 
-    private static Bytes notWritten(Bytes key, Revision current) {
-        return ResponseJson.object(json -> {
-            ResponseJson.bytes(json, "key", key);
-            json.writeStringProperty("revision", current.toString());
-            json.writeBooleanProperty("written", false);
-            json.writeStringProperty("detail", "The local record is at least as recent and was retained.");
-        });
-    }
-
     static void reject(Exchange exchange, Outcome outcome) {
         reject(exchange, outcome, _ -> {});
     }
@@ -118,14 +114,11 @@ final class WriteResponses {
                 exchange.with(KvHeaders.OUTCOME, Problems.NOT_APPLIED);
                 exchange.reject(ProblemException.of(problem, detail));
             }
-            case Outcome.Unknown unknown -> {
+            case Outcome.Unknown(String detail, boolean forgotten) -> {
                 exchange.with(KvHeaders.OUTCOME, Problems.UNKNOWN);
-                exchange.reject(unknown(unknown), Problems.UNKNOWN, json -> {});
+                Problem problem = forgotten ? Problem.SESSION_ENDED : Problem.DEADLINE;
+                exchange.reject(ProblemException.of(problem, detail), Problems.UNKNOWN, json -> {});
             }
         }
-    }
-
-    static ProblemException unknown(Outcome.Unknown outcome) {
-        return ProblemException.of(outcome.forgotten() ? Problem.SESSION_ENDED : Problem.DEADLINE, outcome.detail());
     }
 }

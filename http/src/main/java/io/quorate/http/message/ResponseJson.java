@@ -40,11 +40,7 @@ public final class ResponseJson {
 
     /** Writes the value as a string, or null if it is absent. */
     public static void orNull(JsonGenerator json, String name, Optional<?> value) {
-        if (value.isPresent()) {
-            json.writeStringProperty(name, value.get().toString());
-        } else {
-            json.writeNullProperty(name);
-        }
+        json.writeStringProperty(name, value.map(Object::toString).orElse(null));
     }
 
     public static void strings(JsonGenerator json, String name, Iterable<String> values) {
