@@ -3,27 +3,29 @@ package io.quorate.client.http;
 import io.quorate.api.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.net.http.HttpResponse.BodySubscriber;
+import java.net.http.HttpResponse.ResponseInfo;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow.Subscription;
 import org.jspecify.annotations.Nullable;
 
-/** Collects a response body up to a size limit. A larger body is aborted, and yields empty. */
-final class BoundedBody implements BodySubscriber<Optional<Bytes>> {
+/** Collects a response body up to a size limit. A larger body is aborted, and yields {@link WireReply.TooLarge}. */
+final class BoundedBody implements BodySubscriber<WireReply> {
+    private final ResponseInfo head;
     private final int maxBytes;
-    private final CompletableFuture<Optional<Bytes>> body = new CompletableFuture<>();
+    private final CompletableFuture<WireReply> body = new CompletableFuture<>();
     private final ByteArrayOutputStream received = new ByteArrayOutputStream();
     private @Nullable Subscription subscription;
 
-    BoundedBody(int maxBytes) {
+    BoundedBody(ResponseInfo head, int maxBytes) {
+        this.head = head;
         this.maxBytes = maxBytes;
     }
 
     @Override
-    public CompletionStage<Optional<Bytes>> getBody() {
+    public CompletionStage<WireReply> getBody() {
         return body;
     }
 
@@ -53,7 +55,7 @@ final class BoundedBody implements BodySubscriber<Optional<Bytes>> {
         if (subscription != null) {
             subscription.cancel();
         }
-        body.complete(Optional.empty());
+        body.complete(new WireReply.TooLarge(maxBytes));
     }
 
     @Override
@@ -63,6 +65,7 @@ final class BoundedBody implements BodySubscriber<Optional<Bytes>> {
 
     @Override
     public void onComplete() {
-        body.complete(Optional.of(Bytes.wrap(received.toByteArray())));
+        body.complete(new WireReply.Response(
+                head.statusCode(), head.headers()::firstValue, Bytes.wrap(received.toByteArray())));
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.client.http;
 
-import io.quorate.api.Bytes;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.net.http.HttpClient;
@@ -10,7 +9,6 @@ import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
-import java.net.http.HttpResponse.BodySubscriber;
 import java.net.http.HttpResponse.BodySubscribers;
 import java.time.Duration;
 import java.util.Optional;
@@ -59,13 +57,15 @@ public final class HttpTransport implements Transport, StreamTransport {
             }
         }
 
-        HttpResponse<T> response(long timeoutMillis) throws InterruptedException, TimeoutException, ExecutionException {
-            return response.get(timeoutMillis, TimeUnit.MILLISECONDS);
+        T result(long timeoutMillis) throws InterruptedException, TimeoutException, ExecutionException {
+            return response.get(timeoutMillis, TimeUnit.MILLISECONDS).body();
         }
 
         /** Returns the response if it arrived while the exchange was being closed. */
-        Optional<HttpResponse<T>> late() {
-            return response.isCompletedExceptionally() ? Optional.empty() : Optional.of(response.join());
+        Optional<T> late() {
+            return response.isCompletedExceptionally()
+                    ? Optional.empty()
+                    : Optional.of(response.join().body());
         }
 
         @Override
@@ -78,56 +78,41 @@ public final class HttpTransport implements Transport, StreamTransport {
     @Override
     public WireReply send(Address address, WireRequest request, long timeoutMillis, int maxBodyBytes)
             throws InterruptedException {
-        try (Exchange<Optional<Bytes>> exchange =
-                new Exchange<>(address, request, info -> new BoundedBody(maxBodyBytes))) {
-            HttpResponse<Optional<Bytes>> response = exchange.response(timeoutMillis);
-            return reply(response, response.body(), maxBodyBytes);
+        try (Exchange<WireReply> exchange =
+                new Exchange<>(address, request, head -> new BoundedBody(head, maxBodyBytes))) {
+            return exchange.result(timeoutMillis);
         } catch (UnknownHostException | TimeoutException | ExecutionException | CancellationException failed) {
             return failure(address, timeoutMillis, failed);
         }
     }
 
-    /** A response body: streamed for status 200, and complete otherwise. */
-    private record Body(Optional<StreamedBody> streamed, Optional<Bytes> complete) {}
-
     @Override
     public OpenResult open(Address address, WireRequest request, long timeoutMillis, int maxBodyBytes, int maxLineBytes)
             throws InterruptedException {
-        Exchange<Body> exchange;
+        BodyHandler<OpenResult> bodyHandler = head -> head.statusCode() == OK
+                ? BodySubscribers.mapping(
+                        new StreamedBody(), body -> new OpenResult.Lines(new StreamedLines(body, maxLineBytes)))
+                : BodySubscribers.mapping(new BoundedBody(head, maxBodyBytes), OpenResult.Failed::new);
+        Exchange<OpenResult> exchange;
         try {
-            exchange = new Exchange<>(address, request, info -> body(info.statusCode(), maxBodyBytes));
+            exchange = new Exchange<>(address, request, bodyHandler);
         } catch (UnknownHostException unknown) {
             return new OpenResult.Failed(failure(address, timeoutMillis, unknown));
         }
         boolean responded = false;
         try {
-            HttpResponse<Body> response = exchange.response(timeoutMillis);
+            OpenResult result = exchange.result(timeoutMillis);
             responded = true;
-            Body body = response.body();
-            return body.streamed()
-                    .<OpenResult>map(streamed -> new OpenResult.Lines(new StreamedLines(streamed, maxLineBytes)))
-                    .orElseGet(() -> new OpenResult.Failed(reply(response, body.complete(), maxBodyBytes)));
+            return result;
         } catch (TimeoutException | ExecutionException | CancellationException failed) {
             return new OpenResult.Failed(failure(address, timeoutMillis, failed));
         } finally {
             exchange.close();
-            if (!responded) {
-                discardLateResponse(exchange);
+            // A response that arrived after the caller stopped waiting still holds its connection.
+            if (!responded && exchange.late().orElse(null) instanceof OpenResult.Lines late) {
+                late.lines().close();
             }
         }
-    }
-
-    private static BodySubscriber<Body> body(int status, int maxBodyBytes) {
-        return status == OK
-                ? BodySubscribers.mapping(
-                        new StreamedBody(), streamed -> new Body(Optional.of(streamed), Optional.empty()))
-                : BodySubscribers.mapping(
-                        new BoundedBody(maxBodyBytes), complete -> new Body(Optional.empty(), complete));
-    }
-
-    /** Frees the connection of a response that arrived after the caller stopped waiting. */
-    private static void discardLateResponse(Exchange<Body> exchange) {
-        exchange.late().flatMap(response -> response.body().streamed()).ifPresent(StreamedBody::close);
     }
 
     private HttpRequest request(Address address, WireRequest request) throws UnknownHostException {
@@ -142,12 +127,6 @@ public final class HttpTransport implements Transport, StreamTransport {
                         .filter(bytes -> bytes.length() > EXPECT_CONTINUE_BYTES)
                         .isPresent())
                 .build();
-    }
-
-    private static WireReply reply(HttpResponse<?> response, Optional<Bytes> body, int maxBodyBytes) {
-        return body.<WireReply>map(
-                        bytes -> new WireReply.Response(response.statusCode(), response.headers()::firstValue, bytes))
-                .orElseGet(() -> new WireReply.TooLarge(maxBodyBytes));
     }
 
     private WireReply failure(Address address, long timeoutMillis, Exception failed) {
