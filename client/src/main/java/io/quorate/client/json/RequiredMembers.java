@@ -31,6 +31,13 @@ public record RequiredMembers(Json json) {
         return member.orElseThrow(MissingException::new);
     }
 
+    /** Rejects the object unless it meets a further condition. */
+    public static void require(boolean isValid) {
+        if (!isValid) {
+            throw new MissingException();
+        }
+    }
+
     public String text(String name) {
         return json.text(name).orElseThrow(MissingException::new);
     }

@@ -1,10 +1,14 @@
 package io.quorate.client.routing;
 
+import static io.quorate.client.json.RequiredMembers.require;
+import static io.quorate.client.json.RequiredMembers.required;
+
 import io.quorate.api.Limits;
 import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
 import io.quorate.client.http.Address;
 import io.quorate.client.json.Json;
+import io.quorate.client.json.RequiredMembers;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,52 +22,39 @@ final class RouteTableReader {
 
     /** Returns the map, or empty if the number of partitions or an address is missing or invalid. */
     static Optional<RouteTable> read(Json map) {
-        long partitions = map.number("partitions").orElse(-1);
-        long version = map.number("version").orElse(-1);
-        if (version < 0 || partitions < 0 || partitions > Limits.MAX_PARTITIONS) {
-            return Optional.empty();
-        }
-        if (partitions > 0 && !Partitioning.isValid((int) partitions)) {
-            return Optional.empty();
-        }
-        Optional<Partitioner> partitioner =
-                Partitioner.parse(map.text("partitioner").orElse("sha256"));
-        return workers(map)
-                .flatMap(workers -> routes(map, (int) partitions)
-                        .map(routes -> new RouteTable(
-                                map.text("cluster").orElse(""),
-                                version,
-                                (int) partitions,
-                                partitioner,
-                                routes,
-                                workers)));
+        return RequiredMembers.parse(map, members -> {
+            long partitions = members.number("partitions");
+            long version = members.number("version");
+            require(version >= 0 && partitions >= 0 && partitions <= Limits.MAX_PARTITIONS);
+            require(partitions == 0 || Partitioning.isValid((int) partitions));
+            return new RouteTable(
+                    map.text("cluster").orElse(""),
+                    version,
+                    (int) partitions,
+                    Partitioner.parse(map.text("partitioner").orElse("sha256")),
+                    routes(map, partitions),
+                    workers(map));
+        });
     }
 
-    private static Optional<Map<String, KnownWorker>> workers(Json map) {
+    private static Map<String, KnownWorker> workers(Json map) {
         Map<String, KnownWorker> workers = new LinkedHashMap<>();
-        for (Map.Entry<String, Json> entry : map.members("workers").entrySet()) {
-            Optional<Address> address = entry.getValue().text("http").flatMap(Address::parse);
-            if (address.isEmpty()) {
-                return Optional.empty();
-            }
-            String region = map.member("regions")
-                    .flatMap(all -> all.text(entry.getKey()))
-                    .orElse("");
-            workers.put(entry.getKey(), new KnownWorker(Optional.of(entry.getKey()), address.get(), region));
-        }
-        return Optional.of(workers);
+        map.members("workers").forEach((id, worker) -> {
+            Address address = required(worker.text("http").flatMap(Address::parse));
+            String region = map.member("regions").flatMap(all -> all.text(id)).orElse("");
+            workers.put(id, new KnownWorker(Optional.of(id), address, region));
+        });
+        return workers;
     }
 
-    private static Optional<Map<Integer, List<String>>> routes(Json map, int partitions) {
+    private static Map<Integer, List<String>> routes(Json map, long partitions) {
         Map<Integer, List<String>> routes = new HashMap<>();
         for (Json route : map.members("routes").values()) {
             long partition = route.number("partition").orElse(-1);
-            if (partition < 0 || partition >= partitions) {
-                return Optional.empty();
-            }
+            require(partition >= 0 && partition < partitions);
             routes.put((int) partition, route(route));
         }
-        return Optional.of(routes);
+        return routes;
     }
 
     private static List<String> route(Json route) {
