@@ -1,5 +1,6 @@
 package io.quorate.client.protocol;
 
+import static io.quorate.client.json.RequiredMembers.require;
 import static io.quorate.client.json.RequiredMembers.required;
 
 import io.quorate.api.Consistency;
@@ -22,13 +23,14 @@ import io.quorate.client.RecordsResult;
 import io.quorate.client.http.Header;
 import io.quorate.client.http.WireReply;
 import io.quorate.client.json.Json;
-import io.quorate.client.json.JsonReader;
 import io.quorate.client.json.RequiredMembers;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -125,21 +127,19 @@ public final class ReadReplies {
      *     endless loop
      */
     public static Optional<PageResult> page(WireReply.Response response, Optional<String> start) {
-        return body(response)
-                .filter(body -> body.member("items").orElse(null) instanceof Json.ArrayValue)
-                .filter(body ->
-                        body.member("cursor").isPresent() == body.text("cursor").isPresent())
-                .flatMap(body -> RequiredMembers.parse(
-                        body,
-                        members -> new PageResult.Page(
-                                body.elements("items").stream()
-                                        .map(ReadReplies::listedKey)
-                                        .toList(),
-                                body.text("cursor"))))
-                .filter(page -> !page.items().isEmpty()
-                        || page.cursor().isEmpty()
-                        || !page.cursor().equals(start))
-                .map(PageResult.class::cast);
+        return parse(response, members -> {
+            Json body = members.json();
+            require(body.member("items").orElse(null) instanceof Json.ArrayValue);
+            List<ListedKey> items =
+                    body.elements("items").stream().map(ReadReplies::listedKey).toList();
+            Optional<String> cursor = cursor(members);
+            require(!items.isEmpty() || cursor.isEmpty() || !cursor.equals(start));
+            return new PageResult.Page(items, cursor);
+        });
+    }
+
+    private static Optional<String> cursor(RequiredMembers page) {
+        return page.json().member("cursor").map(any -> page.text("cursor"));
     }
 
     private static ListedKey listedKey(Json item) {
@@ -162,7 +162,7 @@ public final class ReadReplies {
                         required(body.member("elements").map(Json::plain).flatMap(ElementJson::read)).stream()
                                 .map(element -> withTtls ? element : withoutTtl(element))
                                 .toList(),
-                        body.member("cursor").map(cursor -> members.text("cursor"))));
+                        cursor(members)));
     }
 
     private static Element withoutTtl(Element element) {
@@ -173,13 +173,12 @@ public final class ReadReplies {
 
     /** Parses a batch of reads, all of which must have returned a record. The error for a collection includes one. */
     public static Optional<RecordsResult> records(WireReply.Response response, int keys) {
-        return body(response)
-                .filter(body -> body.elements("items").size() == keys)
-                .flatMap(body -> RequiredMembers.parse(
-                        body,
-                        members -> new RecordsResult.Records(body.elements("items").stream()
-                                .map(ReadReplies::record)
-                                .toList())));
+        return parse(response, members -> {
+            List<Json> items = members.json().elements("items");
+            require(items.size() == keys);
+            return new RecordsResult.Records(
+                    items.stream().map(ReadReplies::record).toList());
+        });
     }
 
     private static Optional<Record> record(Json item) {
@@ -200,13 +199,10 @@ public final class ReadReplies {
     }
 
     public static Optional<CountResult> count(WireReply.Response response) {
-        return body(response).flatMap(body -> {
-            OptionalLong count = body.number("count");
-            return count.isPresent() ? Optional.of(new CountResult.Counted(count.getAsLong())) : Optional.empty();
-        });
+        return parse(response, members -> new CountResult.Counted(members.number("count")));
     }
 
-    private static Optional<Json> body(WireReply.Response response) {
-        return response.status() == OK ? JsonReader.read(response.body()) : Optional.empty();
+    private static <T> Optional<T> parse(WireReply.Response response, Function<RequiredMembers, T> parser) {
+        return response.status() == OK ? RequiredMembers.parse(response.json(), parser) : Optional.empty();
     }
 }
