@@ -35,9 +35,10 @@ public final class WriteReplies {
 
     public static WriteReply<WriteResult> single(WireRequest request, WireReply.Response response) {
         if (response.isSuccess()) {
-            return response.revision()
-                    .<WriteReply<WriteResult>>map(revision -> new Final<>(applied(request, response, revision)))
-                    .orElseGet(() -> new InDoubt<>(NO_REVISION));
+            boolean existed = request.method().equals("DELETE")
+                    ? response.header(Header.EXISTED).filter("true"::equals).isPresent()
+                    : response.status() == 200;
+            return applied(response.json(), response.revision(), existed);
         }
         ProblemBody problem = ProblemBody.of(response);
         if (isApplied(problem)) {
@@ -55,22 +56,17 @@ public final class WriteReplies {
     }
 
     private static WriteReply<WriteResult> tooFewAcks(Json body) {
-        return body.text("revision")
-                .flatMap(Revision::parse)
-                .<WriteReply<WriteResult>>map(revision ->
-                        new Final<>(applied(body, revision, body.bool("existed").orElse(false))))
-                .orElseGet(() -> new InDoubt<>(NO_REVISION));
+        return applied(
+                body,
+                body.text("revision").flatMap(Revision::parse),
+                body.bool("existed").orElse(false));
     }
 
-    private static WriteResult applied(WireRequest request, WireReply.Response response, Revision revision) {
-        boolean existed = request.method().equals("DELETE")
-                ? response.header(Header.EXISTED).filter("true"::equals).isPresent()
-                : response.status() == 200;
-        return applied(response.json(), revision, existed);
-    }
-
-    private static WriteResult applied(Json body, Revision revision, boolean existed) {
-        return new WriteResult.Applied(revision, existed, sum(body), copies(body), ExplanationReader.read(body));
+    private static WriteReply<WriteResult> applied(Json body, Optional<Revision> revision, boolean existed) {
+        return revision.isEmpty()
+                ? new InDoubt<>(NO_REVISION)
+                : new Final<>(new WriteResult.Applied(
+                        revision.get(), existed, sum(body), copies(body), ExplanationReader.read(body)));
     }
 
     /** Parses the result of a write in a batch. */
