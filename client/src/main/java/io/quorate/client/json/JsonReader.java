@@ -2,6 +2,7 @@ package io.quorate.client.json;
 
 import io.quorate.api.Bytes;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -148,15 +149,12 @@ public final class JsonReader {
     }
 
     private char hexadecimal() throws MalformedException {
-        require(at + HEX_DIGITS <= text.length());
-        int value = 0;
-        for (int i = 0; i < HEX_DIGITS; i++) {
-            int digit = Character.digit(text.charAt(at), 16);
-            require(digit >= 0 && text.charAt(at) < 0x80);
-            value = value << HEX_DIGITS | digit;
-            at++;
+        at += HEX_DIGITS;
+        try {
+            return (char) HexFormat.fromHexDigits(text, at - HEX_DIGITS, at);
+        } catch (IllegalArgumentException | IndexOutOfBoundsException invalid) {
+            throw new MalformedException();
         }
-        return (char) value;
     }
 
     private static String wellFormed(StringBuilder unescaped) throws MalformedException {
