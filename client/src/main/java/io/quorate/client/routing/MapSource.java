@@ -4,7 +4,6 @@ import io.quorate.client.http.Address;
 import io.quorate.client.http.Transport;
 import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
-import io.quorate.client.json.JsonReader;
 import io.quorate.client.protocol.ProblemBody;
 import io.quorate.client.timing.CallTiming;
 import io.quorate.client.timing.Deadline;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -94,7 +94,7 @@ public final class MapSource {
     private Fetched table(Address address, long millis) throws InterruptedException {
         WireReply reply = transport.send(address, MAP_REQUEST, millis, maxMapBytes);
         if (reply instanceof WireReply.Response response) {
-            return response.isSuccess() ? table(address, response) : rejected(address, response);
+            return table(address, response);
         }
         if (reply instanceof WireReply.TooLarge tooLarge) {
             return new Fetched.Failed(
@@ -106,20 +106,16 @@ public final class MapSource {
     }
 
     private static Fetched table(Address address, WireReply.Response response) {
-        return JsonReader.read(response.body())
-                .flatMap(RouteTableReader::read)
-                .map(table -> usable(address, table))
-                .orElseGet(() -> new Fetched.Failed(address + " did not return a valid partition map", false));
-    }
-
-    private static Fetched rejected(Address address, WireReply.Response response) {
-        return new Fetched.Failed(
-                address + ": " + ProblemBody.of(response).refusal().detail(), response.status() >= 500);
-    }
-
-    private static Fetched usable(Address address, RouteTable table) {
-        return table.workers().isEmpty()
+        if (!response.isSuccess()) {
+            return new Fetched.Failed(
+                    address + ": " + ProblemBody.of(response).refusal().detail(), response.status() >= 500);
+        }
+        Optional<RouteTable> table = RouteTableReader.read(response.json());
+        if (table.isEmpty()) {
+            return new Fetched.Failed(address + " did not return a valid partition map", false);
+        }
+        return table.get().workers().isEmpty()
                 ? new Fetched.Failed(address + ": no worker is registered yet", true)
-                : new Fetched.Table(table);
+                : new Fetched.Table(table.get());
     }
 }
