@@ -239,18 +239,16 @@ public final class QuorateClientBuilder {
                 deadline,
                 largeValueExtension,
                 attemptTimeout,
-                connectTimeout,
                 maxInFlight,
                 maxAttempts,
                 maxResponseBytes,
-                maxMapBytes,
                 region,
                 retryPolicy);
 
         Executor threads = JdkFeatures.threads();
         CallTiming timing = new SystemTiming();
-        HttpTransport transport = new HttpTransport(
-                settings.connectTimeout(), threads, ConnectionSecurity.of(tls, credentials, addresses));
+        HttpTransport transport =
+                new HttpTransport(connectTimeout, threads, ConnectionSecurity.of(tls, credentials, addresses));
         Router router = fixed
                 ? FixedRouter.of(addresses)
                 : new MapRouter(

@@ -14,10 +14,10 @@ public record ClientSettings(
         Duration deadline,
         Duration largeValueExtension,
         Duration attemptTimeout,
-        Duration connectTimeout,
+
         int maxInFlight,
         int maxAttempts,
         int maxResponseBytes,
-        int maxMapBytes,
+
         String region,
         Optional<RetryPolicy> retryPolicy) {}

@@ -126,10 +126,8 @@ class RetryLoopTest {
                 DEADLINE,
                 Duration.ofSeconds(25),
                 Duration.ofMillis(attemptLimitMillis),
-                Duration.ofSeconds(1),
                 8,
                 MAX_ATTEMPTS,
-                1_000,
                 1_000,
                 "",
                 policy);

@@ -83,16 +83,7 @@ class SessionWritesTest {
 
     private SessionWrites writes() {
         ClientSettings settings = new ClientSettings(
-                deadline,
-                Duration.ZERO,
-                Duration.ofMillis(2_500),
-                Duration.ofSeconds(1),
-                8,
-                10,
-                1_000,
-                1_000,
-                "",
-                Optional.empty());
+                deadline, Duration.ZERO, Duration.ofMillis(2_500), 8, 10, 1_000, "", Optional.empty());
         Router directory = new OneWorker();
         return new SessionWrites(new RetryLoop(directory, new Script(), timing, settings), directory, timing, settings);
     }

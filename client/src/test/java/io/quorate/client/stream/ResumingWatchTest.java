@@ -114,16 +114,7 @@ class ResumingWatchTest {
 
     private ResumingWatch run(WatchOptions options) {
         ClientSettings settings = new ClientSettings(
-                Duration.ofSeconds(5),
-                Duration.ZERO,
-                Duration.ofMillis(2_500),
-                Duration.ofSeconds(1),
-                8,
-                10,
-                1_000,
-                1_000,
-                "",
-                Optional.empty());
+                Duration.ofSeconds(5), Duration.ZERO, Duration.ofMillis(2_500), 8, 10, 1_000, "", Optional.empty());
         StreamTransport transport = (address, request, timeoutMillis, maxBody, maxLine) -> {
             assertThat(timeoutMillis).isBetween(1L, 2_500L);
             assertThat(maxLine).isEqualTo(8_000);
