@@ -84,7 +84,7 @@ public final class ClientCalls {
         List<BatchItem> items =
                 keys.stream().<BatchItem>map(BatchItem.Read::new).toList();
         requireSize(items);
-        WireRequest request = BatchRequests.reads(keys);
+        WireRequest request = BatchRequests.batch(items, false);
         Retryable<RecordsResult> call = new RetryableRead<>(
                 request,
                 Kind.LINEARIZABLE,

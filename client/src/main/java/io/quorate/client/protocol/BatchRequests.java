@@ -70,10 +70,6 @@ public final class BatchRequests {
                 "POST", PATH, Map.of(Header.CONTENT_TYPE, KeyRequests.JSON), Optional.of(Bytes.utf8(body)));
     }
 
-    public static WireRequest reads(List<Bytes> keys) {
-        return batch(keys.stream().map(BatchItem.Read::new).map(BatchRequests::json), false);
-    }
-
     /** Encodes a command of a bulk write. The worker validates the value, so that a bad one fails only its own command. */
     public static String bulkItem(Command command) {
         if (command instanceof Command.Delete) {
