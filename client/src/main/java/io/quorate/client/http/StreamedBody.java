@@ -67,13 +67,13 @@ final class StreamedBody implements BodySubscriber<StreamedBody>, AutoCloseable 
         chunks.add(new Chunk.End(detail));
     }
 
-    /** Returns the next chunk, or empty after the timeout. */
-    Optional<Chunk> next(long timeoutMillis) throws InterruptedException {
+    /** Returns the next chunk, or an end after the timeout. */
+    Chunk next(long timeoutMillis) throws InterruptedException {
         Chunk chunk = chunks.poll(timeoutMillis, TimeUnit.MILLISECONDS);
         if (chunk instanceof Chunk.Data) {
             requestNext();
         }
-        return Optional.ofNullable(chunk);
+        return chunk != null ? chunk : new Chunk.End("no data was received for " + timeoutMillis + " ms");
     }
 
     private synchronized void requestNext() {

@@ -30,14 +30,11 @@ final class StreamedLines implements LineStream {
                 }
                 arrived.removeFirst();
             }
-            Optional<Chunk> chunk = body.next(idleTimeoutMillis);
-            if (chunk.isEmpty()) {
-                return new Line.Ended("no data was received for " + idleTimeoutMillis + " ms");
-            }
-            if (chunk.get() instanceof Chunk.End end) {
+            Chunk chunk = body.next(idleTimeoutMillis);
+            if (chunk instanceof Chunk.End end) {
                 return new Line.Ended(end.detail());
             }
-            arrived.addAll(((Chunk.Data) chunk.get()).buffers());
+            arrived.addAll(((Chunk.Data) chunk).buffers());
         }
     }
 
