@@ -14,7 +14,6 @@ final class Pull {
     private static final long TIMEOUT_NANOS = 20_000 * Now.NANOS_PER_MILLI;
 
     private final WorkerContext context;
-    private final Replicas replicas;
     private final long requestId;
     private final long startedNanos;
     private final TreeSet<Integer> pending = new TreeSet<>();
@@ -22,15 +21,14 @@ final class Pull {
     private int repaired;
     private long bytes;
 
-    Pull(WorkerContext context, Replicas replicas, long requestId) {
+    Pull(WorkerContext context, long requestId) {
         this.context = context;
-        this.replicas = replicas;
         this.requestId = requestId;
         this.startedNanos = context.nanos();
     }
 
     /** Starts all checks at once, identified by the request ID. */
-    void start() {
+    void start(Replicas replicas) {
         for (ReplicaRoles replica : replicas.all()) {
             if (!replica.leads()) {
                 pending.add(replica.partition);

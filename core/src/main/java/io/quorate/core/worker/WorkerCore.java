@@ -284,9 +284,9 @@ public final class WorkerCore {
     /** Checks all followers against their leaders; the result is an {@link Effect.PullDone}. */
     public void pull(long requestId, Now now) {
         context.at(now);
-        Pull pull = new Pull(context, replicas, requestId);
+        Pull pull = new Pull(context, requestId);
         pulls.put(requestId, pull);
-        pull.start();
+        pull.start(replicas);
     }
 
     /** The latest backup round that this worker has heard of. */

@@ -12,7 +12,6 @@ import io.quorate.core.log.Space;
 import io.quorate.core.log.SystemKeys;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.redis.KeyspaceEvents;
-import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.context.Effect;
 import io.quorate.core.replica.context.WorkerContext;
 import io.quorate.core.replica.entry.OpenEntry;
@@ -56,7 +55,6 @@ public final class ExpirySweeper implements Cleanup {
     private final LeaderContext leader;
     private final Replica replica;
     private final WorkerContext context;
-    private final LeaderTerm term;
     private final OpenEntry openEntry;
     private final NotificationSetting notifications;
     private final Locks locks;
@@ -83,11 +81,10 @@ public final class ExpirySweeper implements Cleanup {
         this.leader = leader;
         this.replica = leader.replica();
         this.context = leader.worker();
-        this.term = leader.term();
         this.openEntry = leader.openEntry();
         this.notifications = notifications;
         this.keepsRetriesUntilMillis = openEntry.logTimeMillis() + context.settings.idempotencyMillis();
-        this.fields = new FieldSweep(context, replica.partition, term::hasEnded, this::resume);
+        this.fields = new FieldSweep(context, replica.partition, leader.term()::hasEnded, this::resume);
         this.garbage = new GarbageCollector(leader);
         this.unflushed = new UnflushedExpiries(replica.table());
         this.nextMillis = Long.MIN_VALUE;
@@ -236,7 +233,7 @@ public final class ExpirySweeper implements Cleanup {
         RequestView view = new RequestView(leader);
         retryIds.forEach(id -> view.read(Space.SYSTEM, id));
         Runnable finish = () -> {
-            if (!term.hasEnded()) {
+            if (!leader.term().hasEnded()) {
                 boolean isComplete = renew(retryIds, view);
                 searched(expiries, !isComplete || isFull);
             }

@@ -22,7 +22,6 @@ import io.quorate.core.replica.lead.pipeline.PipelineRequest;
 import io.quorate.core.replica.lead.pipeline.ReadOnlyDatabases;
 import io.quorate.core.replica.lead.pipeline.RequestView;
 import io.quorate.core.replica.lead.pipeline.WriteLimits;
-import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.lock.Claim;
 import io.quorate.core.replica.lock.Locks;
 import io.quorate.core.replica.resource.DiskSpace;
@@ -139,7 +138,6 @@ final class Participant implements LeaderComponent {
     private final WorkerContext context;
     private final LeaderTerm term;
     private final OpenEntry openEntry;
-    private final Lease lease;
     private final WriteLimits limits;
     private final Locks locks;
 
@@ -160,7 +158,6 @@ final class Participant implements LeaderComponent {
         this.context = leader.worker();
         this.term = leader.term();
         this.openEntry = leader.openEntry();
-        this.lease = leader.lease();
         this.limits = limits;
         this.locks = leader.locks();
 
@@ -297,7 +294,7 @@ final class Participant implements LeaderComponent {
 
     /** A linearizable read of several keys. */
     void read(Origin origin, TransactionRequest.Read request, long deadlineNanos) {
-        lease.renew();
+        leader.lease().renew();
         call(origin, deadlineNanos, call -> read(call, request)).run();
     }
 

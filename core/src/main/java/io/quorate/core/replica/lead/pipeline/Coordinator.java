@@ -5,14 +5,11 @@ import io.quorate.api.Revision;
 import io.quorate.core.activity.TransactionCounts;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Entry;
-import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.context.LeaderComponent;
 import io.quorate.core.replica.context.WorkerContext;
 import io.quorate.core.replica.entry.OpenEntry;
 import io.quorate.core.replica.entry.TransactionLog;
-import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.lock.Pauses;
-import io.quorate.core.replica.quorum.CommitQueue;
 import io.quorate.core.replica.response.Origin;
 import io.quorate.core.replica.rules.Rule;
 import io.quorate.core.replica.state.Replica;
@@ -49,15 +46,12 @@ public final class Coordinator implements LeaderComponent {
         }
     }
 
+    final TransactionCounts counts;
+    final Map<Integer, Revision> horizons;
     private final LeaderContext leader;
-    private final TransactionCounts counts;
-    private final Map<Integer, Revision> horizons;
     private final Replica replica;
     private final WorkerContext context;
-    private final LeaderTerm term;
     private final OpenEntry openEntry;
-    private final Lease lease;
-    private final CommitQueue commits;
     private final TransactionLog log;
     private final Map<TransactionId, TransactionPlan> active = new LinkedHashMap<>();
     private final Map<TransactionId, Decided> decisions = new LinkedHashMap<>();
@@ -74,17 +68,14 @@ public final class Coordinator implements LeaderComponent {
         this.horizons = horizons;
         this.replica = leader.replica();
         this.context = leader.worker();
-        this.term = leader.term();
         this.openEntry = leader.openEntry();
-        this.lease = leader.lease();
-        this.commits = leader.commits();
         this.log = log;
-        this.pauses = new Pauses(context, term.number(), active.values());
+        this.pauses = new Pauses(context, leader.term().number(), active.values());
     }
 
     /** @param maxReadBytes the limit on the values that it reads */
     public Transaction newTransaction(TransactionPlan plan, long deadlineNanos, long maxReadBytes) {
-        return new Transaction(leader, this, counts, horizons, plan, deadlineNanos, maxReadBytes);
+        return new Transaction(leader, this, plan, deadlineNanos, maxReadBytes);
     }
 
     public Pauses pauses() {
@@ -108,7 +99,7 @@ public final class Coordinator implements LeaderComponent {
 
     /** Starts an attempt, which must be {@linkplain #end ended}. */
     TransactionId begin(TransactionPlan plan) {
-        TransactionId id = new TransactionId(replica.partition, term.number(), ++lastNumber);
+        TransactionId id = new TransactionId(replica.partition, leader.term().number(), ++lastNumber);
         active.put(id, plan);
         return id;
     }
@@ -129,7 +120,7 @@ public final class Coordinator implements LeaderComponent {
                 && (decisions.containsKey(id)
                         ? context.rules.enforces(Rule.DECISION_AWAITS_COMMIT)
                         : context.rules.enforces(Rule.LOCKS_LAST_UNTIL_COMMIT));
-        commits.await(waits ? openEntry.lastAssignedIndex() : 0, () -> {
+        leader.commits().await(waits ? openEntry.lastAssignedIndex() : 0, () -> {
             active.remove(id);
             Decided decided = decisions.get(id);
             for (int partition : participants) {
@@ -191,14 +182,14 @@ public final class Coordinator implements LeaderComponent {
     /** Needs no lease: no later leader can commit an attempt of this term or an earlier one that this log lacks. */
     public void mayRelease(Origin origin, TransactionId id) {
         boolean hasAborted = !decisions.containsKey(id)
-                && context.rules.presumesAbort(id.term(), term.number(), active.containsKey(id));
+                && context.rules.presumesAbort(id.term(), leader.term().number(), active.containsKey(id));
         replica.reply(origin, hasAborted ? TransactionReply.DONE : TransactionReply.REFUSED);
     }
 
     /** The lease shows that no successor has committed transactions during the pause. */
     public void resume(Origin origin, TransactionReply.Paused pause, long deadlineNanos) {
         TransactionReply reply = pauses.resume(pause) ? TransactionReply.DONE : TransactionReply.REFUSED;
-        lease.confirm(
+        leader.lease().confirm(
                 origin,
                 context.nanos(),
                 deadlineNanos,

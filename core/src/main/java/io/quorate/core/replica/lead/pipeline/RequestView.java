@@ -19,7 +19,6 @@ import io.quorate.core.replica.evaluation.PendingLoads;
 import io.quorate.core.replica.evaluation.PendingLoads.StoreKey;
 import io.quorate.core.replica.evaluation.RemoteKeys;
 import io.quorate.core.replica.evaluation.ScannedKeys;
-import io.quorate.core.replica.lock.LongLocks;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.table.FrozenTable;
 import io.quorate.core.replica.table.Lookup;
@@ -43,7 +42,6 @@ import org.jspecify.annotations.Nullable;
  * load has completed. A page of keys is always a miss at first; one is loaded in each round.
  */
 public final class RequestView implements PartitionView {
-
     private static final Value OMITTED = Value.raw(Bytes.EMPTY, "");
 
     /** Smaller strings take at most half of an atomic command's budget. */
@@ -71,8 +69,7 @@ public final class RequestView implements PartitionView {
     private final Replica replica;
     private final WorkerContext context;
     private final OpenEntry openEntry;
-    private final PendingLoads loads;
-    private final LongLocks longLocks;
+    private final LeaderContext leader;
     // Most requests need none of these, so each is created for its first element.
     private Map<StoreKey, Loaded> stored = Collections.emptyMap();
     private SequencedSet<StoreKey> misses = NO_MISSES;
@@ -102,8 +99,7 @@ public final class RequestView implements PartitionView {
         this.replica = leader.replica();
         this.context = leader.worker();
         this.openEntry = leader.openEntry();
-        this.loads = leader.loads();
-        this.longLocks = leader.longLocks();
+        this.leader = leader;
     }
 
     /** Adds the keys that a transaction has got from other partitions. */
@@ -200,7 +196,7 @@ public final class RequestView implements PartitionView {
             return remote.unexpired(key).map(remote.evaluation(key, openEntry.evaluation())::toWallTime);
         }
         // Only some pages of a key that a long write has locked may be written. The command waits for that key anyway.
-        Record found = longLocks.holds(key) ? null : find(Space.KEYS, key);
+        Record found = leader.longLocks().holds(key) ? null : find(Space.KEYS, key);
         if (found != null && FieldTimes.of(found.value()).earliestMillis() <= openEntry.logTimeMillis()) {
             // The command may see any field as expired that is due by now.
             hasExpired(openEntry.logTimeMillis());
@@ -295,7 +291,7 @@ public final class RequestView implements PartitionView {
             return known.record().map(record -> needed(at.space(), at.key(), record));
         }
         Optional<RedisEnvironment.Stored> now =
-                ++inlineReads > MAX_INLINE_READS || loads.isInFlight(at.space(), at.key())
+                ++inlineReads > MAX_INLINE_READS || leader.loads().isInFlight(at.space(), at.key())
                         ? Optional.empty()
                         : context.redis().readNow(replica.partition, at.space(), at.key());
         if (now.isEmpty()) {
@@ -327,7 +323,7 @@ public final class RequestView implements PartitionView {
     public void prefetch(Bytes key) {
         StoreKey at = new StoreKey(Space.KEYS, key);
         if (misses.size() < Budget.MAX_KEYS
-                && prefetches.size() * loads.lastRecordBytes() < MAX_PREFETCHED_BYTES
+                && prefetches.size() * leader.loads().lastRecordBytes() < MAX_PREFETCHED_BYTES
                 && !stored.containsKey(at)
                 && !misses.contains(at)
                 && openEntry.lookup(Space.KEYS, key) instanceof Lookup.NotInMemory) {
@@ -397,7 +393,7 @@ public final class RequestView implements PartitionView {
             StoreKey at = misses.removeFirst();
             skipChanged();
             loading++;
-            loads.load(
+            leader.loads().load(
                     at,
                     record -> {
                         arrived(at, record);

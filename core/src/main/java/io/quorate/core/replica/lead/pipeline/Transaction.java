@@ -4,7 +4,6 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.api.Revision;
-import io.quorate.core.activity.TransactionCounts;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Entry;
 import io.quorate.core.replica.context.WorkerContext;
@@ -72,8 +71,6 @@ public final class Transaction {
     private final Coordinator coordinator;
     private final int ownPartition;
     private final WorkerContext context;
-    private final TransactionCounts counts;
-    private final Map<Integer, Revision> horizons;
     private final TransactionPlan plan;
     private final long deadlineNanos;
     private final long maxReadBytes;
@@ -88,19 +85,11 @@ public final class Transaction {
     private long patienceNanos = FIRST_PATIENCE_NANOS;
 
     Transaction(
-            LeaderContext leader,
-            Coordinator coordinator,
-            TransactionCounts counts,
-            Map<Integer, Revision> horizons,
-            TransactionPlan plan,
-            long deadlineNanos,
-            long maxReadBytes) {
+            LeaderContext leader, Coordinator coordinator, TransactionPlan plan, long deadlineNanos, long maxReadBytes) {
         this.leader = leader;
         this.coordinator = coordinator;
         this.ownPartition = leader.replica().partition;
         this.context = leader.worker();
-        this.counts = counts;
-        this.horizons = horizons;
         this.plan = plan;
         this.deadlineNanos = deadlineNanos - Math.clamp((deadlineNanos - context.nanos()) / 8, 0, MAX_MARGIN_NANOS);
         this.maxReadBytes = maxReadBytes;
@@ -164,7 +153,7 @@ public final class Transaction {
 
     private Attempt next(@Nullable TransactionId id) {
         if (attempts++ > 0) {
-            counts.countConflict();
+            coordinator.counts.countConflict();
         }
         Attempt attempt = new Attempt(ownPartition, id);
         current = attempt;
@@ -177,11 +166,11 @@ public final class Transaction {
         for (int partition : partitions) {
             List<KeyUse> uses = plan.uses(partition);
             var request = new TransactionRequest.Read(uses, maxReadBytes / partitions.size());
-            Revision horizon = horizons.getOrDefault(partition, Revision.NONE);
+            Revision horizon = coordinator.horizons.getOrDefault(partition, Revision.NONE);
             call(attempt, partition, request, deadlineNanos, records -> {
                 attempt.remote.add(partition, uses, records);
                 first.put(partition, records);
-                horizons.put(partition, records.revision());
+                coordinator.horizons.put(partition, records.revision());
                 attempt.hasRecentVersion |= !records.predates(horizon);
                 if (first.size() < partitions.size()) {
                     return;
@@ -348,7 +337,7 @@ public final class Transaction {
 
     private void fail(Outcome.NotApplied reason) {
         stop(false);
-        counts.countAborted();
+        coordinator.counts.countAborted();
         onFailure.accept(reason);
     }
 
@@ -364,7 +353,7 @@ public final class Transaction {
     /** Ends the transaction, once the request has been logged or answered. */
     void end() {
         if (isReady()) {
-            counts.countCompleted();
+            coordinator.counts.countCompleted();
         }
         stop(!leader.term().hasEnded());
     }
