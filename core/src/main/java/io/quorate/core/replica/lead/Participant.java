@@ -242,7 +242,7 @@ final class Participant implements LeaderComponent {
             return Optional.of(new Next.Reject(ReadOnlyDatabases.REJECTION));
         }
         boolean addsData = request.keys().stream().anyMatch(use -> use.access() == KeyUse.Access.WRITE);
-        Optional<Outcome.NotApplied> rejection = addsData && limits.diskSpace() != DiskSpace.SUFFICIENT
+        Optional<Outcome.NotApplied> rejection = addsData && limits.pressure.diskSpace() != DiskSpace.SUFFICIENT
                 ? Optional.of(limits.diskFull())
                 : limits.backpressure(call.deadlineNanos, addsData);
         if (rejection.isEmpty() && !limits.sizes.isEmpty()) {

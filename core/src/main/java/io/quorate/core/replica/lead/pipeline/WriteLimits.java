@@ -6,13 +6,10 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.redis.SpaceUse;
-import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.context.WorkerContext;
 import io.quorate.core.replica.limit.LimitedDatabase;
 import io.quorate.core.replica.limit.SizeLimits;
 import io.quorate.core.replica.quorum.Quorum;
-import io.quorate.core.replica.quorum.StallDetector;
-import io.quorate.core.replica.quorum.WriteResponder;
 import io.quorate.core.replica.resource.Backpressure;
 import io.quorate.core.replica.resource.DiskSpace;
 import io.quorate.core.replica.response.Responder;
@@ -25,12 +22,10 @@ import java.util.stream.Stream;
 public final class WriteLimits {
     public final SizeLimits sizes;
     public final ReadOnlyDatabases readOnly;
+    public final Backpressure pressure;
     private final Replica replica;
     private final WorkerContext context;
-    private final Backpressure pressure;
-    private final LeaderTerm term;
-    private final StallDetector stall;
-    private final WriteResponder responder;
+    private final Quorum quorum;
 
     public WriteLimits(LeaderContext leader, Quorum quorum, Backpressure pressure, SizeLimits sizes) {
         this.sizes = sizes;
@@ -38,9 +33,7 @@ public final class WriteLimits {
         this.replica = leader.replica();
         this.context = leader.worker();
         this.pressure = pressure;
-        this.term = quorum.term;
-        this.stall = quorum.stall;
-        this.responder = quorum.responder;
+        this.quorum = quorum;
     }
 
     /** Returns the rejection, or empty if the write is admitted. */
@@ -53,7 +46,7 @@ public final class WriteLimits {
         if (busy.isEmpty() && !sizes.isEmpty()) {
             busy = sizeRejection(growingKeys(request));
         }
-        return busy.isPresent() ? Optional.of(busy.get()) : responder.rejection(request);
+        return busy.isPresent() ? Optional.of(busy.get()) : quorum.responder.rejection(request);
     }
 
     /** The keys in which a write may store more than they have. */
@@ -94,20 +87,6 @@ public final class WriteLimits {
                 : Optional.empty();
     }
 
-    public DiskSpace diskSpace() {
-        return pressure.diskSpace();
-    }
-
-    /** Whether the worker's memory or log has no room for client writes. */
-    public boolean isWorkerFull() {
-        return pressure.memoryIsLow() || pressure.logIsFull();
-    }
-
-    /** Whether a large write would take the memory that other clients' writes need. */
-    public boolean isMemoryReduced() {
-        return pressure.memoryIsReduced();
-    }
-
     public Outcome.NotApplied diskFull() {
         return new Outcome.NotApplied(
                 Problem.DISK_FULL,
@@ -119,13 +98,13 @@ public final class WriteLimits {
         if (context.nanos() >= deadlineNanos) {
             return notApplied(Problem.NO_QUORUM, "the deadline passed before the leader could process the write");
         }
-        if (stall.isStalled()) {
+        if (quorum.stall.isStalled()) {
             return notApplied(
                     Problem.NO_QUORUM,
                     "fewer than %d of %d replicas of partition %d can be reached%s"
                             .formatted(
-                                    term.configuration().writeQuorum(),
-                                    term.configuration().members().size(),
+                                    quorum.term.configuration().writeQuorum(),
+                                    quorum.term.configuration().members().size(),
                                     replica.partition,
                                     Responder.SEE_STATUS));
         }

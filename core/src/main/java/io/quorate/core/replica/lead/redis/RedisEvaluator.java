@@ -300,7 +300,7 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
         }
         if (isFull) {
             log.add(Errors.failure(Errors.OVER_LIMIT));
-        } else if (!limits.diskSpace().admits(done.spaceUse())) {
+        } else if (!limits.pressure.diskSpace().admits(done.spaceUse())) {
             log.add(Errors.of(Problem.DISK_FULL, limits.diskFull().detail()));
         } else if (request.attempt().isPresent()) {
             log.add(done.reply(), done.changes(), shared.budget().changedBytes());

@@ -42,7 +42,6 @@ import org.jspecify.annotations.Nullable;
  * <p>The partition has one record of {@link StagedParts}, so writes take turns. The caller locks the written keys.
  */
 public final class StagedWrites implements LeaderComponent {
-
     private static final long BACKOFF_NANOS = 2 * Now.NANOS_PER_MILLI;
     private static final long RELOAD_NANOS = 40 * Now.NANOS_PER_MILLI;
 
@@ -135,7 +134,7 @@ public final class StagedWrites implements LeaderComponent {
      *     is not called, and the outcome is unknown.
      */
     void write(Parts parts, SpaceUse use, LongConsumer ended) {
-        if (!limits.diskSpace().admits(use)) {
+        if (!limits.pressure.diskSpace().admits(use)) {
             ended.accept(0);
         } else if (parts.size() == 1) {
             openEntry.close();
@@ -190,13 +189,14 @@ public final class StagedWrites implements LeaderComponent {
 
     /** Only a full worker stops a write for longer than the patience, because the write holds locks. */
     private boolean mustYield() {
-        return limits.isWorkerFull()
+        return limits.pressure.memoryIsLow()
+                || limits.pressure.logIsFull()
                 || (context.nanos() < progressNanos + Watches.PATIENCE_NANOS
-                        && (limits.isMemoryReduced() || watches.expectsPolls()));
+                        && (limits.pressure.memoryIsReduced() || watches.expectsPolls()));
     }
 
     private void step(Write write) {
-        if (phase == Phase.STAGE && !limits.diskSpace().admits(write.use())) {
+        if (phase == Phase.STAGE && !limits.pressure.diskSpace().admits(write.use())) {
             phase = Phase.DISCARD;
         }
         if (phase == Phase.APPLY && unapplied.isEmpty()) {
