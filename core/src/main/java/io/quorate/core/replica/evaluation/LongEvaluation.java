@@ -31,7 +31,6 @@ import java.util.Optional;
 
 /** Runs the first atomic command of a request off the event loop, and encodes its changes (ADR 53). */
 public final class LongEvaluation implements LongTask {
-
     /**
      * @param misdirected the reply if a key is not the partition's
      * @param level the cluster's feature level
@@ -54,7 +53,6 @@ public final class LongEvaluation implements LongTask {
 
     /** @param parts none if nothing changes; the last one ends with the retry record */
     public record Result(Reply reply, Parts parts, SpaceUse spaceUse, boolean hasPublished, BitSet databases) {
-
         public static Result unchanged(Reply reply) {
             return new Result(reply, Parts.none(), SpaceUse.NONE, false, new BitSet());
         }
@@ -64,16 +62,16 @@ public final class LongEvaluation implements LongTask {
         }
     }
 
-    private final Input input;
+    final Input input;
+    final Entry start;
+    final Footprint footprint;
+    final Removals removals;
+    MemoryRange unflushed;
     private final RedisBatch request;
-    private final Entry start;
-    private final Footprint footprint;
-    private final Removals removals;
     private final long partBytes;
     private final OwnQueries queries = new OwnQueries();
     private boolean awaitsIndexes;
     private boolean hasSnapshot;
-    private MemoryRange unflushed;
     private Optional<Result> result = Optional.empty();
 
     /**
@@ -129,7 +127,7 @@ public final class LongEvaluation implements LongTask {
             return;
         }
         Budget budget = new Budget(host);
-        StoredView view = new StoredView(input, host, unflushed, start, footprint, removals, budget, queries);
+        StoredView view = new StoredView(this, host, budget);
         var context = new Keyspace.Context(
                 request.database(),
                 start.clockOffset().toWallTime(start.logTimeMillis()),

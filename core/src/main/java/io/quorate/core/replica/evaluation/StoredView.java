@@ -13,16 +13,12 @@ import io.quorate.core.log.StagedParts;
 import io.quorate.core.message.KeyCounts;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
-import io.quorate.core.redis.CommandEngine;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.PartitionView;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.replica.context.LongTask;
-import io.quorate.core.replica.index.OwnQueries;
 import io.quorate.core.replica.lock.Footprint;
-import io.quorate.core.replica.state.Removals;
-import io.quorate.core.replica.table.MemoryRange;
 import io.quorate.core.replica.table.ScannedPage;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,49 +30,30 @@ import java.util.OptionalLong;
  * had locked stops the evaluation.
  */
 final class StoredView implements PartitionView {
-
     /** Above the serial numbers of the IDs that the event loop creates. */
     private static final long FIRST_SERIAL = 1L << 48;
 
     /** No client sees this, because the request runs again. */
     private static final String LOCKED = "TRYAGAIN a key is locked";
 
-    private final int partition;
-    private final int level;
-    private final LongTask.Host store;
-    private final MemoryRange unflushed;
+    private final LongEvaluation task;
     private final Entry start;
     private final Footprint footprint;
-    private final Removals removals;
+    private final LongTask.Host store;
     private final Budget budget;
-    private final CommandEngine.Scope scope;
-    private final OwnQueries queries;
     private final List<Bytes> createdIds = new ArrayList<>();
     private long serial = FIRST_SERIAL;
 
-    StoredView(
-            LongEvaluation.Input input,
-            LongTask.Host store,
-            MemoryRange unflushed,
-            Entry start,
-            Footprint footprint,
-            Removals removals,
-            Budget budget,
-            OwnQueries queries) {
-        this.scope = input.scope();
-        this.queries = queries;
-        this.removals = removals;
-        this.footprint = footprint;
-        this.budget = budget;
-        this.partition = input.request().partition();
-        this.level = input.level();
+    StoredView(LongEvaluation task, LongTask.Host store, Budget budget) {
+        this.task = task;
+        this.start = task.start;
+        this.footprint = task.footprint;
         this.store = store;
-        this.unflushed = unflushed;
-        this.start = start;
+        this.budget = budget;
     }
 
     private Optional<Record> read(Space space, Bytes key) {
-        return unflushed.read(space, key, store::read);
+        return task.unflushed.read(space, key, store::read);
     }
 
     @Override
@@ -110,15 +87,15 @@ final class StoredView implements PartitionView {
             budget.stop(LOCKED);
             return Page.EMPTY;
         }
-        var request = new ScanRequest(partition, prefix, from, limit, ScanRequest.MAX_BYTES, ScanDetail.KEYS);
-        ScannedPage page = unflushed.page(request, store::scan);
+        var request = new ScanRequest(task.input.request().partition(), prefix, from, limit, ScanRequest.MAX_BYTES, ScanDetail.KEYS);
+        ScannedPage page = task.unflushed.page(request, store::scan);
         page.records().forEach(each -> footprint.found(each.key(), each.record()));
         return new Page(page.records().stream().map(KeyedRecord::key).toList(), page.next());
     }
 
     @Override
     public OptionalLong maintainedCount(int database) {
-        return unflushed.isEmpty() && footprint.mayList(Databases.prefix(database))
+        return task.unflushed.isEmpty() && footprint.mayList(Databases.prefix(database))
                 ? store.counts().stream()
                         .flatMap(List::stream)
                         .filter(counts -> counts.database() == database && counts.isMarked())
@@ -134,17 +111,17 @@ final class StoredView implements PartitionView {
 
     @Override
     public Revision watchRemoval(Bytes key) {
-        return removals.last();
+        return task.removals.last();
     }
 
     @Override
     public boolean mayBeWatched(Bytes key) {
-        return removals.mayBeWatched(key);
+        return task.removals.mayBeWatched(key);
     }
 
     @Override
     public Revision lastRemoval(Bytes key) {
-        return removals.lastOf(key);
+        return task.removals.lastOf(key);
     }
 
     @Override
@@ -153,13 +130,13 @@ final class StoredView implements PartitionView {
             budget.stop(LOCKED);
             return Reply.NULL;
         }
-        footprint.expiresAt(queries.expiresMillis());
-        return queries.run(query, keyspace, scope, store);
+        footprint.expiresAt(task.queries().expiresMillis());
+        return task.queries().run(query, keyspace, task.input.scope(), store);
     }
 
     @Override
     public int level() {
-        return level;
+        return task.input.level();
     }
 
     @Override
