@@ -23,29 +23,49 @@ import java.util.TreeSet;
 
 /** Divides the changes of a long request into encoded parts, each of which fits into an entry. */
 final class PartWriter implements ChangeSink {
-
     /** Bounds the time for which a replica's event loop applies one part. */
     private static final int MAX_CHANGES = 2_048;
 
     /** Several parts of this size are in flight at once, and each is encoded only once for the disk and all peers. */
     private static final long MAX_BYTES = 240 << 10;
 
+    /** Encoded parts, and the changes of the next one. */
+    private final class Series {
+        final Deque<Bytes> parts = new ArrayDeque<>();
+        final List<Change> changes = new ArrayList<>();
+        long bytes;
+
+        void add(Change change) {
+            int size = EntrySizes.of(change);
+            if (!fits(changes.size() + 1, bytes + size)) {
+                endPart();
+            }
+            changes.add(change);
+            bytes += size;
+        }
+
+        void endPart() {
+            if (!changes.isEmpty() && !budget.isExceeded()) {
+                writer.clear();
+                EntryCodecV1.write(writer, new Entry(start.term(), start.index(), 0, start.logTimeMillis(), 0, changes));
+                budget.retain(writer.size());
+                parts.add(writer.toBytes());
+            }
+            changes.clear();
+            bytes = 0;
+        }
+    }
+
     private final Entry start;
     private final Evaluation evaluation;
     private final long maxBytes;
     private final Budget budget;
-
     private final ByteWriter writer = new ByteWriter();
-    private final Deque<Bytes> parts = new ArrayDeque<>();
-    private final List<Change> changes = new ArrayList<>();
-    private long bytes;
-    private boolean hasPublished;
-
     private final NavigableSet<Bytes> createdIds;
     private final Set<Bytes> freshIds = new TreeSet<>();
-    private final Deque<Bytes> freshParts = new ArrayDeque<>();
-    private final List<Change> freshPages = new ArrayList<>();
-    private long freshBytes;
+    private final Series fresh = new Series();
+    private final Series others = new Series();
+    private boolean hasPublished;
 
     /**
      * @param maxBytes only a part with a single change is larger
@@ -60,29 +80,19 @@ final class PartWriter implements ChangeSink {
     }
 
     void add(Change change) {
-        int size = EntrySizes.of(change);
-        if (change instanceof Change.PutPage page && addFresh(page, size)) {
-            return;
+        if (!(change instanceof Change.PutPage page && addFresh(page))) {
+            others.add(change);
         }
-        if (!fits(changes.size() + 1, bytes + size)) {
-            endPart();
-        }
-        changes.add(change);
-        bytes += size;
     }
 
     /** Returns false if the page has to be staged. One that expires could take effect before the decision. */
-    private boolean addFresh(Change.PutPage page, int size) {
+    private boolean addFresh(Change.PutPage page) {
         Bytes id = createdIds.floor(page.key());
         if (id == null || !page.key().startsWith(id) || page.record().expiresMillis() != Record.NEVER) {
             return false;
         }
-        if (!fits(freshPages.size() + 1, freshBytes + size)) {
-            endFreshPart();
-        }
         freshIds.add(id);
-        freshPages.add(page);
-        freshBytes += size;
+        fresh.add(page);
         return true;
     }
 
@@ -121,37 +131,17 @@ final class PartWriter implements ChangeSink {
     }
 
     boolean isEmpty() {
-        return parts.isEmpty() && changes.isEmpty();
+        return others.parts.isEmpty() && others.changes.isEmpty();
     }
 
     /** The parts are incomplete if the budget is exceeded. */
     Parts finish() {
-        if (parts.isEmpty() && fits(freshPages.size() + changes.size(), freshBytes + bytes)) {
-            changes.addAll(0, freshPages);
+        if (others.parts.isEmpty() && fits(fresh.changes.size() + others.changes.size(), fresh.bytes + others.bytes)) {
+            others.changes.addAll(0, fresh.changes);
         } else {
-            endFreshPart();
+            fresh.endPart();
         }
-        endPart();
-        return new Parts(List.copyOf(freshIds), freshParts, parts);
-    }
-
-    private void endPart() {
-        encode(changes, parts);
-        bytes = 0;
-    }
-
-    private void endFreshPart() {
-        encode(freshPages, freshParts);
-        freshBytes = 0;
-    }
-
-    private void encode(List<Change> from, Deque<Bytes> to) {
-        if (!from.isEmpty() && !budget.isExceeded()) {
-            writer.clear();
-            EntryCodecV1.write(writer, new Entry(start.term(), start.index(), 0, start.logTimeMillis(), 0, from));
-            budget.retain(writer.size());
-            to.add(writer.toBytes());
-        }
-        from.clear();
+        others.endPart();
+        return new Parts(List.copyOf(freshIds), fresh.parts, others.parts);
     }
 }
