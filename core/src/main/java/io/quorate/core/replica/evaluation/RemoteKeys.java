@@ -11,6 +11,7 @@ import io.quorate.core.log.Entry;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.transaction.KeyUse;
 import io.quorate.core.transaction.TransactionPlan;
+import io.quorate.core.transaction.TransactionRecord;
 import io.quorate.core.transaction.TransactionReply;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.SequencedSet;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -49,8 +50,12 @@ public final class RemoteKeys {
 
     private record Key(Part part, Optional<Record> record) {}
 
-    /** @param id the collection's ID in its partition */
-    private record Owner(Part part, Bytes id) {}
+    /** A collection, with its ID in its partition and here. */
+    private record Owner(Part part, Bytes id, Bytes alias) {
+        Bytes translate(Bytes page) {
+            return PageKeys.moved(page, alias, id);
+        }
+    }
 
     /** Pages to read from a partition, by their keys there and here. */
     public record MissedPages(int partition, Revision intent, List<Bytes> keys, List<Bytes> aliases) {}
@@ -60,7 +65,7 @@ public final class RemoteKeys {
     private final Map<Bytes, Key> keys = new LinkedHashMap<>();
     private final Map<Bytes, Owner> owners = new LinkedHashMap<>();
     private final Map<Bytes, Optional<Record>> pages = new LinkedHashMap<>();
-    private final Set<Bytes> missedPages = new LinkedHashSet<>();
+    private final SequencedSet<Bytes> missedPages = new LinkedHashSet<>();
     private long bytes;
 
     public RemoteKeys(int coordinator) {
@@ -83,7 +88,7 @@ public final class RemoteKeys {
             return record;
         }
         Bytes alias = PageKeys.qualified(id, Limits.MAX_PARTITIONS + part.partition);
-        owners.put(alias, new Owner(part, id));
+        owners.put(alias, new Owner(part, id, alias));
         return withId(record, alias);
     }
 
@@ -143,7 +148,7 @@ public final class RemoteKeys {
         if (change instanceof Change.Put(Bytes key, Record record)
                 && !StoredCollection.idOf(record.value()).isEmpty()) {
             Owner owner =
-                    owners.computeIfAbsent(StoredCollection.idOf(record.value()), id -> new Owner(known.part(), id));
+                    owners.computeIfAbsent(StoredCollection.idOf(record.value()), id -> new Owner(known.part(), id, id));
             translated = new Change.Put(key, withId(record, owner.id()));
         }
         known.part().changes.add(translated);
@@ -156,31 +161,25 @@ public final class RemoteKeys {
      * @param content empty to remove the page, or all pages if the key is an ID
      */
     public boolean takePage(Bytes key, Bytes content) {
-        Map.Entry<Bytes, Owner> owner = ownerOf(key);
+        Owner owner = ownerOf(key);
         if (owner == null) {
             return false;
         }
-        Part part = owner.getValue().part();
+        Part part = owner.part();
         Record record =
                 Record.of(Value.raw(content, ""), part.reply.revision(), part.reply.logTimeMillis(), Record.NEVER);
-        part.changes.add(
-                content.isEmpty()
-                        ? new Change.DeletePage(translate(key, owner))
-                        : new Change.PutPage(translate(key, owner), record));
+        Bytes page = owner.translate(key);
+        part.changes.add(content.isEmpty() ? new Change.DeletePage(page) : new Change.PutPage(page, record));
         return true;
     }
 
-    private Map.@Nullable Entry<Bytes, Owner> ownerOf(Bytes page) {
+    private @Nullable Owner ownerOf(Bytes page) {
         return owners.isEmpty()
                 ? null
-                : owners.entrySet().stream()
-                        .filter(each -> page.startsWith(each.getKey()))
+                : owners.values().stream()
+                        .filter(owner -> page.startsWith(owner.alias()))
                         .findFirst()
                         .orElse(null);
-    }
-
-    private static Bytes translate(Bytes page, Map.Entry<Bytes, Owner> owner) {
-        return PageKeys.moved(page, owner.getKey(), owner.getValue().id());
     }
 
     public boolean hasPage(Bytes key) {
@@ -203,14 +202,12 @@ public final class RemoteKeys {
 
     /** Returns the missed pages of one partition. The others are missed again in the next round. */
     public MissedPages takeMisses() {
-        Part part = Objects.requireNonNull(ownerOf(missedPages.iterator().next()))
-                .getValue()
-                .part();
+        Part part = Objects.requireNonNull(ownerOf(missedPages.getFirst())).part();
         var missed = new MissedPages(part.partition, part.reply.revision(), new ArrayList<>(), new ArrayList<>());
         for (Bytes alias : missedPages) {
-            Map.Entry<Bytes, Owner> owner = Objects.requireNonNull(ownerOf(alias));
-            if (owner.getValue().part() == part && missed.keys().size() < TransactionPlan.MAX_KEYS) {
-                missed.keys().add(translate(alias, owner));
+            Owner owner = Objects.requireNonNull(ownerOf(alias));
+            if (owner.part() == part && missed.keys().size() < TransactionPlan.MAX_KEYS) {
+                missed.keys().add(owner.translate(alias));
                 missed.aliases().add(alias);
             }
         }
