@@ -257,13 +257,7 @@ final class WriteEvaluator {
         openEntry.makeRoomFor(List.of(command.key()), Optional.empty());
         long logTime = openEntry.logTimeMillis();
         PendingWrite write = new PendingWrite(attempt.origin, openEntry.revision());
-        openEntry.add(
-                switch (openEntry.evaluation().of(command, Optional.empty())) {
-                    case Evaluation.Result.Store store -> new Change.Put(command.key(), store.record());
-                    case Evaluation.Result.Remove _ -> new Change.Delete(command.key());
-                    case Evaluation.Result.Read _, Evaluation.Result.Reject _ ->
-                        throw new IllegalStateException("a blind write cannot be rejected");
-                });
+        openEntry.add(openEntry.evaluation().changeOf(command, Optional.empty()));
         switch (before) {
             case Lookup.Found(Record record) -> write.existed = !record.expiredAt(logTime);
             case Lookup.Absent _ -> write.existed = false;
