@@ -19,16 +19,16 @@ public final class ConsistencyCheck {
     /** The result of a check; {@code bytes} is the size of the repair snapshot. */
     public record Result(int partition, boolean repaired, long bytes) {}
 
+    private record Digest(long index, long value) {}
+
     private final Replica replica;
     private final WorkerContext context;
     private final Follower follower;
     private final Map<Long, String> requesters = new HashMap<>();
     private long activeCheck;
     private Consumer<Result> onResult = _ -> {};
-    private @Nullable Long ownDigest;
-    private @Nullable Long leaderDigest;
-    private long digestIndex;
-    private long leaderIndex;
+    private @Nullable Digest ownDigest;
+    private @Nullable Digest leaderDigest;
 
     public ConsistencyCheck(Replica replica, WorkerContext context, Follower follower) {
         this.replica = replica;
@@ -71,41 +71,36 @@ public final class ConsistencyCheck {
                             replica.partition, replica.term(), context.self, comparison, index, digest)));
         }
         if (activeCheck == comparison) {
-            ownDigest = digest;
-            digestIndex = index;
+            ownDigest = new Digest(index, digest);
             compare();
         }
     }
 
     public void leaderReplied(Replication.ChecksumReply reply) {
         if (reply.comparison() == activeCheck) {
-            leaderDigest = reply.digest();
-            leaderIndex = reply.index();
+            leaderDigest = new Digest(reply.index(), reply.digest());
             compare();
         }
     }
 
     private void compare() {
-        if (ownDigest == null || leaderDigest == null || digestIndex != leaderIndex) {
-            return;
-        }
-        if (ownDigest.equals(leaderDigest)) {
+        if (ownDigest != null && ownDigest.equals(leaderDigest)) {
             finish(false, 0);
-            return;
+        } else {
+            requestRepair();
         }
-        requestRepair();
     }
 
     /** On a follower: requests a snapshot if the digests differ. */
     void requestRepair() {
-        if (awaitsRepair()) {
-            follower.requestRepair(digestIndex);
+        if (ownDigest != null && awaitsRepair()) {
+            follower.requestRepair(ownDigest.index());
         }
     }
 
     /** Whether the follower is waiting for a snapshot because the digests differ. */
     boolean awaitsRepair() {
-        return ownDigest != null && leaderDigest != null && digestIndex == leaderIndex;
+        return ownDigest != null && leaderDigest != null && ownDigest.index() == leaderDigest.index();
     }
 
     /** Finishes the check after the snapshot was installed. */

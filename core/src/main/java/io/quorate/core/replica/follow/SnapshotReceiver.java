@@ -131,8 +131,7 @@ public final class SnapshotReceiver {
 
     /** Discards a snapshot that the log overtook while it was being staged, so that no applied entry is lost. */
     private void abandon(SnapshotChunk overtaken) {
-        first = null;
-        replica.store().submit(new Effect.AbandonSnapshot(replica.partition, transfer));
+        cancel();
         reject(overtaken);
     }
 
