@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A leader's term, its configuration and the {@link Progress} of each peer; {@code ProgressTracker} in etcd's raft. */
@@ -65,14 +66,9 @@ public final class LeaderTerm {
 
     /** Replaces the set of learners; returns the peers that are no longer replicated to. */
     public List<Progress> updateLearners(List<Member> next) {
-        List<Progress> removed = new ArrayList<>();
-        learners.values().removeIf(progress -> {
-            boolean isRemoved = !next.contains(progress.member);
-            if (isRemoved) {
-                removed.add(progress);
-            }
-            return isRemoved;
-        });
+        List<Progress> removed = new ArrayList<>(learners.values());
+        removed.removeIf(progress -> next.contains(progress.member));
+        learners.keySet().retainAll(next);
         for (Member member : next) {
             if (!configuration.contains(member) && !learners.containsKey(member)) {
                 Progress progress =
@@ -82,9 +78,7 @@ public final class LeaderTerm {
                 removed.addAll(markReplacedDisks(member));
             }
         }
-        List<Progress> all = new ArrayList<>(members);
-        all.addAll(learners.values());
-        peers = List.copyOf(all);
+        peers = Stream.concat(members.stream(), learners.values().stream()).toList();
         return removed;
     }
 

@@ -234,17 +234,14 @@ public final class Replicator implements LeaderComponent {
     /** Starts a snapshot transfer, or schedules a retry if the worker's transfer budget is exhausted. */
     void sendSnapshot(Progress progress, boolean forced) {
         release(progress);
-        if (!retention.pin(progress)) {
+        if (retention.pin(progress, replica.table().applied().index())) {
+            progress.mode = Progress.Mode.SNAPSHOT;
+            progress.snapshot = new SnapshotSender(replica, context, progress, forced);
+            progress.snapshot.open();
+        } else {
             progress.mode = Progress.Mode.PROBE;
-            progress.sent(context.nanos());
-            context.wakeBy(progress.resendAtNanos(context.settings));
-            return;
         }
-        progress.mode = Progress.Mode.SNAPSHOT;
-        SnapshotSender sender = new SnapshotSender(replica, context, progress, forced);
-        progress.snapshot = sender;
         progress.sent(context.nanos());
-        sender.open();
         context.wakeBy(progress.resendAtNanos(context.settings));
     }
 

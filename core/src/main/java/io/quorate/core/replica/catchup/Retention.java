@@ -39,12 +39,8 @@ public final class Retention {
         this.term = term;
     }
 
-    /** Pins the unapplied entries for the peer; returns false if the budget is exhausted. */
-    boolean pin(Progress progress) {
-        return pin(progress, replica.table().applied().index());
-    }
-
-    private boolean pin(Progress progress, long after) {
+    /** Pins the entries after an index for the peer; returns false if the budget is exhausted. */
+    boolean pin(Progress progress, long after) {
         long granted = memory.startTransfer(progress.nextPinBytes);
         if (granted > 0) {
             progress.pin = new Pin(after, granted, 0);
