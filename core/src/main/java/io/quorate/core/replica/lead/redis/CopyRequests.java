@@ -50,7 +50,7 @@ public final class CopyRequests {
 
     /** Evaluates the first command of a request. Its gateway has checked the arguments, the permissions and the feature level. */
     Next evaluate(LongRequests.Request request, Waiters waiters) {
-        Arguments command = request.input().request().command();
+        Arguments command = request.batch().command();
         return switch (command.keyword(0)) {
             case CopyCommandsV1.AT -> new Next.AwaitTurn(_ -> read(request, command));
             case CopyCommandsV1.CHANGES ->

@@ -7,12 +7,14 @@ import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.port.SearchEngine;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.InternalCommands;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
+import io.quorate.core.redis.Reply;
 import io.quorate.core.replica.context.Effect;
 import io.quorate.core.replica.context.LeaderComponent;
 import io.quorate.core.replica.context.LongTask;
@@ -55,7 +57,11 @@ public final class LongRequests implements LeaderComponent {
     private static final int MAX_CHANGED_KEYS = 131_072;
 
     /** @param finish is called once the log has the reply */
-    record Request(PipelineRequest pending, LongEvaluation.Input input, RedisBatchLog log, Supplier<Next> finish) {}
+    record Request(PipelineRequest pending, LongEvaluation.Input input, RedisBatchLog log, Supplier<Next> finish) {
+        RedisBatch batch() {
+            return input.request();
+        }
+    }
 
     private static final class Run {
         final Request request;
@@ -82,11 +88,7 @@ public final class LongRequests implements LeaderComponent {
             this.footprint = new Footprint(locked, others, start.logTimeMillis());
             this.task = new LongEvaluation(request.input(), start, footprint, removals, context.settings.appendBytes());
             this.startedNanos = context.nanos();
-            this.changed = batch().writes() && !locksPartition ? new LinkedHashSet<>() : null;
-        }
-
-        RedisBatch batch() {
-            return request.input().request();
+            this.changed = request.batch().writes() && !locksPartition ? new LinkedHashSet<>() : null;
         }
     }
 
@@ -117,13 +119,13 @@ public final class LongRequests implements LeaderComponent {
         }
         RedisBatch.Attempt attempt = request.attempt().get();
         return runs.stream()
-                .flatMap(run -> run.batch().attempt().stream())
+                .flatMap(run -> run.request.batch().attempt().stream())
                 .anyMatch(other -> other.gateway() == attempt.gateway() && other.session() == attempt.session());
     }
 
     /** Returns what a long request waits for: locks, or its own result. */
     Next next(Request request) {
-        RedisBatch batch = request.input().request();
+        RedisBatch batch = request.batch();
         Origin origin = request.pending().origin;
         Claim wanted = locks.earlierClaim(origin).orElseGet(() -> declaredBy(batch));
         boolean hasQueries = hasQueries(batch, wanted);
@@ -195,7 +197,7 @@ public final class LongRequests implements LeaderComponent {
                 ? leader.openEntry().removals()
                 : new Removals(start.term());
         // The keys of a long WATCH are too many to be registered on the event loop.
-        if (request.input().request().atomicCommands().getFirst() instanceof Arguments command
+        if (request.batch().atomicCommands().getFirst() instanceof Arguments command
                 && command.keyword(0).equals("WATCH")) {
             removals.watchAll();
         }
@@ -292,14 +294,13 @@ public final class LongRequests implements LeaderComponent {
         } else if (result == null) {
             giveBack(run);
         } else if (run.task.queries().isPostponed() && context.search().isPresent()) {
-            runAgain(run, withListing(declaredBy(run.batch()), run.batch()));
+            runAgain(run, withListing(declaredBy(run.request.batch()), run.request.batch()));
         } else if (run.sharesMemory && result.lacksMemory()) {
             runAgain(run, Claim.toClear());
         } else if (run.footprint.hasConflict() || (!result.parts().isEmpty() && !lockUndeclared(run))) {
-            runAgain(run, run.batch().writes() ? Claim.toClear() : Claim.toList(Bytes.EMPTY));
+            runAgain(run, run.request.batch().writes() ? Claim.toClear() : Claim.toList(Bytes.EMPTY));
         } else if (result.parts().isEmpty()) {
-            run.request.log().add(result.reply());
-            finish(run);
+            finish(run, result.reply());
         } else {
             write(run, result);
         }
@@ -331,33 +332,36 @@ public final class LongRequests implements LeaderComponent {
     private void write(Run run, LongEvaluation.Result result) {
         run.isWriting = true;
         run.changed = null;
-        RedisBatchLog log = run.request.log();
-        if (limits.readOnly.refuses(run.batch().atomicCommands().getFirst(), result.databases())) {
-            log.add(ReadOnlyDatabases.ERROR);
-            finish(run);
+        RedisBatch batch = run.request.batch();
+        AtomicCommand command = batch.atomicCommands().getFirst();
+        if (limits.readOnly.refuses(command, result.databases())) {
+            finish(run, ReadOnlyDatabases.ERROR);
             return;
         }
         // A command that changes two databases moves a key out of the selected one.
         if (result.databases().stream()
-                        .filter(database -> result.databases().cardinality() == 1
-                                || database != run.batch().database())
+                        .filter(database -> result.databases().cardinality() == 1 || database != batch.database())
                         .mapToObj(database -> limits.sizes.of(Databases.prefix(database)))
                         .flatMap(Optional::stream)
                         .anyMatch(database -> database.refuses(result.spaceUse()))
-                && !InternalCommands.continuesUpload(
-                        run.batch().atomicCommands().getFirst())) {
-            log.add(Errors.failure(Errors.OVER_LIMIT));
-            finish(run);
+                && !InternalCommands.continuesUpload(command)) {
+            finish(run, Errors.failure(Errors.OVER_LIMIT));
             return;
         }
         writes.write(result.parts(), result.spaceUse(), index -> {
             if (index > 0) {
-                log.addLogged(result.reply(), index, result.hasPublished());
+                run.request.log().addLogged(result.reply(), index, result.hasPublished());
+                finish(run);
             } else {
-                log.add(Errors.of(Problem.DISK_FULL, limits.diskFull().detail()));
+                finish(run, Errors.of(Problem.DISK_FULL, limits.diskFull().detail()));
             }
-            finish(run);
         });
+    }
+
+    /** Ends a request that has changed nothing. */
+    private void finish(Run run, Reply reply) {
+        run.request.log().add(reply);
+        finish(run);
     }
 
     private void finish(Run run) {
@@ -390,11 +394,8 @@ public final class LongRequests implements LeaderComponent {
                 || context.nanos() - run.startedNanos <= MAX_EVALUATION_SECONDS * 1_000 * Now.NANOS_PER_MILLI) {
             locks.reportProgress(run.request.pending().origin);
         } else {
-            run.request
-                    .log()
-                    .add(Errors.failure("ERR the request ran for more than " + MAX_EVALUATION_SECONDS
-                            + " seconds; nothing was changed"));
-            finish(run);
+            String error = "ERR the request ran for more than " + MAX_EVALUATION_SECONDS + " seconds";
+            finish(run, Errors.failure(error + "; nothing was changed"));
         }
     }
 

@@ -70,11 +70,7 @@ public final class Searches implements LeaderComponent {
         }
 
         Optional<Session> retriedSession() {
-            return request.input()
-                    .request()
-                    .attempt()
-                    .filter(RedisBatch.Attempt::isRetry)
-                    .map(Session::new);
+            return request.batch().attempt().filter(RedisBatch.Attempt::isRetry).map(Session::new);
         }
 
         @Override
@@ -82,7 +78,7 @@ public final class Searches implements LeaderComponent {
             IndexUpdate on = Objects.requireNonNull(update);
             SearchEngine.Session session = on.view().orElseThrow().open(on.snapshot(host), host);
             long bytes = 0;
-            for (AtomicCommand each : request.input().request().atomicCommands()) {
+            for (AtomicCommand each : request.batch().atomicCommands()) {
                 Optional<Reply> reply =
                         bytes < MAX_REPLY_BYTES && includes(each) ? run(each, session) : Optional.empty();
                 if (reply.isEmpty()) {
@@ -94,7 +90,7 @@ public final class Searches implements LeaderComponent {
         }
 
         private Optional<Reply> run(AtomicCommand atomicCommand, SearchEngine.Session session) {
-            RedisBatch batch = request.input().request();
+            RedisBatch batch = request.batch();
             List<Reply> results = new ArrayList<>(1);
             for (Arguments command : atomicCommand.commands()) {
                 var query = new SearchEngine.Query(
@@ -263,7 +259,7 @@ public final class Searches implements LeaderComponent {
         long nowMillis = leader.openEntry().logTimeMillis();
         for (Search search : take(queued)) {
             Claim claim = Claim.toList(
-                    Databases.prefix(search.request.input().request().database()));
+                    Databases.prefix(search.request.batch().database()));
             if (!leader.locks().isEmpty()
                     && leader.locks().blocks(claim)
                     && context.rules.enforces(Rule.SEARCH_AWAITS_LOCKS)) {
