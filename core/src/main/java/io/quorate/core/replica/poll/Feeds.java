@@ -44,13 +44,42 @@ public final class Feeds {
 
         @Override
         boolean respondIfReady() {
-            return respondIfDue(this);
+            MessageRing ring = replica.messages();
+            if (!ring.hasAllAfter(afterIndex)) {
+                respond(origin, gone());
+                return true;
+            }
+            List<Published> entries = ring.after(afterIndex, REPLY_BYTES);
+            long upTo = Math.max(afterIndex, applied());
+            if (!entries.isEmpty() && entries.getLast().index() < ring.lastIndex()) {
+                upTo = entries.getLast().index();
+            } else {
+                // The ring ends at the applied index. Only the log has the entries that a rule might allow beyond it.
+                long end =
+                        context.rules.publishedUpTo(applied(), replica.log().last().index());
+                while (upTo < end) {
+                    List<Publication> publications =
+                            MessageRing.publications(replica.log().entryAt(++upTo));
+                    if (!publications.isEmpty()) {
+                        entries.add(new Published(upTo, publications));
+                    }
+                }
+            }
+            if (!entries.isEmpty() || untilNanos <= context.nanos()) {
+                respond(origin, new FeedOutcome.Messages(entries, upTo));
+                return true;
+            }
+            if (upTo > afterIndex) {
+                untilNanos = Math.min(untilNanos, context.nanos() + PROGRESS_NANOS);
+            }
+
+            return false;
         }
 
         @Override
         void timedOut() {
             untilNanos = context.nanos();
-            respondIfDue(this);
+            respondIfReady();
         }
 
         /** The feed gets its current position, from which it resumes. */
@@ -170,39 +199,6 @@ public final class Feeds {
                 deadlineNanos,
                 () -> respond(origin, outcome),
                 detail -> respond(origin, new FeedOutcome.NotServed(Problem.NO_QUORUM, detail)));
-    }
-
-    private boolean respondIfDue(Waiting poll) {
-        MessageRing ring = replica.messages();
-        if (!ring.hasAllAfter(poll.afterIndex)) {
-            respond(poll.origin, gone());
-            return true;
-        }
-        List<Published> entries = ring.after(poll.afterIndex, REPLY_BYTES);
-        long upTo = Math.max(poll.afterIndex, applied());
-        if (!entries.isEmpty() && entries.getLast().index() < ring.lastIndex()) {
-            upTo = entries.getLast().index();
-        } else {
-            // The ring ends at the applied index. Only the log has the entries that a rule might allow beyond it.
-            long end =
-                    context.rules.publishedUpTo(applied(), replica.log().last().index());
-            while (upTo < end) {
-                List<Publication> publications =
-                        MessageRing.publications(replica.log().entryAt(++upTo));
-                if (!publications.isEmpty()) {
-                    entries.add(new Published(upTo, publications));
-                }
-            }
-        }
-        if (!entries.isEmpty() || poll.untilNanos <= context.nanos()) {
-            respond(poll.origin, new FeedOutcome.Messages(entries, upTo));
-            return true;
-        }
-        if (upTo > poll.afterIndex) {
-            poll.untilNanos = Math.min(poll.untilNanos, context.nanos() + PROGRESS_NANOS);
-        }
-
-        return false;
     }
 
     private long applied() {

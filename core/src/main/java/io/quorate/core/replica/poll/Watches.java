@@ -62,9 +62,31 @@ public final class Watches {
             this.examinedIndex = startIndex;
         }
 
+        /** Responds with the new changes, or returns false if there are none and the watch may keep waiting. */
         @Override
         boolean respondIfReady() {
-            return poll(this);
+            long end = context.rules.watchedUpTo(
+                    replica.table().applied().index(), replica.log().last().index());
+            List<Found> changes = new ArrayList<>();
+            long bytes = 0;
+            int examined = 0;
+            long index = examinedIndex;
+            while (index < end && bytes < request.maxBytes() && examined < MAX_EXAMINED) {
+                Entry entry = replica.log().entryAt(index + 1);
+                if (context.rules.endsWatches(entry) && clearsAny(entry, request.prefix())) {
+                    cleared(this, changes, index);
+                    return true;
+                }
+                index++;
+                examined += 1 + entry.changes().size();
+                bytes += add(changes, entry, seenItems(request, index), request.prefix());
+            }
+            if (changes.isEmpty() && index >= end && mayWait(this, index)) {
+                examinedIndex = index;
+                return false;
+            }
+            respond(origin, changes, index);
+            return true;
         }
 
         @Override
@@ -173,33 +195,6 @@ public final class Watches {
 
     private void reject(Origin origin, Problem problem, String detail) {
         replica.responder().respond(origin, new ClientReply.Watched(new WatchOutcome.NotServed(problem, detail)));
-    }
-
-    /** Responds with the new changes, or returns false if there are none and the watch may keep waiting. */
-    private boolean poll(Waiting watch) {
-        WatchRequest request = watch.request;
-        long end = context.rules.watchedUpTo(
-                replica.table().applied().index(), replica.log().last().index());
-        List<Found> changes = new ArrayList<>();
-        long bytes = 0;
-        int examined = 0;
-        long index = watch.examinedIndex;
-        while (index < end && bytes < request.maxBytes() && examined < MAX_EXAMINED) {
-            Entry entry = replica.log().entryAt(index + 1);
-            if (context.rules.endsWatches(entry) && clearsAny(entry, request.prefix())) {
-                cleared(watch, changes, index);
-                return true;
-            }
-            index++;
-            examined += 1 + entry.changes().size();
-            bytes += add(changes, entry, seenItems(request, index), request.prefix());
-        }
-        if (changes.isEmpty() && index >= end && mayWait(watch, index)) {
-            watch.examinedIndex = index;
-            return false;
-        }
-        respond(watch.origin, changes, index);
-        return true;
     }
 
     private static boolean clearsAny(Entry entry, Bytes prefix) {
