@@ -160,8 +160,8 @@ public final class WorkerCore {
         if (map.supersedes(context.map())) {
             context.map(map);
             replicas.all().forEach(replica -> replica.verification().poll());
+            gateway.mapChanged();
         }
-        gateway.map(map);
     }
 
     /** Records the cluster's feature level from a heartbeat response. */
@@ -479,7 +479,7 @@ public final class WorkerCore {
     }
 
     public ClusterMap map() {
-        return gateway.map();
+        return context.map();
     }
 
     public ReplicaReporter reports() {
@@ -497,7 +497,7 @@ public final class WorkerCore {
 
     /** Returns the slowest recent requests that this worker sent to leaders, slowest first. */
     public List<SlowRequests.Request> slowRequests(Now now) {
-        return gateway.slowRequests().recent(now.monotonicNanos());
+        return gateway.requests().slowRequests.recent(now.monotonicNanos());
     }
 
     public TransactionCounts.Totals transactions(Now now) {

@@ -4,7 +4,6 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.api.ReadRequest;
-import io.quorate.core.activity.SlowRequests;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
@@ -47,16 +46,13 @@ public final class Gateway {
     private final DeposedWrites deposed;
     private final Freshness freshness;
     private final BlockedClients blocked;
-    private final SlowRequests slowRequests;
     private final TreeSet<String> linked = new TreeSet<>();
-    private ClusterMap map = ClusterMap.EMPTY;
 
     public Gateway(WorkerContext context, Replicas replicas) {
         this.context = context;
         this.replicas = replicas;
         this.freshness = new Freshness(context);
-        this.slowRequests = new SlowRequests(context.commands);
-        this.requests = new InFlightRequests(context, slowRequests);
+        this.requests = new InFlightRequests(context);
         this.retries = new Retries(context, requests, this::dispatch);
         this.replies = new ReplyHandler(context, requests, retries, freshness, this::dispatch);
         this.deposed = new DeposedWrites(context, requests);
@@ -77,19 +73,11 @@ public final class Gateway {
 
     /** The partition's term in the map; 0 if it has none. */
     long term(int partition) {
-        return map.route(partition).map(PartitionRoute::term).orElse(0L);
-    }
-
-    public SlowRequests slowRequests() {
-        return slowRequests;
+        return context.map().route(partition).map(PartitionRoute::term).orElse(0L);
     }
 
     Freshness freshness() {
         return freshness;
-    }
-
-    public ClusterMap map() {
-        return map;
     }
 
     /** The partition of a key; empty until the map is known. */
@@ -103,11 +91,8 @@ public final class Gateway {
                 : Optional.of(request.partition(context.partitioning().get()));
     }
 
-    public void map(ClusterMap newer) {
-        if (!newer.supersedes(map)) {
-            return;
-        }
-        map = newer;
+    /** Call it once the context has a newer partition map. */
+    public void mapChanged() {
         for (GatewayRequest request : List.copyOf(requests.all())) {
             if (request.location instanceof Location.Forwarded forwarded) {
                 leaderChanged(request, forwarded);
@@ -132,7 +117,7 @@ public final class Gateway {
     private Optional<PartitionRoute> route(GatewayRequest request) {
         return context.partitioning().isEmpty()
                 ? Optional.empty()
-                : map.route(request.partition(context.partitioning().get()));
+                : context.map().route(request.partition(context.partitioning().get()));
     }
 
     public void linkUp(String worker) {
@@ -242,10 +227,12 @@ public final class Gateway {
     }
 
     private boolean tooFewWorkers() {
+        ClusterMap map = context.map();
         return map.version() > 0 && map.processes() < map.writeQuorum();
     }
 
     private String tooFewWorkersDetail() {
+        ClusterMap map = context.map();
         int registered = map.processes();
         return "%d worker%s registered, WRITE_QUORUM is %d: start another worker, or create the cluster with WRITE_QUORUM=%d"
                 .formatted(registered, registered == 1 ? " is" : "s are", map.writeQuorum(), Math.max(1, registered));
@@ -273,7 +260,7 @@ public final class Gateway {
         long remaining = Math.max(0, (request.deadlineNanos - context.nanos()) / Now.NANOS_PER_MILLI);
         long margin = Math.min(50, remaining / 8);
         context.emit(new Effect.SendForward(
-                worker, request.user, request.forwarded(route.partition(), remaining - margin, map.version())));
+                worker, request.user, request.forwarded(route.partition(), remaining - margin, context.map().version())));
     }
 
     public void handleReply(ForwardedReply reply) {

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The gateway's requests from their admission until their responses, which come by their deadlines at the latest. */
 public final class InFlightRequests {
+    public final SlowRequests slowRequests;
     private final WorkerContext context;
     private final InFlightLimiter limiter;
     private final RetrySessions sessions;
-    private final SlowRequests slowRequests;
     private final Map<Long, GatewayRequest> requests = new LinkedHashMap<>();
     private final TreeMap<Long, GatewayRequest> waiting = new TreeMap<>();
     private final Deadlines deadlines = new Deadlines();
@@ -32,9 +32,9 @@ public final class InFlightRequests {
 
     private long count;
 
-    InFlightRequests(WorkerContext context, SlowRequests slowRequests) {
+    InFlightRequests(WorkerContext context) {
         this.context = context;
-        this.slowRequests = slowRequests;
+        this.slowRequests = new SlowRequests(context.commands);
         this.limiter = new InFlightLimiter(context.settings.requestBytes());
         this.sessions = new RetrySessions(context.self, context.incarnation);
         this.lastRequestId =

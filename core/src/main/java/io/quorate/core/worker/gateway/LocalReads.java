@@ -111,8 +111,8 @@ public final class LocalReads {
 
     private void readRemotely(long requestId, ReadRequest request, long deadlineNanos) {
         Optional<String> nearbyReplica = gateway.partitionOf(request.key())
-                .flatMap(gateway.map()::route)
-                .flatMap(route -> RegionalReads.nearbyReplica(request, route, gateway.map(), context.self.worker()));
+                .flatMap(context.map()::route)
+                .flatMap(route -> RegionalReads.nearbyReplica(request, route, context.map(), context.self.worker()));
         if (nearbyReplica.isPresent()) {
             gateway.submitToNearbyReplica(requestId, request, deadlineNanos, nearbyReplica.get());
         } else if (request.consistency() == Consistency.LOCAL
@@ -132,7 +132,7 @@ public final class LocalReads {
      */
     private boolean isReadable(ReplicaRoles roles) {
         Replica replica = roles.replica();
-        boolean current = gateway.map()
+        boolean current = context.map()
                 .route(replica.partition)
                 .filter(route -> route.configuration().contains(context.self))
                 .filter(route -> route.establishedTerm() <= replica.term())
@@ -145,11 +145,11 @@ public final class LocalReads {
 
     private String replicasOf(Bytes key) {
         return gateway.partitionOf(key)
-                .flatMap(partition -> gateway.map().route(partition))
+                .flatMap(partition -> context.map().route(partition))
                 .map(route -> route.configuration().members().stream()
                         .map(Member::worker)
                         .map(worker -> {
-                            var address = gateway.map().workers().get(worker);
+                            var address = context.map().workers().get(worker);
                             return address == null ? worker : worker + " at " + address.http();
                         })
                         .collect(Collectors.joining(", ", "the replicas are ", "")))
@@ -179,7 +179,7 @@ public final class LocalReads {
     }
 
     private String roleName(ReplicaRoles replica) {
-        boolean learner = gateway.map()
+        boolean learner = context.map()
                 .route(replica.partition)
                 .map(PartitionRoute::learners)
                 .filter(learners -> learners.contains(context.self))
