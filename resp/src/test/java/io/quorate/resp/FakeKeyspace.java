@@ -21,11 +21,9 @@ import io.quorate.core.access.Permissions;
 import io.quorate.core.activity.WorkerSample;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.FeatureLevel;
-import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.controller.MetadataLog.Activity;
-import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Publication;
 import io.quorate.core.log.Space;
@@ -51,6 +49,7 @@ import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.core.redis.UsedKey;
+import io.quorate.core.replica.state.RecoveredReplica;
 import io.quorate.core.replica.table.KeyTable;
 import io.quorate.core.replica.table.ScannedPage;
 import io.quorate.core.replica.table.TableMemory;
@@ -354,7 +353,7 @@ final class FakeKeyspace implements WorkerService {
             callback.accept(planned);
             return;
         }
-        ScannedPage page = new KeyTable(LogPosition.START, 0, ClockOffset.NONE, 0, 1, new TableMemory())
+        ScannedPage page = new KeyTable(RecoveredReplica.empty(0, 0, 0).state(), 1, new TableMemory())
                 .range(request.prefix(), request.from(), request.limit())
                 .matching(scan.pattern())
                 .page(

@@ -132,7 +132,7 @@ class LabTruthIT {
     private static String truthOf(SimulatedWorker worker) {
         if (!worker.isUp()) {
             RecoveredReplica found = worker.recoverable(0).orElseThrow();
-            return "down term " + found.term()
+            return "down term " + found.state().term()
                     + log(found.last().index(), found.last().index(), found.commitIndex());
         }
         return worker.inspect(0)

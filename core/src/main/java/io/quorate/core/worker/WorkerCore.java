@@ -109,7 +109,7 @@ public final class WorkerCore {
             replicas.add(roles);
             roles.fencing().assumePromise();
             FrozenTable first = roles.replica().flush();
-            if (recovered.applied().equals(LogPosition.START)) {
+            if (recovered.state().applied().equals(LogPosition.START)) {
                 roles.replica().table().ignoreStoreUntil(first);
             }
         }

@@ -105,7 +105,7 @@ final class ViewReader {
     private static ReplicaView stopped(RecoveredReplica replica) {
         List<EntryView> log =
                 entries(replica.log().lastEntries(ENTRIES_SHOWN), replica.last().index(), replica.commitIndex());
-        return new ReplicaView(Role.FOLLOWER, replica.term(), log, 0, 0, false, "", false);
+        return new ReplicaView(Role.FOLLOWER, replica.state().term(), log, 0, 0, false, "", false);
     }
 
     private static List<EntryView> entries(List<Entry> entries, long onDisk, long committed) {

@@ -1,11 +1,10 @@
 package io.quorate.core.replica.catchup;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Now;
-import io.quorate.core.log.ClockOffset;
 import io.quorate.core.message.Replication;
 import io.quorate.core.pacing.BackgroundJob;
+import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.replica.context.Effect;
 import io.quorate.core.replica.context.WorkerContext;
 import io.quorate.core.replica.state.Replica;
@@ -38,10 +37,7 @@ public final class SnapshotSender {
     private final WorkerContext context;
     private final Progress progress;
     private final long transfer;
-    private final LogPosition position;
-    private final long logTimeMillis;
-    private final ClockOffset clockOffset;
-    private final int idempotencyRecords;
+    private final ReplicaMeta state;
     private final boolean forced;
     private Replication.@Nullable SnapshotChunk current;
     /** Whether the next chunk is being read, or will be after a pause. Guards against duplicate acknowledgements. */
@@ -64,10 +60,7 @@ public final class SnapshotSender {
         this.progress = progress;
         this.forced = forced;
         this.transfer = context.nextTransfer();
-        this.position = replica.table().applied();
-        this.logTimeMillis = replica.table().logTimeMillis();
-        this.clockOffset = replica.table().clockOffset();
-        this.idempotencyRecords = replica.table().idempotencyRecords();
+        this.state = replica.meta();
     }
 
     long transfer() {
@@ -84,7 +77,7 @@ public final class SnapshotSender {
      */
     boolean isEndedBy(long acknowledgedIndex) {
         boolean allSent = current != null && current.last();
-        return acknowledgedIndex >= position.index() && (allSent || !forced);
+        return acknowledgedIndex >= state.applied().index() && (allSent || !forced);
     }
 
     void open() {
@@ -111,10 +104,10 @@ public final class SnapshotSender {
                 replica.term(),
                 context.self,
                 transfer,
-                position,
-                logTimeMillis,
-                clockOffset,
-                idempotencyRecords,
+                state.applied(),
+                state.logTimeMillis(),
+                state.clockOffset(),
+                state.idempotencyRecords(),
                 sequence,
                 last,
                 forced,

@@ -1,29 +1,23 @@
 package io.quorate.core.replica.state;
 
 import io.quorate.core.cluster.LogPosition;
-import io.quorate.core.log.ClockOffset;
+import io.quorate.core.port.ReplicaMeta;
 
 /**
  * A replica as recovered from the store and the shared log at startup.
  *
- * @param log entries after {@code applied} wait until a commit index covers them
- * @param applied the last position that the store contains
- * @param idempotencyRecords the number of idempotency keys and sessions in the store
+ * @param state what the store contains, with the highest term of the store and the log
+ * @param log entries after the applied position wait until a commit index covers them
  * @param commitIndex a safe lower bound, taken from the replica's own entries
  */
-public record RecoveredReplica(
-        int partition,
-        int generation,
-        long term,
-        ReplicaLog log,
-        LogPosition applied,
-        long logTimeMillis,
-        ClockOffset clockOffset,
-        int idempotencyRecords,
-        long commitIndex) {
+public record RecoveredReplica(ReplicaMeta state, ReplicaLog log, long commitIndex) {
     /** Whether the store or the log contains the entry. Everything that was applied is in the store. */
     public boolean holds(LogPosition position) {
-        return position.index() < applied.index() || log.matches(position);
+        return position.index() < state.applied().index() || log.matches(position);
+    }
+
+    public int partition() {
+        return state.partition();
     }
 
     public LogPosition last() {
@@ -31,15 +25,7 @@ public record RecoveredReplica(
     }
 
     public static RecoveredReplica empty(int partition, int generation, long term) {
-        return new RecoveredReplica(
-                partition,
-                generation,
-                term,
-                new ReplicaLog(LogPosition.START),
-                LogPosition.START,
-                0,
-                ClockOffset.NONE,
-                0,
-                0);
+        var state = new ReplicaMeta(partition, generation, true, term, LogPosition.START, 0, 0);
+        return new RecoveredReplica(state, new ReplicaLog(LogPosition.START), 0);
     }
 }

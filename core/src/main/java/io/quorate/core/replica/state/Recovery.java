@@ -66,10 +66,6 @@ public final class Recovery {
                     retained.holds(applied.index()) && retained.last().equals(applied);
             return complete ? retained : new ReplicaLog(applied);
         }
-
-        LogPosition last() {
-            return entries.isEmpty() ? applied : entries.getLast().entry().position();
-        }
     }
 
     /** Adds a replica's metadata from the store; called before any record is read. */
@@ -170,16 +166,16 @@ public final class Recovery {
         ReplicaLog log = builder.appliedLog();
         builder.entries.forEach(read -> log.append(read.entry(), read.sequence()));
         log.durableUpTo(Long.MAX_VALUE);
-        return new RecoveredReplica(
+        var state = new ReplicaMeta(
                 partition,
                 builder.generation,
+                true,
                 builder.term,
-                log,
                 builder.applied,
                 builder.logTimeMillis,
                 builder.clockOffset,
-                builder.idempotencyRecords,
-                Math.min(builder.commitIndex, builder.last().index()));
+                builder.idempotencyRecords);
+        return new RecoveredReplica(state, log, Math.min(builder.commitIndex, log.last().index()));
     }
 
     /** The dropped replicas, whose terms and generations are retained. */

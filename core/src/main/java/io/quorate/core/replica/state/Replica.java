@@ -75,18 +75,12 @@ public final class Replica {
         this.sharedLog = sharedLog;
         this.responder = responder;
         this.role = role;
-        this.generation = recovered.generation();
-        this.term = recovered.term();
+        this.generation = recovered.state().generation();
+        this.term = recovered.state().term();
         this.log = recovered.log();
         log.use(memory.tables.pool);
-        this.table = new KeyTable(
-                recovered.applied(),
-                recovered.logTimeMillis(),
-                recovered.clockOffset(),
-                recovered.idempotencyRecords(),
-                context.incarnation,
-                memory.tables);
-        this.commitIndex = recovered.applied().index();
+        this.table = new KeyTable(recovered.state(), context.incarnation, memory.tables);
+        this.commitIndex = recovered.state().applied().index();
         this.store = new StoreQueue(context);
         this.storeReads = new StoreReads(this, context);
         this.orphans = new OrphanedWrites(responder);
@@ -259,7 +253,8 @@ public final class Replica {
         return complete ? table.newestUnflushed() : Optional.of(flush());
     }
 
-    private ReplicaMeta meta() {
+    /** Describes the applied state. */
+    public ReplicaMeta meta() {
         return new ReplicaMeta(
                 partition,
                 generation,

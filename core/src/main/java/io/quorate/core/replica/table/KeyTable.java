@@ -50,24 +50,16 @@ public final class KeyTable {
     private long freezes;
     private @Nullable FrozenTable initialFlush;
 
-    /**
-     * @param seed for the hashes of its keys, see {@link Bytes#hash(long)}
-     */
-    public KeyTable(
-            LogPosition applied,
-            long logTimeMillis,
-            ClockOffset clockOffset,
-            int idempotencyRecords,
-            long seed,
-            TableMemory memory) {
+    /** @param seed for the hashes of its keys, see {@link Bytes#hash(long)} */
+    public KeyTable(ReplicaMeta state, long seed, TableMemory memory) {
         this.seed = seed;
         this.memory = memory;
         this.reads = new ReadCache(memory.caches);
         this.active = new MemTable(seed, memory.pool);
-        this.applied = applied;
-        this.logTimeMillis = logTimeMillis;
-        this.clockOffset = clockOffset;
-        this.idempotencyRecords = idempotencyRecords;
+        this.applied = state.applied();
+        this.logTimeMillis = state.logTimeMillis();
+        this.clockOffset = state.clockOffset();
+        this.idempotencyRecords = state.idempotencyRecords();
     }
 
     /** Ignores the store until this flush completes, because it may still hold a dropped replica's state. */

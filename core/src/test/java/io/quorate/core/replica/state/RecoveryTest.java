@@ -44,7 +44,7 @@ final class RecoveryTest {
         read(entry(1, 1, 0), entry(1, 2, 1, 1));
         RecoveredReplica replica = only();
         assertThat(replica.log().durable()).isEqualTo(new LogPosition(1, 2));
-        assertThat(replica.applied()).isEqualTo(LogPosition.START);
+        assertThat(replica.state().applied()).isEqualTo(LogPosition.START);
         assertThat(replica.commitIndex()).isEqualTo(1);
     }
 
@@ -53,7 +53,7 @@ final class RecoveryTest {
         created();
         read(entry(1, 1, 0), entry(1, 2, 1), entry(1, 3, 1), entry(2, 2, 1));
         assertThat(only().log().last()).isEqualTo(new LogPosition(2, 2));
-        assertThat(only().term()).isEqualTo(2);
+        assertThat(only().state().term()).isEqualTo(2);
     }
 
     @Test
@@ -62,7 +62,7 @@ final class RecoveryTest {
         read(entry(3, 1, 0), entry(4, 1, 0), entry(3, 1, 0));
         assertThat(only().log().last()).isEqualTo(new LogPosition(3, 1));
         assertThat(only().log().sequenceAfter(0)).isEqualTo(4);
-        assertThat(only().term()).isEqualTo(4);
+        assertThat(only().state().term()).isEqualTo(4);
     }
 
     @Test
@@ -112,13 +112,13 @@ final class RecoveryTest {
         stored(0, true, 1, new LogPosition(1, 2));
         read(entry(1, 1, 0), entry(1, 2, 1), entry(1, 3, 1));
         RecoveredReplica replica = only();
-        assertThat(replica.applied()).isEqualTo(new LogPosition(1, 2));
+        assertThat(replica.state().applied()).isEqualTo(new LogPosition(1, 2));
         assertThat(replica.log().base()).isEqualTo(LogPosition.START);
         assertThat(replica.log().last()).isEqualTo(new LogPosition(1, 3));
         assertThat(replica.log().durableIndex()).isEqualTo(3);
         assertThat(replica.commitIndex()).isEqualTo(2);
-        assertThat(replica.logTimeMillis()).isEqualTo(5);
-        assertThat(replica.idempotencyRecords()).isEqualTo(2);
+        assertThat(replica.state().logTimeMillis()).isEqualTo(5);
+        assertThat(replica.state().idempotencyRecords()).isEqualTo(2);
     }
 
     @Test
@@ -169,7 +169,7 @@ final class RecoveryTest {
         read(new LogRecord.ReplicaCreated(0, 1, 0));
         read(new LogRecord.ReplicaDropped(0, 1, 2));
         assertThat(only().log().last()).isEqualTo(new LogPosition(2, 6));
-        assertThat(only().generation()).isEqualTo(3);
+        assertThat(only().state().generation()).isEqualTo(3);
     }
 
     @Test
@@ -190,8 +190,8 @@ final class RecoveryTest {
         read(new LogRecord.ReplicaDropped(0, 6, 0));
         read(new LogRecord.ReplicaCreated(0, 2, 1));
         RecoveredReplica replica = only();
-        assertThat(replica.term()).isEqualTo(6);
-        assertThat(replica.generation()).isEqualTo(1);
+        assertThat(replica.state().term()).isEqualTo(6);
+        assertThat(replica.state().generation()).isEqualTo(1);
         assertThat(replica.log().last()).isEqualTo(LogPosition.START);
         assertThat(replica.commitIndex()).isZero();
     }

@@ -13,12 +13,12 @@ import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Change;
-import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.log.SystemKeys;
 import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.port.StoredChange;
+import io.quorate.core.replica.state.RecoveredReplica;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ final class KeyTableTest {
     private static final Lookup UNKNOWN = Lookup.NotInMemory.NOT_IN_MEMORY;
 
     private final TableMemory memory = new TableMemory();
-    private final KeyTable table = new KeyTable(LogPosition.START, 0, ClockOffset.NONE, 0, 1, memory);
+    private final KeyTable table = new KeyTable(RecoveredReplica.empty(0, 0, 0).state(), 1, memory);
 
     private void apply(Change... changes) {
         table.apply(changing(table.applied().index() + 1, changes));

@@ -13,13 +13,12 @@ import io.quorate.api.Revision;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanRequest;
 import io.quorate.api.Value;
-import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Change;
-import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.RecordChunk;
 import io.quorate.core.replica.Entries;
+import io.quorate.core.replica.state.RecoveredReplica;
 import io.quorate.core.scan.OmittedValues;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -33,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class MemoryRangeTest {
-    private final KeyTable table = new KeyTable(LogPosition.START, 0, ClockOffset.NONE, 0, 1, new TableMemory());
+    private final KeyTable table = new KeyTable(RecoveredReplica.empty(0, 0, 0).state(), 1, new TableMemory());
     private final NavigableMap<Bytes, Record> store = new TreeMap<>();
     private final Deque<FrozenTable> unflushed = new ArrayDeque<>();
     private int storeReads;

@@ -6,13 +6,13 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
-import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
 import io.quorate.core.log.SystemKeys;
+import io.quorate.core.replica.state.RecoveredReplica;
 import io.quorate.core.wire.ByteReader;
 import io.quorate.core.wire.EntryCodecV1;
 import io.quorate.core.wire.MalformedException;
@@ -225,6 +225,6 @@ class TableMemoryTest {
     }
 
     private KeyTable table() {
-        return new KeyTable(LogPosition.START, 0, ClockOffset.NONE, 0, 1, memory);
+        return new KeyTable(RecoveredReplica.empty(0, 0, 0).state(), 1, memory);
     }
 }

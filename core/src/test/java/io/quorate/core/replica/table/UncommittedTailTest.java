@@ -7,12 +7,11 @@ import static io.quorate.core.replica.Entries.put;
 import static io.quorate.core.replica.Entries.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Change;
-import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
+import io.quorate.core.replica.state.RecoveredReplica;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -106,7 +105,7 @@ final class UncommittedTailTest {
 
     @Test
     void applyingEntriesKeepsTheCombinedCountOfTailAndTable() {
-        KeyTable table = new KeyTable(LogPosition.START, 0, ClockOffset.NONE, 0, 1, new TableMemory());
+        KeyTable table = new KeyTable(RecoveredReplica.empty(0, 0, 0).state(), 1, new TableMemory());
         List<Entry> entries =
                 List.of(add(1, remember("x")), add(2, remember("y"), expire(Space.SYSTEM, "x")), add(3, remember("z")));
 
