@@ -31,6 +31,7 @@ import java.util.Optional;
 
 /** Runs the first atomic command of a request off the event loop, and encodes its changes (ADR 53). */
 public final class LongEvaluation implements LongTask {
+
     /**
      * @param misdirected the reply if a key is not the partition's
      * @param level the cluster's feature level
@@ -53,6 +54,7 @@ public final class LongEvaluation implements LongTask {
 
     /** @param parts none if nothing changes; the last one ends with the retry record */
     public record Result(Reply reply, Parts parts, SpaceUse spaceUse, boolean hasPublished, BitSet databases) {
+
         public static Result unchanged(Reply reply) {
             return new Result(reply, Parts.none(), SpaceUse.NONE, false, new BitSet());
         }

@@ -23,6 +23,7 @@ import java.util.TreeSet;
 
 /** Divides the changes of a long request into encoded parts, each of which fits into an entry. */
 final class PartWriter implements ChangeSink {
+
     /** Bounds the time for which a replica's event loop applies one part. */
     private static final int MAX_CHANGES = 2_048;
 
@@ -47,7 +48,8 @@ final class PartWriter implements ChangeSink {
         void endPart() {
             if (!changes.isEmpty() && !budget.isExceeded()) {
                 writer.clear();
-                EntryCodecV1.write(writer, new Entry(start.term(), start.index(), 0, start.logTimeMillis(), 0, changes));
+                EntryCodecV1.write(
+                        writer, new Entry(start.term(), start.index(), 0, start.logTimeMillis(), 0, changes));
                 budget.retain(writer.size());
                 parts.add(writer.toBytes());
             }

@@ -147,8 +147,8 @@ public final class RemoteKeys {
         Change translated = change;
         if (change instanceof Change.Put(Bytes key, Record record)
                 && !StoredCollection.idOf(record.value()).isEmpty()) {
-            Owner owner =
-                    owners.computeIfAbsent(StoredCollection.idOf(record.value()), id -> new Owner(known.part(), id, id));
+            Owner owner = owners.computeIfAbsent(
+                    StoredCollection.idOf(record.value()), id -> new Owner(known.part(), id, id));
             translated = new Change.Put(key, withId(record, owner.id()));
         }
         known.part().changes.add(translated);

@@ -30,6 +30,7 @@ import java.util.OptionalLong;
  * had locked stops the evaluation.
  */
 final class StoredView implements PartitionView {
+
     /** Above the serial numbers of the IDs that the event loop creates. */
     private static final long FIRST_SERIAL = 1L << 48;
 
@@ -87,7 +88,8 @@ final class StoredView implements PartitionView {
             budget.stop(LOCKED);
             return Page.EMPTY;
         }
-        var request = new ScanRequest(task.input.request().partition(), prefix, from, limit, ScanRequest.MAX_BYTES, ScanDetail.KEYS);
+        var request = new ScanRequest(
+                task.input.request().partition(), prefix, from, limit, ScanRequest.MAX_BYTES, ScanDetail.KEYS);
         ScannedPage page = task.unflushed.page(request, store::scan);
         page.records().forEach(each -> footprint.found(each.key(), each.record()));
         return new Page(page.records().stream().map(KeyedRecord::key).toList(), page.next());

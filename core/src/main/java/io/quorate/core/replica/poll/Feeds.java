@@ -55,8 +55,8 @@ public final class Feeds {
                 upTo = entries.getLast().index();
             } else {
                 // The ring ends at the applied index. Only the log has the entries that a rule might allow beyond it.
-                long end =
-                        context.rules.publishedUpTo(applied(), replica.log().last().index());
+                long end = context.rules.publishedUpTo(
+                        applied(), replica.log().last().index());
                 while (upTo < end) {
                     List<Publication> publications =
                             MessageRing.publications(replica.log().entryAt(++upTo));

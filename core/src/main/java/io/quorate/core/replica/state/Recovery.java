@@ -175,7 +175,8 @@ public final class Recovery {
                 builder.logTimeMillis,
                 builder.clockOffset,
                 builder.idempotencyRecords);
-        return new RecoveredReplica(state, log, Math.min(builder.commitIndex, log.last().index()));
+        return new RecoveredReplica(
+                state, log, Math.min(builder.commitIndex, log.last().index()));
     }
 
     /** The dropped replicas, whose terms and generations are retained. */

@@ -260,7 +260,10 @@ public final class Gateway {
         long remaining = Math.max(0, (request.deadlineNanos - context.nanos()) / Now.NANOS_PER_MILLI);
         long margin = Math.min(50, remaining / 8);
         context.emit(new Effect.SendForward(
-                worker, request.user, request.forwarded(route.partition(), remaining - margin, context.map().version())));
+                worker,
+                request.user,
+                request.forwarded(
+                        route.partition(), remaining - margin, context.map().version())));
     }
 
     public void handleReply(ForwardedReply reply) {

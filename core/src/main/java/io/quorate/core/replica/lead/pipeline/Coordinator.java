@@ -189,12 +189,13 @@ public final class Coordinator implements LeaderComponent {
     /** The lease shows that no successor has committed transactions during the pause. */
     public void resume(Origin origin, TransactionReply.Paused pause, long deadlineNanos) {
         TransactionReply reply = pauses.resume(pause) ? TransactionReply.DONE : TransactionReply.REFUSED;
-        leader.lease().confirm(
-                origin,
-                context.nanos(),
-                deadlineNanos,
-                () -> replica.reply(origin, reply),
-                detail -> replica.reply(origin, new TransactionReply.NotServed(Problem.NO_QUORUM, detail)));
+        leader.lease()
+                .confirm(
+                        origin,
+                        context.nanos(),
+                        deadlineNanos,
+                        () -> replica.reply(origin, reply),
+                        detail -> replica.reply(origin, new TransactionReply.NotServed(Problem.NO_QUORUM, detail)));
     }
 
     @Override

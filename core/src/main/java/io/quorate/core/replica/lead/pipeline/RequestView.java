@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * load has completed. A page of keys is always a miss at first; one is loaded in each round.
  */
 public final class RequestView implements PartitionView {
+
     private static final Value OMITTED = Value.raw(Bytes.EMPTY, "");
 
     /** Smaller strings take at most half of an atomic command's budget. */
@@ -393,13 +394,14 @@ public final class RequestView implements PartitionView {
             StoreKey at = misses.removeFirst();
             skipChanged();
             loading++;
-            leader.loads().load(
-                    at,
-                    record -> {
-                        arrived(at, record);
-                        loadEnded(onLoaded, onFailed);
-                    },
-                    failed);
+            leader.loads()
+                    .load(
+                            at,
+                            record -> {
+                                arrived(at, record);
+                                loadEnded(onLoaded, onFailed);
+                            },
+                            failed);
         }
         revalidate();
     }

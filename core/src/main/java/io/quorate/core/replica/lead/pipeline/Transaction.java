@@ -85,7 +85,11 @@ public final class Transaction {
     private long patienceNanos = FIRST_PATIENCE_NANOS;
 
     Transaction(
-            LeaderContext leader, Coordinator coordinator, TransactionPlan plan, long deadlineNanos, long maxReadBytes) {
+            LeaderContext leader,
+            Coordinator coordinator,
+            TransactionPlan plan,
+            long deadlineNanos,
+            long maxReadBytes) {
         this.leader = leader;
         this.coordinator = coordinator;
         this.ownPartition = leader.replica().partition;

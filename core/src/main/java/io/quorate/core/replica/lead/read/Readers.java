@@ -9,6 +9,7 @@ import java.util.List;
 
 /** The parts of a leader that only read. They use the lease to prove that no other leader exists. */
 public record Readers(Reads reads, Scans scans, Counts counts, Watches watches, Feeds feeds) {
+
     public static Readers of(LeaderContext leader, WorkerMemory memory, long barrier) {
         Reads reads = new Reads(leader);
         return new Readers(

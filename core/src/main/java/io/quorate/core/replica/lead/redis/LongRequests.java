@@ -48,6 +48,7 @@ import org.jspecify.annotations.Nullable;
  * the changes to {@link StagedWrites}. After a conflict, the request runs once more with the whole partition locked.
  */
 public final class LongRequests implements LeaderComponent {
+
     private static final long PROGRESS_NANOS = 250 * Now.NANOS_PER_MILLI;
 
     /** Less than a gateway waits. Only scripts have a limit of work. */

@@ -60,6 +60,7 @@ import org.jspecify.annotations.Nullable;
  * seen, and for the lease.
  */
 final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.Pending, RequestView.BlindKeys {
+
     /** A request ends once its replies are this large. Those of a writing request may have to be logged. */
     private static final long MAX_READ_REPLY_BYTES = 1 << 20;
 

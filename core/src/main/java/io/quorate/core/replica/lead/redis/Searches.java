@@ -258,8 +258,7 @@ public final class Searches implements LeaderComponent {
         isTurnOfGroup = false;
         long nowMillis = leader.openEntry().logTimeMillis();
         for (Search search : take(queued)) {
-            Claim claim = Claim.toList(
-                    Databases.prefix(search.request.batch().database()));
+            Claim claim = Claim.toList(Databases.prefix(search.request.batch().database()));
             if (!leader.locks().isEmpty()
                     && leader.locks().blocks(claim)
                     && context.rules.enforces(Rule.SEARCH_AWAITS_LOCKS)) {

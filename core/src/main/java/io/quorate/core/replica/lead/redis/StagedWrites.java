@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The partition has one record of {@link StagedParts}, so writes take turns. The caller locks the written keys.
  */
 public final class StagedWrites implements LeaderComponent {
+
     private static final long BACKOFF_NANOS = 2 * Now.NANOS_PER_MILLI;
     private static final long RELOAD_NANOS = 40 * Now.NANOS_PER_MILLI;
 

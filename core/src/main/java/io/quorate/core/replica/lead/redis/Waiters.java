@@ -47,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  * same keys are held.
  */
 public final class Waiters implements LeaderComponent {
+
     /** How long a claim holds back other waiters. */
     private static final long CLAIM_NANOS = 250 * Now.NANOS_PER_MILLI;
 
