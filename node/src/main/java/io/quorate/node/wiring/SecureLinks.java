@@ -14,7 +14,6 @@ import io.quorate.http.outgoing.Dialer;
 import io.quorate.node.metadata.GroupTls;
 import io.quorate.node.peer.PeerTls;
 import io.quorate.platform.failure.StartupException;
-import io.quorate.platform.net.Origin;
 import io.quorate.platform.tls.InvalidCertificateException;
 import io.quorate.platform.tls.NodeTls;
 import io.quorate.platform.tls.Subject;
@@ -133,12 +132,12 @@ public final class SecureLinks implements Certificates {
 
     /** Returns the mTLS policy of incoming and outgoing peer links. */
     public PeerTls peers() {
-        return new PeerPolicy(nodeTls, isProtected);
+        return new PeerTls(nodeTls, isProtected);
     }
 
     /** Returns the mTLS policy of Raft traffic between controllers. */
     public GroupTls group() {
-        return new GroupPolicy(nodeTls, isProtected);
+        return new GroupTls(nodeTls, isProtected);
     }
 
     @Override
@@ -169,7 +168,7 @@ public final class SecureLinks implements Certificates {
 
     private boolean trustsWithoutCertificate(ChannelPipeline pipeline) {
         Channel channel = pipeline.channel();
-        return !isRequired() && (!isProtected || Origin.isThisMachine(channel.remoteAddress(), channel.localAddress()));
+        return group().acceptsPlaintext(channel.remoteAddress(), channel.localAddress());
     }
 
     /** Whether plaintext connections between nodes are rejected. */

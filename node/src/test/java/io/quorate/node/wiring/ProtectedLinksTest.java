@@ -3,8 +3,10 @@ package io.quorate.node.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.quorate.node.metadata.GroupTls;
 import io.quorate.node.peer.PeerIdentity;
 import io.quorate.node.peer.PeerRole;
+import io.quorate.node.peer.PeerTls;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -33,11 +35,11 @@ class ProtectedLinksTest {
 
         PeerIdentity peer = new PeerIdentity(Optional.empty(), "w2", PeerRole.WORKER, new UUID(0, 1), 1);
 
-        assertThat(new PeerPolicy(Optional.empty(), true)
+        assertThat(new PeerTls(Optional.empty(), true)
                         .verifyIdentity(channel.pipeline(), peer)
                         .isEmpty())
                 .isEqualTo(isAccepted);
-        assertThat(new GroupPolicy(Optional.empty(), true).acceptsPlaintext(remote, local))
+        assertThat(new GroupTls(Optional.empty(), true).acceptsPlaintext(remote, local))
                 .isEqualTo(isAccepted);
     }
 }

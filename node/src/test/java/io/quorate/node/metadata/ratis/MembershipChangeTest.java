@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.node.metadata.ControllerPeer;
+import io.quorate.node.metadata.GroupTls;
 import io.quorate.node.metadata.MetadataLogException;
 import io.quorate.node.metadata.MetadataLogSettings;
 import io.quorate.node.metadata.disk.MetadataDirectory;
 import io.quorate.node.metadata.disk.TornTail;
-import io.quorate.node.wiring.GroupPolicy;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,7 +57,7 @@ class MembershipChangeTest {
             try {
                 return RatisMetadataLog.open(
                         settings,
-                        new GroupPolicy(Optional.empty(), false),
+                        new GroupTls(Optional.empty(), false),
                         listener,
                         failure -> ended.put(id, failure));
             } catch (MetadataLogException refused) {

@@ -5,7 +5,6 @@ import io.quorate.node.metadata.ControllerPeer;
 import io.quorate.node.metadata.GroupTls;
 import io.quorate.node.metadata.MetadataLogException;
 import io.quorate.node.metadata.MetadataLogSettings;
-import io.quorate.node.wiring.GroupPolicy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -35,7 +34,7 @@ final class RatisGroups {
     }
 
     static MetadataLog open(MetadataLogSettings settings, RecordingListener listener) {
-        return open(settings, new GroupPolicy(Optional.empty(), false), listener);
+        return open(settings, new GroupTls(Optional.empty(), false), listener);
     }
 
     static MetadataLog open(MetadataLogSettings settings, GroupTls tls, RecordingListener listener) {

@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.quorate.api.Bytes;
 import io.quorate.core.controller.MetadataLog;
 import io.quorate.node.metadata.ControllerPeer;
+import io.quorate.node.metadata.GroupTls;
 import io.quorate.node.metadata.MetadataLogException;
 import io.quorate.node.metadata.MetadataLogLimits;
 import io.quorate.node.metadata.MetadataLogSettings;
-import io.quorate.node.wiring.GroupPolicy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -44,7 +44,7 @@ class RatisMetadataDirectoryTest {
     private static void assertRejected(MetadataLogSettings settings, String... words) {
         assertThatExceptionOfType(MetadataLogException.class)
                 .isThrownBy(() -> RatisMetadataLog.open(
-                        settings, new GroupPolicy(Optional.empty(), false), new RecordingListener(), failure -> {}))
+                        settings, new GroupTls(Optional.empty(), false), new RecordingListener(), failure -> {}))
                 .satisfies(refused ->
                         assertThat(refused.getMessage()).contains(words).doesNotContain("\n"));
     }
@@ -210,7 +210,7 @@ class RatisMetadataDirectoryTest {
         CompletableFuture<Throwable> failure = new CompletableFuture<>();
         MetadataLogSettings settings = RatisGroups.settings(directory, "c1", RatisGroups.peers(1), 4);
         try (RatisMetadataLog log = RatisMetadataLog.open(
-                        settings, new GroupPolicy(Optional.empty(), false), listener, failure::complete);
+                        settings, new GroupTls(Optional.empty(), false), listener, failure::complete);
                 Stream<Path> files = Files.walk(directory)) {
             Eventually.holds("it is active", () -> log.activity().active());
             Path snapshots =

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.node.metadata.ControllerPeer;
 import io.quorate.node.metadata.GroupTls;
 import io.quorate.node.metadata.MetadataLogSettings;
-import io.quorate.node.wiring.GroupPolicy;
 import io.quorate.node.wiring.SecureLinks;
 import io.quorate.platform.failure.StartupException;
 import io.quorate.platform.tls.NodeTls;
@@ -94,7 +93,7 @@ class SecureGroupTest {
 
             assertThat(isAccepted(tls("c3"), "c3")).isTrue();
             assertThat(isAccepted(tls("c3"), "c2")).isFalse();
-            assertThat(isAccepted(new GroupPolicy(Optional.empty(), false), "c3"))
+            assertThat(isAccepted(new GroupTls(Optional.empty(), false), "c3"))
                     .isFalse();
         }
     }

@@ -10,11 +10,11 @@ import io.quorate.node.peer.PeerIdentity;
 import io.quorate.node.peer.PeerNetwork;
 import io.quorate.node.peer.PeerRole;
 import io.quorate.node.peer.PeerSettings;
+import io.quorate.node.peer.PeerTls;
 import io.quorate.node.peer.ProtocolVersions;
 import io.quorate.node.peer.RejectReason;
 import io.quorate.node.peer.frame.Frame;
 import io.quorate.node.peer.frame.FrameCodecTest;
-import io.quorate.node.wiring.PeerPolicy;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 class BadPeersTest {
     private final Loop loop = new Loop();
     private final PeerNetwork network = new TcpPeerNetwork(
-            loop.vertx(), PeerSettings.standard(), new Random(1), new PeerPolicy(Optional.empty(), false));
+            loop.vertx(), PeerSettings.standard(), new Random(1), new PeerTls(Optional.empty(), false));
     private final TestPeer w2 = new TestPeer(loop, worker("w2"));
     private final TestPeer w1 = new TestPeer(loop, worker("w1"));
 

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.node.peer.LinkState;
 import io.quorate.node.peer.PeerNetwork;
 import io.quorate.node.peer.PeerSettings;
-import io.quorate.node.wiring.PeerPolicy;
+import io.quorate.node.peer.PeerTls;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -25,7 +25,7 @@ class FaultyPeerNetworkTest extends PeerNetworkContract {
                         onLoop.vertx(),
                         PeerSettings.standard(),
                         new Random(2),
-                        new PeerPolicy(Optional.empty(), false)),
+                        new PeerTls(Optional.empty(), false)),
                 onLoop.vertx(),
                 new Random(1),
                 lostAfterReconnect);

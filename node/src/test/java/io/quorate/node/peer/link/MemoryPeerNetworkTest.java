@@ -2,7 +2,7 @@ package io.quorate.node.peer.link;
 
 import io.quorate.node.peer.PeerNetwork;
 import io.quorate.node.peer.PeerSettings;
-import io.quorate.node.wiring.PeerPolicy;
+import io.quorate.node.peer.PeerTls;
 import java.util.Optional;
 import java.util.Random;
 
@@ -11,6 +11,6 @@ class MemoryPeerNetworkTest extends PeerNetworkContract {
     @Override
     PeerNetwork network(Loop onLoop) {
         return new TcpPeerNetwork(
-                onLoop.vertx(), PeerSettings.standard(), new Random(1), new PeerPolicy(Optional.empty(), false));
+                onLoop.vertx(), PeerSettings.standard(), new Random(1), new PeerTls(Optional.empty(), false));
     }
 }

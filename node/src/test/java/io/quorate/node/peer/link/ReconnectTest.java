@@ -9,10 +9,10 @@ import io.quorate.node.peer.LinkState;
 import io.quorate.node.peer.PeerLimits;
 import io.quorate.node.peer.PeerNetwork;
 import io.quorate.node.peer.PeerSettings;
+import io.quorate.node.peer.PeerTls;
 import io.quorate.node.peer.ProtocolVersions;
 import io.quorate.node.peer.frame.Frame;
 import io.quorate.node.peer.link.TestPeer.Change;
-import io.quorate.node.wiring.PeerPolicy;
 import io.quorate.platform.net.HostPort;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -47,7 +47,7 @@ class ReconnectTest {
                 MANY_TICKS,
                 PeerLimits.MAX_QUEUED_BYTES);
         PeerNetwork network =
-                new TcpPeerNetwork(loop.vertx(), settings, new Random(1), new PeerPolicy(Optional.empty(), false));
+                new TcpPeerNetwork(loop.vertx(), settings, new Random(1), new PeerTls(Optional.empty(), false));
         return new TestPeer(loop, worker(id)).open(network, Optional.of(listen));
     }
 

@@ -13,13 +13,13 @@ import io.quorate.node.peer.PeerLinks;
 import io.quorate.node.peer.PeerNetwork;
 import io.quorate.node.peer.PeerRole;
 import io.quorate.node.peer.PeerSettings;
+import io.quorate.node.peer.PeerTls;
 import io.quorate.node.peer.ProtocolVersions;
 import io.quorate.node.peer.RejectReason;
 import io.quorate.node.peer.frame.Frame;
 import io.quorate.node.peer.frame.FrameCodecTest;
 import io.quorate.node.peer.link.TestPeer.Change;
 import io.quorate.node.peer.link.TestPeer.Received;
-import io.quorate.node.wiring.PeerPolicy;
 import io.quorate.platform.net.HostPort;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -70,7 +70,7 @@ class TcpPeerLinksTest {
                 new PeerSettings(
                         versions, 2_000, 10, 1_000, tickMillis, 2, 5, handshakeTicks, PeerLimits.MAX_QUEUED_BYTES),
                 new Random(1),
-                new PeerPolicy(Optional.empty(), false),
+                new PeerTls(Optional.empty(), false),
                 inMemory);
     }
 

@@ -2,7 +2,7 @@ package io.quorate.node.peer.link;
 
 import io.quorate.node.peer.PeerNetwork;
 import io.quorate.node.peer.PeerSettings;
-import io.quorate.node.wiring.PeerPolicy;
+import io.quorate.node.peer.PeerTls;
 import java.util.Optional;
 import java.util.Random;
 
@@ -10,6 +10,6 @@ class TcpPeerNetworkTest extends PeerNetworkContract {
     @Override
     PeerNetwork network(Loop onLoop) {
         return new TcpPeerNetwork(
-                onLoop.vertx(), PeerSettings.standard(), new Random(1), new PeerPolicy(Optional.empty(), false), false);
+                onLoop.vertx(), PeerSettings.standard(), new Random(1), new PeerTls(Optional.empty(), false), false);
     }
 }
