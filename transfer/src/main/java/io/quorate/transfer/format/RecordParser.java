@@ -11,12 +11,13 @@ import io.quorate.api.ValueForm;
 import io.quorate.api.json.ElementJson;
 import io.quorate.core.redis.Databases;
 import io.quorate.platform.failure.CommandFailedException;
-import io.quorate.platform.text.BytesMember;
 import io.quorate.transfer.key.ElementSpool;
 import io.quorate.transfer.key.Item;
 import io.quorate.transfer.key.KeyTarget;
 import io.quorate.transfer.key.WholeKey;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -152,16 +153,34 @@ final class RecordParser {
         return new WholeKey(key, Record.of(value, revision(object), 0, expiresMillis(object)), Optional.empty());
     }
 
-    /** A value that is not a string is stored as its JSON text, as in a {@code PUT}. */
+    /**
+     * Reads text from the member {@code <name>}, or binary data from {@code <name>Base64}. A value that is not a string is
+     * stored as its JSON text, as in a {@code PUT}.
+     */
     private static Bytes bytes(JsonNode object, String name) throws InvalidRecordException {
-        return switch (BytesMember.of(object, name)) {
-            case BytesMember.Present(Bytes bytes) -> bytes;
-            case BytesMember.BothOrNeither _ ->
-                throw new InvalidRecordException("exactly one of " + name + " and " + name + "Base64 is required");
-            case BytesMember.NotBase64 _ -> throw new InvalidRecordException(name + "Base64 is not valid Base64");
-            case BytesMember.UnpairedSurrogate _ ->
-                throw new InvalidRecordException(name + " has an unpaired surrogate, which UTF-8 cannot encode");
-        };
+        JsonNode text = object.path(name);
+        JsonNode base64 = object.path(name + "Base64");
+        if (text.isMissingNode() == base64.isMissingNode()) {
+            throw new InvalidRecordException("exactly one of " + name + " and " + name + "Base64 is required");
+        }
+        if (text.isMissingNode()) {
+            return decoded(base64).orElseThrow(() -> new InvalidRecordException(name + "Base64 is not valid Base64"));
+        }
+        String content = text.isString() ? text.stringValue() : text.toString();
+        if (!StandardCharsets.UTF_8.newEncoder().canEncode(content)) {
+            throw new InvalidRecordException(name + " has an unpaired surrogate, which UTF-8 cannot encode");
+        }
+        return Bytes.utf8(content);
+    }
+
+    private static Optional<Bytes> decoded(JsonNode base64) {
+        try {
+            return base64.isString()
+                    ? Optional.of(Bytes.wrap(Base64.getDecoder().decode(base64.stringValue())))
+                    : Optional.empty();
+        } catch (IllegalArgumentException malformed) {
+            return Optional.empty();
+        }
     }
 
     private static Value value(JsonNode object) throws InvalidRecordException {
