@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,20 +40,13 @@ public final class ClientMemory {
     /** The reserve is not in this event loop's care, so a connection that waits for it tries again after this time. */
     private static final long RESERVE_POLL_MILLIS = 50;
 
-    /** Memory beside the limit for one large value. One connection of the process has it at a time (ADR 108). */
-    public interface Reserve {
-        Reserve NONE = new Reserve() {};
-
-        /** The size of the largest command. A reply, or a body in Base64, may be half as large again. */
-        default long requestBytes() {
-            return 0;
-        }
-
-        default boolean tryAcquire() {
-            return false;
-        }
-
-        default void release() {}
+    /**
+     * Memory beside the limit for one large value. One connection of the process has it at a time (ADR 108).
+     *
+     * @param requestBytes the size of the largest command. A reply, or a body in Base64, may be half as large again.
+     */
+    public record Reserve(long requestBytes, Semaphore permit) {
+        public static final Reserve NONE = new Reserve(0, new Semaphore(0));
     }
 
     public interface Timer {
@@ -238,7 +232,7 @@ public final class ClientMemory {
         }
 
         private boolean acquireReserve() {
-            hasReserve = hasReserve || (!isClosed && reserve.tryAcquire());
+            hasReserve = hasReserve || (!isClosed && reserve.permit().tryAcquire());
             if (!hasReserve && !isClosed && !isPolling) {
                 isPolling = true;
                 timer.after(RESERVE_POLL_MILLIS, () -> {
@@ -253,9 +247,9 @@ public final class ClientMemory {
         private long outsideReserve(long held) {
             if (hasReserve && (isClosed || (announcedBytes == 0 && held <= requestBytes))) {
                 hasReserve = false;
-                reserve.release();
+                reserve.permit().release();
             } else if (!hasReserve && !isClosed && (announcedBytes > 0 || held > replyBytes)) {
-                hasReserve = reserve.tryAcquire();
+                hasReserve = reserve.permit().tryAcquire();
             }
             return hasReserve ? Math.max(0, held - reserveBytes) : held;
         }

@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -14,30 +15,12 @@ class ClientMemoryTest {
 
     private final Deque<Runnable> wakeups = new ArrayDeque<>();
     private final Deque<Runnable> timeouts = new ArrayDeque<>();
-    private boolean isReserveFree = true;
     private long reserveBytes;
     private ClientMemory memory = newMemory();
     private final List<String> events = new ArrayList<>();
 
     private ClientMemory newMemory() {
-        var reserve = new ClientMemory.Reserve() {
-            @Override
-            public long requestBytes() {
-                return reserveBytes;
-            }
-
-            @Override
-            public boolean tryAcquire() {
-                boolean isAcquired = isReserveFree && reserveBytes > 0;
-                isReserveFree = false;
-                return isAcquired;
-            }
-
-            @Override
-            public void release() {
-                isReserveFree = true;
-            }
-        };
+        var reserve = new ClientMemory.Reserve(reserveBytes, new Semaphore(reserveBytes > 0 ? 1 : 0));
         return new ClientMemory(16 * MIB, reserve, (millis, step) -> (millis == 1 ? wakeups : timeouts).add(step));
     }
 

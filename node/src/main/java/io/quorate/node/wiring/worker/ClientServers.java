@@ -41,26 +41,9 @@ import java.util.function.Consumer;
 final class ClientServers {
     private static final int HEAP_DIVISOR = 10;
 
-    /** The workers and loops of a process share it, as they share the heap. */
-    private static final ClientMemory.Reserve RESERVE = new ClientMemory.Reserve() {
-        private final Semaphore permit = new Semaphore(1);
-
-        @Override
-        public long requestBytes() {
-            // The margin is for the key and the other arguments.
-            return HeapLimits.AFFORDABLE_VALUE_BYTES + 2L * Limits.MAX_VALUE_BYTES;
-        }
-
-        @Override
-        public boolean tryAcquire() {
-            return permit.tryAcquire();
-        }
-
-        @Override
-        public void release() {
-            permit.release();
-        }
-    };
+    /** The workers and loops of a process share it, as they share the heap. The margin is for the other arguments. */
+    private static final ClientMemory.Reserve RESERVE =
+            new ClientMemory.Reserve(HeapLimits.AFFORDABLE_VALUE_BYTES + 2L * Limits.MAX_VALUE_BYTES, new Semaphore(1));
 
     private final WorkerHttp http;
     private final Optional<WorkerRedis> redis;
