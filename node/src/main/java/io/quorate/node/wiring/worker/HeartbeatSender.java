@@ -184,7 +184,7 @@ final class HeartbeatSender {
             inFlight = false;
             if (ack.idleAllowed()) {
                 authenticator.renewRules(options.node().config().security().accessLifetimeMillis());
-                health.markControllerResponded();
+                health.controllerResponded = true;
             }
             if (resend || !ack.idleAllowed()) {
                 send();
@@ -199,8 +199,8 @@ final class HeartbeatSender {
         boolean fullReport = full || loop.core().reports().isFullReportDue();
         boolean idle = !fullReport
                 && !warned
-                && !health.draining()
-                && !health.redis().awaitsProfile()
+                && !health.draining
+                && !health.redis.awaitsProfile()
                 && unreachable.isEmpty()
                 && stalled.isEmpty();
         long quietMillis = schedule.sent(loop.core(), idle, loop.now());
@@ -214,9 +214,9 @@ final class HeartbeatSender {
                 self.disk(),
                 self.incarnation(),
                 address.withRedis(
-                        address.redis().withDatabase(health.redis().current().database())),
+                        address.redis().withDatabase(health.redis.current().database())),
                 options.config().zone(),
-                health.draining(),
+                health.draining,
                 options.config().writeQuorum(),
                 loop.now().wallMillis(),
                 loop.core().map().version(),
@@ -228,13 +228,13 @@ final class HeartbeatSender {
                 stalled,
                 software.get(),
                 self.stopped(),
-                health.diskLow(),
+                health.diskLow,
                 authenticator.rules().version(),
                 new Watermark(self.confirmed(), loop.core().durableSequence()),
                 options.process().loops(),
                 options.common().partitioner(),
-                health.monitor().takeReport(!reports.isEmpty()),
-                health.redis().awaitsProfile(),
+                health.monitor.takeReport(!reports.isEmpty()),
+                health.redis.awaitsProfile(),
                 ownController());
     }
 
@@ -252,7 +252,7 @@ final class HeartbeatSender {
         if (!(reply instanceof HeartbeatClient.Reply.Responded(String _, HeartbeatResponse.Accepted _))) {
             loop.core().reports().lost();
             compact.lost();
-            health.monitor().heartbeatFailed();
+            health.monitor.heartbeatFailed();
         }
         if (reply instanceof HeartbeatClient.Reply.Responded(String _, HeartbeatResponse.NotReady(String reason))
                 && !reason.equals(loggedReason)) {
@@ -306,7 +306,7 @@ final class HeartbeatSender {
         if (wasMemberAtStart && rejection.detail().startsWith(HeartbeatResponse.Rejected.PROFILE_REFUSED)) {
             // The profile may have been turned off since this worker was configured.
             LOG.warn("{} The worker continues without the profile; unset REDIS_PROFILE.", rejection.detail());
-            health.redis().forgoProfile();
+            health.redis.forgoProfile();
             resend = true;
         } else if (rejection.kind() == HeartbeatResponse.Rejected.Kind.OTHER_CLUSTER
                 && identity.get().confirmed() == identity.get().incarnation()) {
@@ -329,8 +329,8 @@ final class HeartbeatSender {
     private void acknowledged(String controller, HeartbeatResponse.Accepted ack) {
         full = ack.fullReportWanted();
         options.node().link().acceptedBy(controller);
-        health.monitor().heartbeatAccepted(ack.degraded());
-        health.markControllerResponded();
+        health.monitor.heartbeatAccepted(ack.degraded());
+        health.controllerResponded = true;
         duplicateSinceNanos = 0;
         if (warned || startRetries > 0) {
             startRetries = 0;
@@ -340,7 +340,7 @@ final class HeartbeatSender {
                     controller);
             warned = false;
         }
-        if (health.redis().update(ack.redis())) {
+        if (health.redis.update(ack.redis())) {
             // Only a full heartbeat advertises the mapping.
             full = true;
             resend = true;

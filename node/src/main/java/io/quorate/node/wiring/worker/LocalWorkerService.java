@@ -257,12 +257,12 @@ final class LocalWorkerService implements WorkerService {
     }
 
     RedisConfig redisConfig() {
-        return health.redis().current();
+        return health.redis.current();
     }
 
     @Override
     public boolean knowsRedisConfig() {
-        return health.redis().isKnown();
+        return health.redis.isKnown();
     }
 
     @Override
@@ -303,10 +303,10 @@ final class LocalWorkerService implements WorkerService {
         Identity self = identity.get();
         List<PartitionReport.Role> roles = loop.core().roles();
         SequencedMap<String, Boolean> checks = new LinkedHashMap<>();
-        checks.put("controller has answered", health.controllerResponded());
+        checks.put("controller has answered", health.controllerResponded);
         checks.put("map is known", map().version() > 0);
-        checks.put("not draining", !health.draining());
-        checks.put("disk has room", !health.diskLow());
+        checks.put("not draining", !health.draining);
+        checks.put("disk has room", !health.diskLow);
         checkStartup(checks);
         return new WorkerStatus(
                 self.worker(),
@@ -316,7 +316,7 @@ final class LocalWorkerService implements WorkerService {
                 (int) roles.stream()
                         .filter(role -> role == PartitionReport.Role.LEADER)
                         .count(),
-                health.draining(),
+                health.draining,
                 checks,
                 secure.software());
     }
@@ -325,9 +325,9 @@ final class LocalWorkerService implements WorkerService {
     public SequencedMap<String, Boolean> rolloutChecks() {
         Member self = new Member(identity.get().worker(), identity.get().disk());
         SequencedMap<String, Boolean> checks = new LinkedHashMap<>();
-        checks.put("controller has answered", health.controllerResponded());
-        checks.put("replicas have caught up", health.catchUp().isComplete(self, loop.core(), loop.now()));
-        checks.put("not draining", !health.draining());
+        checks.put("controller has answered", health.controllerResponded);
+        checks.put("replicas have caught up", health.catchUp.isComplete(self, loop.core(), loop.now()));
+        checks.put("not draining", !health.draining);
         checkStartup(checks);
         return checks;
     }
@@ -336,7 +336,7 @@ final class LocalWorkerService implements WorkerService {
         if (!access.isSettled()) {
             checks.put("cluster has this node's password and users", false);
         }
-        if (health.redis().awaitsProfile()) {
+        if (health.redis.awaitsProfile()) {
             checks.put("cluster has the Redis profile", false);
         }
         if (access.gate().isLoading()) {
@@ -347,13 +347,13 @@ final class LocalWorkerService implements WorkerService {
     @Override
     public SequencedMap<String, Boolean> trafficChecks() {
         SequencedMap<String, Boolean> checks = rolloutChecks();
-        checks.put("not degraded", !health.monitor().isDegraded());
-        checks.put("map is current", !health.monitor().hasStaleMap());
+        checks.put("not degraded", !health.monitor.isDegraded());
+        checks.put("map is current", !health.monitor.hasStaleMap());
         return checks;
     }
 
     Discovery.Fitness fitness(ProcessId process) {
-        HealthMonitor monitor = health.monitor();
+        HealthMonitor monitor = health.monitor;
         if (!LoopId.shareProcess(process.id(), identity.get().worker())) {
             return monitor.peers.isFit(process.id()) ? Discovery.Fitness.FIT : Discovery.Fitness.DEGRADED;
         }

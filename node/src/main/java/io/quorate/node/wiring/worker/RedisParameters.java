@@ -104,7 +104,7 @@ final class RedisParameters implements ServerOptions.DefaultLimit {
     }
 
     private void awaitLimit(Parameters wanted, int polls, Consumer<Optional<String>> callback) {
-        var config = health.redis().current();
+        var config = health.redis.current();
         if (polls == 0 || config.equals(config.withDefaultLimit(wanted.maxBytes(), wanted.policy()))) {
             callback.accept(Optional.empty());
         } else {
@@ -128,7 +128,7 @@ final class RedisParameters implements ServerOptions.DefaultLimit {
 
     private void changeNotifications(Optional<String> flags, CompletableFuture<Optional<Parameters>> result) {
         Consumer<String> complete = current -> {
-            SizeLimit limit = health.redis().current().defaultLimit();
+            SizeLimit limit = health.redis.current().defaultLimit();
             result.complete(Optional.of(
                     new Parameters(Optional.of(limit.maxBytes()), Optional.of(limit.policy()), Optional.of(current))));
         };

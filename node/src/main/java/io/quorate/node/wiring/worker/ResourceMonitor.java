@@ -145,7 +145,7 @@ final class ResourceMonitor {
         long grown = writtenBytes + store.transferredBytes() - sampledBytes;
         sampledBytes += grown;
         isWritten = grown > 0;
-        boolean needsSpace = reclaimChecksLeft > 0 || health.draining() || logBytes() >= checkpointLogBytes() / 2 * 3;
+        boolean needsSpace = reclaimChecksLeft > 0 || health.draining || logBytes() >= checkpointLogBytes() / 2 * 3;
         publish(gauge.sample(new PressureGauge.Sample(
                 grown, flushBytes(), totals.backlogPercent(), needsSpace, ForegroundThread.isAnyStarved())));
     }
@@ -170,10 +170,10 @@ final class ResourceMonitor {
         freeBytes = disk.log().freeBytes();
         DiskSpace space = reserve.update(freeBytes);
         boolean low = space != DiskSpace.SUFFICIENT;
-        if (low != health.diskLow()) {
+        if (low != health.diskLow) {
             logDiskState(low);
         }
-        health.updateDiskLow(low);
+        health.diskLow = low;
         reclaimChecksLeft = low ? RECLAIM_CHECKS : Math.max(0, reclaimChecksLeft - 1);
         disk.store().diskSpace(freeBytes, reclaimChecksLeft > 0);
         disk.log().retainSpares(reclaimChecksLeft > 0 || disk.store().isCompacting() ? 0 : checkpointLogBytes());
@@ -275,7 +275,7 @@ final class ResourceMonitor {
                 totals,
                 logBytes(),
                 freeBytes,
-                health.diskLow(),
+                health.diskLow,
                 loop.core().map().version(),
                 clock.steppedMillis(),
                 disk.log().stats(),

@@ -128,7 +128,7 @@ final class WorkerNode implements Supervisor.Instance {
         this.audit = new AuditLog(
                 options.directory().audit(), options.node().config().security().audit());
         this.authenticator = Authenticator.on(vertx, context, audit, options.mostExposedHost());
-        this.events = new LinkEvents(loop, authenticator, health.monitor().peers);
+        this.events = new LinkEvents(loop, authenticator, health.monitor.peers);
         relay.attach(loop);
         this.parameters = new RedisParameters(
                 vertx, secure.controllers(), loop, health, events::controllers, this::sendHeartbeat);
@@ -223,7 +223,7 @@ final class WorkerNode implements Supervisor.Instance {
                 authenticator,
                 shared,
                 redisCounters,
-                health.redis(),
+                health.redis,
                 service::map,
                 options.process().snapshots(),
                 MessageAssembler.maxMessageBytes(unsentBytes));
@@ -255,7 +255,7 @@ final class WorkerNode implements Supervisor.Instance {
                 () -> options.node().software(secure),
                 new Registration(disk, authenticator, secure, this::serveIfFurtherLoop, onFailure, this::fatal));
         heartbeats = sender;
-        HealthProbes probes = new HealthProbes(vertx, health.monitor(), opened, disk.log(), sender::sendNow);
+        HealthProbes probes = new HealthProbes(vertx, health.monitor, opened, disk.log(), sender::sendNow);
         events.start(sender, probes);
         loop.afterIteration(() -> {
             sender.checkForChanges();
@@ -316,7 +316,7 @@ final class WorkerNode implements Supervisor.Instance {
 
     /** Call on the event loop. */
     boolean canRoute() {
-        return loop.core().map().partitions() > 0 && health.redis().isKnown() && authenticator.isSettled();
+        return loop.core().map().partitions() > 0 && health.redis.isKnown() && authenticator.isSettled();
     }
 
     /** Returns empty if Redis is disabled. Call on the event loop. */
@@ -334,7 +334,7 @@ final class WorkerNode implements Supervisor.Instance {
     public void stop() {
         try {
             LOG.info("Worker {} is shutting down", id());
-            loop.post(_ -> health.drain());
+            loop.post(_ -> health.draining = true);
             sendHeartbeat();
             monitor.awaitNoLeadership(DRAIN_NANOS);
             monitor.awaitFlushed(FLUSH_NANOS);
