@@ -1,6 +1,5 @@
 package io.quorate.node.wiring.worker;
 
-import io.quorate.core.access.AccessRules;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.NodeController;
 import io.quorate.core.cluster.Software;
@@ -20,7 +19,6 @@ import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,17 +37,6 @@ final class HeartbeatSender {
 
     private static final long START_RETRY_MILLIS = 20;
 
-    /** Receives the responses that concern the worker itself. */
-    interface Listener {
-        /** The controller has registered this incarnation, or raised the feature level. Returns whether that was persisted. */
-        boolean registered(UUID cluster, int level);
-
-        void accessChanged(AccessRules rules);
-
-        /** The controller has permanently rejected the worker. */
-        void rejected(HeartbeatResponse.Rejected rejection);
-    }
-
     private final Vertx vertx;
     private final HeartbeatClient client;
     private final Context clientContext;
@@ -57,13 +44,13 @@ final class HeartbeatSender {
     private final WorkerLoop loop;
     private final WorkerOptions options;
     private final WorkerAddress address;
-    private final Supplier<Identity> identity;
+    private final WorkerDisk disk;
     private final WorkerHealth health;
     private final Authenticator authenticator;
     private final Supplier<Software> software;
     private final HeartbeatSchedule schedule;
     private final SettingsCopy settingsCopy;
-    private final Listener listener;
+    private final Registration registration;
     private final TreeSet<String> unreachable = new TreeSet<>();
     private long timer = -1;
     private long sequence;
@@ -84,25 +71,25 @@ final class HeartbeatSender {
             CompactHeartbeats compact,
             WorkerLoop loop,
             WorkerOptions options,
-            WorkerAddress address,
-            Supplier<Identity> identity,
             WorkerHealth health,
-            Authenticator authenticator,
             Supplier<Software> software,
-            Listener listener) {
+            Registration registration) {
         this.vertx = vertx;
         this.client = client;
         this.clientContext = ControlLoop.newContext(vertx);
         this.compact = compact;
         this.loop = loop;
         this.options = options;
-        this.address = address;
-        this.identity = identity;
+        this.address = new WorkerAddress(
+                options.network().url(),
+                options.network().peerAddress(),
+                options.config().redisPorts().advertised());
+        this.disk = registration.disk();
         this.health = health;
-        this.authenticator = authenticator;
+        this.authenticator = registration.authenticator();
         this.software = software;
         this.schedule = new HeartbeatSchedule(options.common().heartbeatIntervalMillis());
-        this.listener = listener;
+        this.registration = registration;
         this.settingsCopy = new SettingsCopy(options.directory());
     }
 
@@ -193,7 +180,7 @@ final class HeartbeatSender {
     }
 
     private Heartbeat heartbeat() {
-        Identity self = identity.get();
+        Identity self = disk.identity();
         wasMemberAtStart |= sequence == 0 && self.cluster().isPresent();
         List<Integer> stalled = loop.core().stalled(loop.now());
         boolean fullReport = full || loop.core().reports().isFullReportDue();
@@ -309,7 +296,7 @@ final class HeartbeatSender {
             health.redis.forgoProfile();
             resend = true;
         } else if (rejection.kind() == HeartbeatResponse.Rejected.Kind.OTHER_CLUSTER
-                && identity.get().confirmed() == identity.get().incarnation()) {
+                && disk.identity().confirmed() == disk.identity().incarnation()) {
             // The worker's own controller has accepted it since it started, and may return.
             if (!rejection.detail().equals(loggedReason)) {
                 loggedReason = rejection.detail();
@@ -317,12 +304,12 @@ final class HeartbeatSender {
             }
             warnOnce(rejection.detail() + "; still serving and retrying");
         } else if (!duplicate) {
-            listener.rejected(rejection);
+            registration.rejected(rejection);
         } else if (duplicateSinceNanos == 0) {
             duplicateSinceNanos = now;
             LOG.warn("{}; retrying for {} s", rejection.detail(), DUPLICATE_TIMEOUT_NANOS / 1_000_000_000);
         } else if (now - duplicateSinceNanos > DUPLICATE_TIMEOUT_NANOS) {
-            listener.rejected(rejection);
+            registration.rejected(rejection);
         }
     }
 
@@ -336,7 +323,7 @@ final class HeartbeatSender {
             startRetries = 0;
             LOG.info(
                     "Worker {} is sending heartbeats to the controller at {}",
-                    identity.get().worker(),
+                    disk.identity().worker(),
                     controller);
             warned = false;
         }
@@ -345,10 +332,10 @@ final class HeartbeatSender {
             full = true;
             resend = true;
         }
-        ack.access().ifPresent(listener::accessChanged);
+        ack.access().ifPresent(registration::accessChanged);
         authenticator.renewRules(options.node().config().security().accessLifetimeMillis());
-        if (!identity.get().equals(identity.get().registered(ack.cluster(), ack.level()))) {
-            if (!listener.registered(ack.cluster(), ack.level())) {
+        if (!disk.identity().equals(disk.identity().registered(ack.cluster(), ack.level()))) {
+            if (!registration.registered(ack.cluster(), ack.level())) {
                 return;
             }
             // The controller resends its directives when it receives the confirmation.
@@ -384,7 +371,7 @@ final class HeartbeatSender {
     /** Logs only the first of consecutive heartbeat failures. Reads and writes are unaffected by them. */
     private void warnOnce(String line) {
         if (!warned) {
-            LOG.warn("Worker {}: {}", identity.get().worker(), line);
+            LOG.warn("Worker {}: {}", disk.identity().worker(), line);
             warned = true;
         }
     }

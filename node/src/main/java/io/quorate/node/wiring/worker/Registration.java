@@ -21,16 +21,14 @@ record Registration(
         SecureLinks secure,
         Runnable onRegistered,
         Consumer<Failure> onRejected,
-        Consumer<Throwable> onFatal)
-        implements HeartbeatSender.Listener {
-    @Override
-    public void accessChanged(AccessRules rules) {
+        Consumer<Throwable> onFatal) {
+    void accessChanged(AccessRules rules) {
         authenticator.updateRules(rules);
         secure.applyAccessRules(rules);
     }
 
-    @Override
-    public boolean registered(UUID cluster, int level) {
+    /** The controller has registered this incarnation, or raised the feature level. Returns whether that was persisted. */
+    boolean registered(UUID cluster, int level) {
         Identity before = disk.identity();
         try {
             disk.registered(cluster, level);
@@ -47,8 +45,8 @@ record Registration(
         return true;
     }
 
-    @Override
-    public void rejected(HeartbeatResponse.Rejected rejection) {
+    /** The controller has permanently rejected the worker. */
+    void rejected(HeartbeatResponse.Rejected rejection) {
         onRejected.accept(
                 rejection.kind() == HeartbeatResponse.Rejected.Kind.OLD_COPY
                         ? new Failure.StaleDisk(rejection.detail())

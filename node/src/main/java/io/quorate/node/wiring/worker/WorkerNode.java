@@ -4,7 +4,6 @@ import io.netty.channel.EventLoop;
 import io.quorate.core.access.Caller;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.Now;
-import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.rules.WorkerSettings;
 import io.quorate.core.watch.MessageAssembler;
@@ -15,8 +14,6 @@ import io.quorate.http.outgoing.HeartbeatClient;
 import io.quorate.lua.LuaEngine;
 import io.quorate.node.access.AuditLog;
 import io.quorate.node.access.Authenticator;
-import io.quorate.node.config.Network;
-import io.quorate.node.config.RedisPorts;
 import io.quorate.node.peer.PeerIdentity;
 import io.quorate.node.peer.PeerLinks;
 import io.quorate.node.peer.PeerRole;
@@ -237,9 +234,6 @@ final class WorkerNode implements Supervisor.Instance {
     }
 
     private void startServices(PeerLinks opened) {
-        Network network = options.network();
-        RedisPorts redis = options.config().redisPorts();
-        WorkerAddress address = new WorkerAddress(network.url(), network.peerAddress(), redis.advertised());
         HeartbeatSender sender = new HeartbeatSender(
                 vertx,
                 new HeartbeatClient(
@@ -248,10 +242,7 @@ final class WorkerNode implements Supervisor.Instance {
                         (controller, message) -> opened.reply(controller, MessageCodecV1.encode(message))),
                 loop,
                 options,
-                address,
-                disk::identity,
                 health,
-                authenticator,
                 () -> options.node().software(secure),
                 new Registration(disk, authenticator, secure, this::serveIfFurtherLoop, onFailure, this::fatal));
         heartbeats = sender;
@@ -276,8 +267,8 @@ final class WorkerNode implements Supervisor.Instance {
         LOG.info(
                 "Worker {} is listening on {} (Redis: {})",
                 id(),
-                LocalSockets.PROCESS.isEnabled() ? "no port" : network.url(),
-                redis.address().orElse("disabled"));
+                LocalSockets.PROCESS.isEnabled() ? "no port" : options.network().url(),
+                options.config().redisPorts().address().orElse("disabled"));
     }
 
     private void serveIfFurtherLoop() {

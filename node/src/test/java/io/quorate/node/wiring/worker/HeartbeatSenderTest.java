@@ -2,8 +2,6 @@ package io.quorate.node.wiring.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.access.AccessRules;
-import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.rules.WorkerSettings;
@@ -18,12 +16,12 @@ import io.quorate.node.access.Authenticator;
 import io.quorate.node.wiring.Clock;
 import io.quorate.node.wiring.Release;
 import io.quorate.node.wiring.store.WorkerRedisConfig;
+import io.quorate.platform.tls.Subject;
 import io.quorate.redis.LeaderCommands;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -92,35 +90,26 @@ class HeartbeatSenderTest {
                     new CompactHeartbeats((_, _) -> false),
                     new WorkerLoop(vertx, context, core, disk, fatal::complete),
                     options,
-                    new WorkerAddress("http://w1", "w1"),
-                    () -> {
-                        whileBuilding.run();
-                        return disk.identity();
-                    },
                     new WorkerHealth(
                             new HealthMonitor("w1", core, Clock.SYSTEM.now()),
                             new WorkerRedisConfig(options.config().redis())),
-                    Authenticator.on(vertx, context, audit, options.network().host()),
-                    () -> Release.SOFTWARE,
-                    new Unheard());
+                    () -> {
+                        whileBuilding.run();
+                        return Release.SOFTWARE;
+                    },
+                    new Registration(
+                            disk,
+                            Authenticator.on(
+                                    vertx, context, audit, options.network().host()),
+                            options.node().links(new Subject(Subject.Kind.WORKER, "w1"), false, false),
+                            () -> {},
+                            _ -> {},
+                            _ -> {}));
             context.runOnContext(_ -> sender.start());
             return fatal.get(30, TimeUnit.SECONDS);
         } finally {
             vertx.close().await();
             disk.close();
         }
-    }
-
-    private static final class Unheard implements HeartbeatSender.Listener {
-        @Override
-        public boolean registered(UUID cluster, int level) {
-            return true;
-        }
-
-        @Override
-        public void accessChanged(AccessRules rules) {}
-
-        @Override
-        public void rejected(HeartbeatResponse.Rejected rejection) {}
     }
 }
