@@ -256,18 +256,14 @@ final class HeartbeatSender {
             }
         });
         if (reply instanceof HeartbeatClient.Reply.Responded(String controller, HeartbeatResponse response)) {
-            handleAnswer(controller, response);
+            switch (response) {
+                case HeartbeatResponse.Accepted ack -> acknowledged(controller, ack);
+                case HeartbeatResponse.NotActive _, HeartbeatResponse.NotReady _ -> {}
+                case HeartbeatResponse.Rejected rejection -> rejected(rejection);
+            }
         }
         if (resend) {
             send();
-        }
-    }
-
-    private void handleAnswer(String controller, HeartbeatResponse response) {
-        switch (response) {
-            case HeartbeatResponse.Accepted ack -> acknowledged(controller, ack);
-            case HeartbeatResponse.NotActive _, HeartbeatResponse.NotReady _ -> {}
-            case HeartbeatResponse.Rejected rejection -> rejected(rejection);
         }
     }
 

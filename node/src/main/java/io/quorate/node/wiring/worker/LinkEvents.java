@@ -147,31 +147,21 @@ final class LinkEvents implements PeerEvents, LargeMessageTransfers.Host {
 
     @Override
     public void linkChanged(String peerId, LinkState state) {
+        boolean isUp = state instanceof LinkState.Connected;
         if (queries != null) {
-            queries.linkChanged(peerId, state instanceof LinkState.Connected);
+            queries.linkChanged(peerId, isUp);
         }
-        if (!(state instanceof LinkState.Connected)) {
+        if (isUp) {
+            if (heartbeats != null) {
+                heartbeats.reached(peerId);
+            }
+            loop.input(core -> core.linkUp(peerId, loop.now()));
+        } else {
             peers.linkDown(peerId);
-        }
-        switch (state) {
-            case LinkState.Connected _ -> {
-                reached(peerId);
-                loop.input(core -> core.linkUp(peerId, loop.now()));
+            loop.input(core -> core.linkDown(peerId, loop.now()));
+            if (state instanceof LinkState.Refused && heartbeats != null) {
+                heartbeats.connectionRefused(peerId);
             }
-            case LinkState.Disconnected _, LinkState.TimedOut _, LinkState.Rejected _ ->
-                loop.input(core -> core.linkDown(peerId, loop.now()));
-            case LinkState.Refused _ -> {
-                loop.input(core -> core.linkDown(peerId, loop.now()));
-                if (heartbeats != null) {
-                    heartbeats.connectionRefused(peerId);
-                }
-            }
-        }
-    }
-
-    private void reached(String peerId) {
-        if (heartbeats != null) {
-            heartbeats.reached(peerId);
         }
     }
 
