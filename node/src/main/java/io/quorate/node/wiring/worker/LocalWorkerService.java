@@ -237,8 +237,7 @@ final class LocalWorkerService implements WorkerService {
 
     @Override
     public void pull(Consumer<PullReport> callback) {
-        long requestId = loop.pull(callback);
-        loop.input(core -> core.pull(requestId, loop.now()));
+        loop.pull(callback);
     }
 
     @Override

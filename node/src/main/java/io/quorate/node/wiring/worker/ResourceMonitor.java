@@ -1,7 +1,6 @@
 package io.quorate.node.wiring.worker;
 
 import io.quorate.core.cluster.AlignedTicks;
-import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.SteadyClock;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.pacing.Pressure;
@@ -17,7 +16,6 @@ import io.vertx.core.Vertx;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -96,7 +94,7 @@ final class ResourceMonitor {
     }
 
     /** @param afterCheck runs after each periodic check */
-    void start(Consumer<ClusterMap> mapChanged, Runnable afterCheck) {
+    void start(Runnable afterCheck) {
         timer = vertx.setTimer(1, _ -> {
             loop.runEssential(this::check);
             long delayMillis = AlignedTicks.untilNextMillis(loop.now().monotonicNanos(), CHECK_MILLIS);
@@ -105,7 +103,6 @@ final class ResourceMonitor {
                 afterCheck.run();
             });
         });
-        loop.onMapChange(mapChanged);
     }
 
     private void check() {

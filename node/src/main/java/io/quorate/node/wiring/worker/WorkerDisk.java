@@ -30,7 +30,6 @@ import io.quorate.storage.store.rocksdb.shared.RocksMemory;
 import io.quorate.storage.store.rocksdb.shared.RocksSettings;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -76,7 +75,7 @@ public final class WorkerDisk {
             WorkerOptions options) {
         this.directory = options.directory();
         this.search = new LuceneSearch(
-                directory.worker().resolve("search"),
+                internal("search"),
                 new LuceneSearch.Settings(
                         HeapLimits.MAX_ARGUMENT_BYTES,
                         HeapLimits.SEARCH_BYTES,
@@ -319,10 +318,6 @@ public final class WorkerDisk {
 
     long lastSequence() {
         return lastSequence;
-    }
-
-    long append(ByteBuffer record) {
-        return log.append(record);
     }
 
     /** Durably records that the cluster has registered this incarnation. */

@@ -199,10 +199,10 @@ final class WorkerLoop implements StoreExecutor.Core {
         return isDisconnected -> input(running -> running.unblock(requestId, isDisconnected, now()));
     }
 
-    long pull(Consumer<WorkerService.PullReport> callback) {
+    void pull(Consumer<WorkerService.PullReport> callback) {
         long requestId = requestIds.next();
         pulls.put(requestId, callback);
-        return requestId;
+        input(running -> running.pull(requestId, now()));
     }
 
     /** Handles a controller's backup or restore message. */
@@ -309,7 +309,7 @@ final class WorkerLoop implements StoreExecutor.Core {
     private void persist(Effect.Persist persist) {
         writer.clear();
         LogRecordCodecV1.write(writer, persist.record());
-        long sequence = disk.append(writer.asBuffer());
+        long sequence = disk.log().append(writer.asBuffer());
         if (sequence != persist.sequence()) {
             throw new IllegalStateException(
                     "The log assigned sequence number " + sequence + ", but the core expected " + persist.sequence());

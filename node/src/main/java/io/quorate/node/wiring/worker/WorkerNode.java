@@ -261,7 +261,8 @@ final class WorkerNode implements Supervisor.Instance {
         store.findIndexes(loop.core().replicas().stream()
                 .map(replica -> replica.partition)
                 .toList());
-        monitor.start(map -> opened.addresses(options.peers(map)), activity::tick);
+        monitor.start(activity::tick);
+        loop.onMapChange(map -> opened.addresses(options.peers(map)));
         sender.start();
 
         LOG.info(
