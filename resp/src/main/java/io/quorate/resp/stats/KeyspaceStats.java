@@ -4,6 +4,12 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** What a worker's leaders have counted. Confined to the event loop. */
 public final class KeyspaceStats {
+    // The totals of the metrics, which are never reset, and which any thread may read.
+    public final LongAdder budgetsExceeded = new LongAdder();
+    public final LongAdder reclaimedPages = new LongAdder();
+    public final LongAdder evictions = new LongAdder();
+    public final LongAdder partitionLocks = new LongAdder();
+
     private long hits;
     private long misses;
     private long expiredKeys;
@@ -23,6 +29,7 @@ public final class KeyspaceStats {
 
     public void evicted(long keys) {
         evictedKeys += keys;
+        evictions.add(keys);
     }
 
     /** Counts the changes that any replica has applied. They are never reset. */

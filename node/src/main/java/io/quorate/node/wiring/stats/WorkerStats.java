@@ -7,16 +7,29 @@ import io.quorate.core.worker.ReplicaTotals;
 import io.quorate.http.watch.WatchMetrics;
 import io.quorate.node.wiring.store.StoreStats;
 import io.quorate.platform.heap.ClientMemory;
+import io.quorate.resp.WorkerRedis;
 import io.quorate.resp.pubsub.PubSubMetrics;
+import io.quorate.resp.stats.KeyspaceStats;
 import io.quorate.search.LuceneSearch;
 import io.quorate.storage.log.LogStats;
+import java.util.Optional;
 
-/** A worker's statistics, readable from any thread. */
+/**
+ * A worker's statistics, readable from any thread.
+ *
+ * @param redis the Redis server, of which only the thread-safe counts may be read; empty if it is off
+ * @param redisPort 0 if the worker does not listen for Redis clients
+ */
 public record WorkerStats(
         Sample sample,
         WatchMetrics watches,
         ClientMemory.Usage clients,
-        Redis redis,
+        Optional<WorkerRedis> redis,
+        int redisPort,
+        int cachedScripts,
+        long longRequests,
+        KeyspaceStats leaders,
+        MigrationState migrations,
         PubSubMetrics pubSub,
         StoreStats store) {
     /**
@@ -39,31 +52,6 @@ public record WorkerStats(
             LuceneSearch.Usage indexes,
             ReplicaIndexes.Lag indexLag) {}
 
-    /**
-     * The statistics of the Redis server and of the commands that this worker's leaders run.
-     *
-     * @param port 0 if the worker does not listen for Redis clients
-     * @param budgetsExceeded commands, transactions and scripts that were stopped since startup
-     */
-    public record Redis(
-            int port,
-            int connections,
-            int blockedClients,
-            int cachedScripts,
-            long budgetsExceeded,
-            long reclaimedPages,
-            long evictedKeys,
-            long partitionLocks,
-            long longRequests,
-            long redelivered,
-            long undelivered,
-            int trackingClients,
-            long trackingFlushes,
-            long forwarded,
-            long masterSwitches,
-            boolean isCutOff,
-            MigrationState migrations) {}
-
     /** The statistics before the first sample. */
     public static final WorkerStats NONE = new WorkerStats(
             new Sample(
@@ -79,7 +67,12 @@ public record WorkerStats(
                     ReplicaIndexes.Lag.NONE),
             new WatchMetrics(),
             new ClientMemory.Usage(0, 0, 0, 0, 0),
-            new Redis(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false, MigrationState.NONE),
+            Optional.empty(),
+            0,
+            0,
+            0,
+            new KeyspaceStats(),
+            MigrationState.NONE,
             new PubSubMetrics(),
             StoreStats.NONE);
 }

@@ -20,6 +20,7 @@ import io.quorate.core.worker.WorkerCore;
 import io.quorate.node.wiring.Clock;
 import io.quorate.platform.heap.HeapLimits;
 import io.quorate.platform.threads.BackgroundThreads;
+import io.quorate.resp.peers.SharedScripts;
 import io.quorate.resp.peers.SharedScripts.Killed;
 import io.quorate.resp.peers.SharedScripts.Running;
 import java.util.Comparator;
@@ -79,10 +80,11 @@ public final class LongTaskRunner {
 
     public void attach(WorkerRedisEnvironment environment) {
         onLoop = environment;
-        environment.sharedScripts.onKill((functions, user) -> runs.values().stream()
+        SharedScripts scripts = environment.shared.scripts();
+        scripts.onKill((functions, user) -> runs.values().stream()
                 .map(run -> run.kill(functions, user))
                 .reduce(Killed.NOTHING, BinaryOperator.maxBy(Comparator.naturalOrder())));
-        environment.sharedScripts.onStats(user -> runs.values().stream()
+        scripts.onStats(user -> runs.values().stream()
                 .flatMap(run -> run.function(user).stream())
                 .max(Comparator.comparingLong(Running::millis)));
     }

@@ -19,20 +19,13 @@ import io.quorate.core.redis.ScriptEngine;
 import io.quorate.node.wiring.Release;
 import io.quorate.platform.heap.HeapLimits;
 import io.quorate.resp.ServerCalls;
-import io.quorate.resp.execution.CommandRewrites;
 import io.quorate.resp.execution.SharedState;
 import io.quorate.resp.execution.SnapshotLink;
-import io.quorate.resp.peers.SharedCursors;
 import io.quorate.resp.peers.SharedCursors.Position;
-import io.quorate.resp.peers.SharedScripts;
-import io.quorate.resp.pubsub.SubscriptionCounts;
-import io.quorate.resp.stats.KeyspaceStats;
-import io.quorate.resp.stats.Migrations;
 import io.quorate.storage.store.json.JsonStore;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
 /**
@@ -41,27 +34,11 @@ import java.util.function.Supplier;
  */
 public final class WorkerRedisEnvironment implements RedisEnvironment {
 
-    /** What the leaders of a worker have counted. Thread-safe. */
-    public static final class Counters {
-        public final LongAdder budgetsExceeded = new LongAdder();
-        public final LongAdder reclaimedPages = new LongAdder();
-        public final LongAdder evictedKeys = new LongAdder();
-        public final LongAdder partitionLocks = new LongAdder();
-    }
-
-    final SharedScripts sharedScripts;
-
-    private final ScriptEngine scripts;
-    private final SharedCursors cursors;
-    private final SubscriptionCounts counts;
-    private final KeyspaceStats stats;
-    private final Migrations migrations;
+    final SharedState shared;
     private final KeyValueStore store;
     private final AccessService access;
-    private final Counters counters;
     private final WorkerRedisConfig config;
     private final ServerCalls serverCalls;
-    private final CommandRewrites rewrites;
     private final SnapshotLink snapshots;
     private final long maxMessageBytes;
 
@@ -69,7 +46,6 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
             KeyValueStore store,
             AccessService access,
             SharedState shared,
-            Counters counters,
             WorkerRedisConfig config,
             Supplier<ClusterMap> map,
             SnapshotLink snapshots,
@@ -78,30 +54,24 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
         this.maxMessageBytes = maxMessageBytes;
         this.config = config;
         this.serverCalls = new ServerCalls(shared.subscriptions().counts(), map, Release.SOFTWARE.version());
-        this.sharedScripts = shared.scripts();
-        this.scripts = shared.scripts().engine();
-        this.counts = shared.subscriptions().counts();
-        this.cursors = shared.cursors();
-        this.stats = shared.keyspace();
-        this.migrations = shared.migrations();
-        this.rewrites = shared.rewrites();
+        this.shared = shared;
         this.store = store;
         this.access = access;
-        this.counters = counters;
     }
 
     @Override
     public Optional<Arguments> rewritten(Arguments call) {
-        return rewrites.apply(call, isLoading());
+        return shared.rewrites().apply(call, isLoading());
     }
 
     @Override
     public long subscribers(Bytes channel, boolean isShard) {
-        return counts.countReceivers(channel, isShard);
+        return shared.subscriptions().counts().countReceivers(channel, isShard);
     }
 
     @Override
     public Optional<ScriptEngine.Program> program(RedisBatch.Script script) {
+        ScriptEngine scripts = shared.scripts().engine();
         Optional<ScriptEngine.Program> cached = scripts.find(script.sha1());
         try {
             return cached.isPresent() || script.source().isEmpty()
@@ -129,7 +99,7 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
 
     @Override
     public List<SizeLimit> sizeLimits() {
-        return access.gate().isLoading() ? List.of() : config.sizeLimits();
+        return isLoading() ? List.of() : config.sizeLimits();
     }
 
     @Override
@@ -139,8 +109,7 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
 
     @Override
     public void evicted(long keys) {
-        stats.evicted(keys);
-        counters.evictedKeys.add(keys);
+        shared.keyspace().evicted(keys);
     }
 
     @Override
@@ -150,12 +119,12 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
 
     @Override
     public Optional<Bytes> scanPosition(int database, long cursor) {
-        return cursors.find(database, cursor).map(Position::from);
+        return shared.cursors().find(database, cursor).map(Position::from);
     }
 
     @Override
     public Optional<Long> scanCursor(int database, long previous, Optional<Bytes> next) {
-        return Optional.of(cursors.advance(database, previous, next.map(key -> new Position(0, key, (short) 0))));
+        return Optional.of(shared.cursors().advance(database, previous, next.map(key -> new Position(0, key, (short) 0))));
     }
 
     @Override
@@ -170,32 +139,32 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
 
     @Override
     public void lookedUp(long hits, long misses) {
-        stats.lookedUp(hits, misses);
+        shared.keyspace().lookedUp(hits, misses);
     }
 
     @Override
     public void expired(long keys, long fields) {
-        stats.expired(keys, fields);
+        shared.keyspace().expired(keys, fields);
     }
 
     @Override
     public void changed(int keys) {
-        stats.changed(keys);
+        shared.keyspace().changed(keys);
     }
 
     @Override
     public void reclaimed(long pages) {
-        counters.reclaimedPages.add(pages);
+        shared.keyspace().reclaimedPages.add(pages);
     }
 
     @Override
     public void budgetExceeded() {
-        counters.budgetsExceeded.increment();
+        shared.keyspace().budgetsExceeded.increment();
     }
 
     @Override
     public void partitionLocked() {
-        counters.partitionLocks.increment();
+        shared.keyspace().partitionLocks.increment();
     }
 
     @Override
@@ -245,7 +214,7 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
 
     @Override
     public void readOnly(int partition, List<Integer> databases) {
-        migrations.readOnly(partition, databases);
+        shared.migrations().readOnly(partition, databases);
     }
 
     /**

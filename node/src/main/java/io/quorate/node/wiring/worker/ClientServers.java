@@ -12,7 +12,7 @@ import io.quorate.node.config.RedisPorts;
 import io.quorate.node.wiring.NodeContext;
 import io.quorate.node.wiring.SecureLinks;
 import io.quorate.node.wiring.stats.WorkerStats;
-import io.quorate.node.wiring.store.WorkerRedisEnvironment;
+import io.quorate.node.wiring.store.StoreExecutor;
 import io.quorate.platform.heap.ClientMemory;
 import io.quorate.platform.heap.HeapLimits;
 import io.quorate.resp.LoaderConnection;
@@ -26,8 +26,6 @@ import io.quorate.resp.execution.RedisSettings;
 import io.quorate.resp.execution.ServerOptions;
 import io.quorate.resp.execution.SharedState;
 import io.quorate.resp.execution.SnapshotLink;
-import io.quorate.resp.pubsub.PubSubMetrics;
-import io.quorate.resp.stats.Migrations;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -49,8 +47,7 @@ final class ClientServers {
     private final Optional<WorkerRedis> redis;
     private final LocalWorkerService service;
     private final RedisParameters parameters;
-    private final PubSubMetrics pubSub;
-    private final Migrations migrations;
+    private final SharedState shared;
     private final ClientMemory memory;
     private volatile int redisPort;
 
@@ -70,8 +67,7 @@ final class ClientServers {
                 clientMemoryBytes(options),
                 options.config().clientMemoryBytes().isPresent() ? ClientMemory.Reserve.NONE : RESERVE,
                 (millis, step) -> vertx.setTimer(millis, _ -> step.run()));
-        this.migrations = shared.migrations();
-        this.pubSub = shared.subscriptions().metrics();
+        this.shared = shared;
         HttpSettings settings =
                 options.node().http(options.network(), options.config().maxValueBytes(), secure, access);
         this.redis = redis(vertx, context, service, options, secure, activity, access, shared);
@@ -230,29 +226,18 @@ final class ClientServers {
     }
 
     /** Adds the statistics of the servers and the store. Thread-safe. */
-    WorkerStats with(
-            WorkerStats.Sample sample,
-            int cachedScripts,
-            WorkerRedisEnvironment.Counters ofLeaders,
-            long longRequests) {
-        var ofRedis = new WorkerStats.Redis(
+    WorkerStats stats(WorkerStats.Sample sample, StoreExecutor store) {
+        return new WorkerStats(
+                sample,
+                http.watches(),
+                memory.usage(),
+                redis,
                 redisPort,
-                redis.map(WorkerRedis::connections).orElse(0),
-                redis.map(WorkerRedis::blockedClients).orElse(0),
-                cachedScripts,
-                ofLeaders.budgetsExceeded.sum(),
-                ofLeaders.reclaimedPages.sum(),
-                ofLeaders.evictedKeys.sum(),
-                ofLeaders.partitionLocks.sum(),
-                longRequests,
-                redis.map(WorkerRedis::redelivered).orElse(0L),
-                redis.map(WorkerRedis::undelivered).orElse(0L),
-                redis.map(server -> server.tracking().clients()).orElse(0),
-                redis.map(server -> server.tracking().flushes()).orElse(0L),
-                redis.map(server -> server.discovery().forwarded()).orElse(0L),
-                redis.map(server -> server.discovery().switches()).orElse(0L),
-                redis.filter(server -> server.discovery().isCutOff()).isPresent(),
-                migrations.state());
-        return new WorkerStats(sample, http.watches(), memory.usage(), ofRedis, pubSub, service.storeStats());
+                shared.scripts().engine().cachedScripts(),
+                store.tasks.started(),
+                shared.keyspace(),
+                shared.migrations().state(),
+                shared.subscriptions().metrics(),
+                store.stats());
     }
 }

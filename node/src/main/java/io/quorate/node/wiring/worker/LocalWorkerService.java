@@ -37,7 +37,6 @@ import io.quorate.core.worker.health.HealthMonitor;
 import io.quorate.node.wiring.SecureLinks;
 import io.quorate.node.wiring.store.KeyListing;
 import io.quorate.node.wiring.store.StoreExecutor;
-import io.quorate.node.wiring.store.StoreStats;
 import io.quorate.redis.LeaderCommands;
 import io.quorate.resp.discovery.Discovery;
 import io.quorate.resp.execution.RedisLimits;
@@ -248,11 +247,6 @@ final class LocalWorkerService implements WorkerService {
     @Override
     public Activity activity() {
         return activity.recent();
-    }
-
-    /** Thread-safe. */
-    StoreStats storeStats() {
-        return store.stats();
     }
 
     RedisConfig redisConfig() {

@@ -10,6 +10,7 @@ import io.quorate.core.port.WorkerService;
 import io.quorate.node.telemetry.Telemetry;
 import io.quorate.node.wiring.stats.WorkerStats;
 import io.quorate.redis.LeaderCommands;
+import io.quorate.resp.WorkerRedis;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -82,7 +83,7 @@ final class WorkerActivity {
 
     WorkerSample sample() {
         WorkerStats now = stats.get();
-        WorkerStats.Redis redis = now.redis();
+        Optional<WorkerRedis> redis = now.redis();
         return new WorkerSample(
                 incarnation,
                 traffic.totals(),
@@ -93,16 +94,17 @@ final class WorkerActivity {
                 diskBytes,
                 imminentExpiry.get().map(Instant::toEpochMilli),
                 new WorkerSample.Redis(
-                        redis.port(),
-                        redis.connections(),
-                        redis.blockedClients(),
+                        now.redisPort(),
+                        redis.map(WorkerRedis::connections).orElse(0),
+                        redis.map(WorkerRedis::blockedClients).orElse(0),
                         now.pubSub().subscriptions(),
-                        redis.cachedScripts(),
+                        now.cachedScripts(),
                         Optional.of(now.clients().bytes()),
-                        Optional.of(redis.longRequests()),
-                        Optional.of(redis.redelivered()),
-                        Optional.of((long) redis.trackingClients()),
-                        Optional.of(redis.migrations())),
+                        Optional.of(now.longRequests()),
+                        Optional.of(redis.map(WorkerRedis::redelivered).orElse(0L)),
+                        Optional.of(redis.map(server -> (long) server.tracking().clients())
+                                .orElse(0L)),
+                        Optional.of(now.migrations())),
                 now.sample().transactions(),
                 Optional.of(now.store().cache()),
                 Optional.of((long) now.sample().totals().backlogPercent()));

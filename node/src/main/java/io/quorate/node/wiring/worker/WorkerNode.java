@@ -80,7 +80,6 @@ final class WorkerNode implements Supervisor.Instance {
     private final Consumer<Failure> onFailure;
     private final WorkerHealth health;
     private final LuaEngine scripts = new LuaEngine();
-    private final WorkerRedisEnvironment.Counters redisCounters = new WorkerRedisEnvironment.Counters();
     private final WorkerDisk disk;
     private final StoreExecutor store;
     private final AuditLog audit;
@@ -219,7 +218,6 @@ final class WorkerNode implements Supervisor.Instance {
                 disk.store(),
                 authenticator,
                 shared,
-                redisCounters,
                 health.redis,
                 service::map,
                 options.process().snapshots(),
@@ -296,9 +294,7 @@ final class WorkerNode implements Supervisor.Instance {
     /** Thread-safe. */
     WorkerStats stats() {
         ClientServers current = servers;
-        return current == null
-                ? WorkerStats.NONE
-                : current.with(monitor.stats(), scripts.cachedScripts(), redisCounters, store.tasks.started());
+        return current == null ? WorkerStats.NONE : current.stats(monitor.stats(), store);
     }
 
     /** Whether other machines have full, unauthenticated access. Call on the event loop. */
