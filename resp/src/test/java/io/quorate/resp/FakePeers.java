@@ -14,6 +14,7 @@ import io.quorate.core.message.FeedOutcome;
 import io.quorate.core.message.FeedRequest;
 import io.quorate.core.message.Message;
 import io.quorate.core.redis.ScriptEngine;
+import io.quorate.resp.execution.CommandRewrites;
 import io.quorate.resp.execution.SharedState;
 import io.quorate.resp.peers.PeerQueries;
 import io.quorate.resp.peers.Scheduler;
@@ -64,7 +65,12 @@ final class FakePeers implements Scheduler {
     /** Starts a worker, connected to all others. */
     SharedState add(String name, ScriptEngine engine) {
         SharedState state = SharedState.of(
-                new PeerQueries(name, new Links(name), this), this, engine, this::feed, MAX_UNSENT_BYTES);
+                new PeerQueries(name, new Links(name), this),
+                this,
+                engine,
+                CommandRewrites.NONE,
+                this::feed,
+                MAX_UNSENT_BYTES);
         Map<String, SharedState> others = new TreeMap<>(workers);
         workers.put(name, state);
         others.forEach((other, theirs) -> {

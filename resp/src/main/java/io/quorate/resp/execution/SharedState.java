@@ -35,6 +35,7 @@ public record SharedState(
             PeerQueries peers,
             Scheduler scheduler,
             ScriptEngine engine,
+            CommandRewrites rewrites,
             BiConsumer<FeedRequest, Consumer<FeedOutcome>> leaders,
             long maxUnsentBytes) {
         return new SharedState(
@@ -50,11 +51,6 @@ public record SharedState(
                 new Monitors(peers, scheduler),
                 new KeyspaceStats(),
                 new Migrations(),
-                CommandRewrites.NONE);
-    }
-
-    public SharedState with(CommandRewrites others) {
-        return new SharedState(
-                peers, scripts, cursors, subscriptions, tracking, monitors, keyspace, migrations, others);
+                rewrites);
     }
 }

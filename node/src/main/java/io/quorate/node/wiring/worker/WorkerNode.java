@@ -211,8 +211,7 @@ final class WorkerNode implements Supervisor.Instance {
     private Future<Void> startServers(PeerLinks opened) {
         long unsentBytes = ClientServers.clientMemoryBytes(options) / 2;
         SharedState shared = new RedisPeers(context, loop, opened)
-                .createState(id(), scripts, unsentBytes)
-                .with(options.config().redis().rewrites());
+                .createState(id(), scripts, options.config().redis().rewrites(), unsentBytes);
         events.attach(shared.peers());
         var environment = new WorkerRedisEnvironment(
                 disk.store(),
