@@ -27,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -92,14 +93,9 @@ public final class SecureLinks implements Certificates {
         nodeTls.filter(NodeTls::servesClients).ifPresent(tls -> tls.addTlsDetector(pipeline, REDIS_REJECTION));
     }
 
-    /** Makes a new Redis connection use TLS. The node must have a certificate. */
-    public void requireRedisTls(ChannelPipeline pipeline) {
-        nodeTls.orElseThrow().requireTls(pipeline, REDIS_REJECTION);
-    }
-
-    /** Lets a new Redis connection use TLS or plaintext. The node must have a certificate. */
-    public void offerRedisTls(ChannelPipeline pipeline) {
-        nodeTls.orElseThrow().offerTls(pipeline);
+    /** Returns what enables TLS on a new connection to a Redis port with its own rule. The node must have a certificate. */
+    public Consumer<ChannelPipeline> redisTls(boolean allowsPlaintext) {
+        return pipeline -> nodeTls.orElseThrow().addTlsDetector(pipeline, REDIS_REJECTION, allowsPlaintext);
     }
 
     /** Sets PROTECTED_MODE, with which a node on another machine needs a certificate. Call before opening ports. */

@@ -223,14 +223,9 @@ public final class NodeTls {
         });
     }
 
-    /** Like {@link #addTlsDetector}, for a port that never accepts plaintext. */
-    public void requireTls(ChannelPipeline pipeline, Bytes rejection) {
-        addDetector(pipeline, rejection, _ -> false);
-    }
-
-    /** Like {@link #addTlsDetector}, for a port that always accepts plaintext too. */
-    public void offerTls(ChannelPipeline pipeline) {
-        addDetector(pipeline, Bytes.EMPTY, _ -> true);
+    /** Like {@link #addTlsDetector(ChannelPipeline, Bytes)}, for a port that always or never accepts plaintext. */
+    public void addTlsDetector(ChannelPipeline pipeline, Bytes rejection, boolean allowsPlaintext) {
+        addDetector(pipeline, rejection, _ -> allowsPlaintext);
     }
 
     private void addDetector(ChannelPipeline pipeline, Bytes rejection, Predicate<Channel> allowsPlaintext) {

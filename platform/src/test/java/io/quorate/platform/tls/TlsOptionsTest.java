@@ -70,7 +70,7 @@ class TlsOptionsTest {
                 .connectHandler(socket -> {
                     var pipeline =
                             ((NetSocketInternal) socket).channelHandlerContext().pipeline();
-                    tls.requireTls(pipeline, Bytes.EMPTY);
+                    tls.addTlsDetector(pipeline, Bytes.EMPTY, false);
                     socket.handler(_ -> socket.end(Buffer.buffer(
                             Subject.at(pipeline).map(Subject::toString).orElse("nobody"))));
                 })

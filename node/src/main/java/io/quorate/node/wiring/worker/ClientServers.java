@@ -70,7 +70,16 @@ final class ClientServers {
         this.shared = shared;
         HttpSettings settings =
                 options.node().http(options.network(), options.config().maxValueBytes(), secure, access);
-        this.redis = redis(vertx, context, service, options, secure, activity, access, shared);
+        this.redis = options.config().redisPorts().urls().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new WorkerRedis(
+                        vertx,
+                        context,
+                        service,
+                        redisSettings(options, secure, access),
+                        activity::recordCommand,
+                        options.process().redisClients(),
+                        RedisLimits.DEFAULT));
         this.http = new WorkerHttp(
                 vertx,
                 context,
@@ -113,27 +122,16 @@ final class ClientServers {
         return Math.max(ClientMemory.MIN_LIMIT_BYTES, Math.max(workBytes / 2, ofHeap));
     }
 
-    private Optional<WorkerRedis> redis(
-            Vertx vertx,
-            Context context,
-            LocalWorkerService service,
-            WorkerOptions options,
-            SecureLinks secure,
-            WorkerActivity activity,
-            AccessService access,
-            SharedState shared) {
+    private RedisSettings redisSettings(WorkerOptions options, SecureLinks secure, AccessService access) {
         RedisPorts ports = options.config().redisPorts();
         RedisBehavior behavior = options.config().redis();
-        if (ports.urls().isEmpty()) {
-            return Optional.empty();
-        }
         DiscoverySettings discovery = new DiscoverySettings(
                 ports.discovery(),
                 ports.masters(),
                 () -> service.redisConfig().database(),
                 ports.sentinelAuth(),
                 ports.sentinelUser());
-        RedisSettings settings = new RedisSettings(
+        return new RedisSettings(
                 options.network().host(),
                 ports.first().orElse(0),
                 options.common().requestTimeoutMillis(),
@@ -152,15 +150,6 @@ final class ClientServers {
                 ServerMode.STANDALONE,
                 new Discovery(discovery, service::map, shared.peers(), service::fitness),
                 serverOptions(options, secure));
-
-        return Optional.of(new WorkerRedis(
-                vertx,
-                context,
-                service,
-                settings,
-                activity::recordCommand,
-                options.process().redisClients(),
-                RedisLimits.DEFAULT));
     }
 
     /** With REDIS_TLS_PORT, it depends on REDIS_PORT whether Redis clients may use plaintext. */
@@ -169,7 +158,7 @@ final class ClientServers {
         if (ports.tls().isEmpty() || options.node().config().security().requiresTls()) {
             return secure::enableRedisTls;
         }
-        return ports.plain().isPresent() ? secure::offerRedisTls : secure::requireRedisTls;
+        return secure.redisTls(ports.plain().isPresent());
     }
 
     private ServerOptions serverOptions(WorkerOptions options, SecureLinks secure) {
@@ -181,7 +170,7 @@ final class ClientServers {
                         ports.bind(),
                         ports.plain().isPresent(),
                         ports.tls(),
-                        secure::requireRedisTls,
+                        secure.redisTls(false),
                         ports.socket(),
                         ports.socketMode()),
                 Map.of(
