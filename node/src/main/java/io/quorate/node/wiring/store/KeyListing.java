@@ -11,36 +11,31 @@ import io.quorate.core.port.WorkerService.KeyQuery;
 import io.quorate.core.replica.table.MemoryRange;
 import io.quorate.core.replica.table.ScannedPage;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 
 /** Lists a page of a worker's keys by merging the memtables over the store. */
 public final class KeyListing {
-    private final KeyValueStore store;
-    private final KeyQuery query;
-    private final TreeSet<Bytes> keys = new TreeSet<>();
-    private boolean more;
-
-    private KeyListing(KeyValueStore store, KeyQuery query) {
-        this.store = store;
-        this.query = query;
-    }
+    private KeyListing() {}
 
     /** @param ranges the in-memory entries with the prefix, by partition, captured before the store is read */
     public static KeyPage page(KeyValueStore store, Map<Integer, MemoryRange> ranges, KeyQuery query) {
-        KeyListing listing = new KeyListing(store, query);
-        ranges.forEach((partition, range) -> {
+        NavigableSet<Bytes> keys = new TreeSet<>();
+        boolean more = false;
+        for (Map.Entry<Integer, MemoryRange> range : ranges.entrySet()) {
             try {
-                listing.add(partition, range);
+                more |= add(store, range.getKey(), range.getValue(), query, keys);
             } catch (CorruptionException corruption) {
                 // A corrupted replica serves nothing until it is repaired from its leader.
-                return;
             }
-        });
-        return new KeyPage(listing.keys.stream().toList(), listing.more);
+        }
+        return new KeyPage(keys.stream().toList(), more);
     }
 
-    private void add(int partition, MemoryRange range) {
+    /** Adds the first keys of a partition, and returns whether any key was left out. */
+    private static boolean add(
+            KeyValueStore store, int partition, MemoryRange range, KeyQuery query, NavigableSet<Bytes> keys) {
         Optional<Bytes> from = Optional.of(query.after().map(Bytes::successor).orElse(Bytes.EMPTY));
         int found = 0;
         while (from.isPresent() && found < query.limit()) {
@@ -56,10 +51,10 @@ public final class KeyListing {
             found += page.count();
             from = page.next();
         }
-        more |= from.isPresent();
+        boolean more = from.isPresent() || keys.size() > query.limit();
         while (keys.size() > query.limit()) {
             keys.pollLast();
-            more = true;
         }
+        return more;
     }
 }
