@@ -233,7 +233,7 @@ public final class NodeSnapshots implements Snapshots {
                     file.path(),
                     TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
             // A node counts only the changes of its own replicas.
-            history.succeeded(cluster.nodes() > cluster.map().replicas() ? changes - 1 : changes);
+            history.succeeded(cluster.map().processes() > cluster.map().replicas() ? changes - 1 : changes);
             lastFailure = "";
             deleteOutdated();
             tickIfNeeded();
@@ -355,7 +355,7 @@ public final class NodeSnapshots implements Snapshots {
         try {
             boolean isWanted = !points.isEmpty() || history.hasFile() || directory.wasTakenOver();
             outlastsShutdown = atShutdown == AtShutdown.SAVE
-                    || (isWanted && writer.cluster(limits(isLate, false)).nodes() == 1);
+                    || (isWanted && writer.cluster(limits(isLate, false)).map().processes() == 1);
         } catch (IOException | RequestFailedException unknown) {
             outlastsShutdown = false;
         }

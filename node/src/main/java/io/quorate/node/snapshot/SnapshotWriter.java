@@ -2,7 +2,6 @@ package io.quorate.node.snapshot;
 
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.ClusterMap;
-import io.quorate.core.cluster.LoopId;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.FileFailure;
 import io.quorate.redis.rdb.RdbFormat;
@@ -34,14 +33,7 @@ final class SnapshotWriter {
     private static final int MAX_EXPORTS = 8;
 
     /** What the node's worker knows of its cluster. */
-    record Cluster(ClusterMap map, int redisDatabase) {
-        long nodes() {
-            return map.workers().keySet().stream()
-                    .map(LoopId::processOf)
-                    .distinct()
-                    .count();
-        }
-    }
+    record Cluster(ClusterMap map, int redisDatabase) {}
 
     final Path temporary;
     private final SnapshotLink link;
