@@ -40,7 +40,7 @@ final class RedisPorts {
     /** A port and the setting that chooses it. */
     private record Port(ServerMode mode, int number, boolean isTlsOnly) {
         String setting() {
-            return isTlsOnly ? "REDIS_TLS_PORT" : mode.setting();
+            return isTlsOnly ? "REDIS_TLS_PORT" : (mode == ServerMode.STANDALONE ? "REDIS" : mode.name()) + "_PORT";
         }
     }
 

@@ -4,22 +4,11 @@ import java.util.Locale;
 
 /** The kind of Redis server that a port imitates. */
 public enum ServerMode {
-    STANDALONE("REDIS_PORT"),
+    STANDALONE,
     /** Like {@link #STANDALONE}, but it always has the role that Sentinel reports for its worker. */
-    REPLICA("REPLICA_PORT"),
-    SENTINEL("SENTINEL_PORT"),
-    CLUSTER("CLUSTER_PORT");
-
-    private final String setting;
-
-    ServerMode(String setting) {
-        this.setting = setting;
-    }
-
-    /** The name of the setting with its port. */
-    public String setting() {
-        return setting;
-    }
+    REPLICA,
+    SENTINEL,
+    CLUSTER;
 
     public boolean isStandalone() {
         return this == STANDALONE || this == REPLICA;
