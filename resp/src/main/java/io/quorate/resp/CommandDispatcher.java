@@ -263,7 +263,7 @@ final class CommandDispatcher {
                 pipeline.runAlone(
                         pipeline.add(spec, arguments, bytes),
                         callback -> work.accept(resolved -> resume(spec, resolved, arguments, callback)));
-            case Prepared.Control(Prepared.Action action) -> control(action, spec, arguments, bytes);
+            case Prepared.Control action -> control(action, spec, arguments, bytes);
         }
     }
 
@@ -328,7 +328,7 @@ final class CommandDispatcher {
         }
     }
 
-    private void control(Prepared.Action action, CommandSpec<?> spec, Arguments arguments, int bytes) {
+    private void control(Prepared.Control action, CommandSpec<?> spec, Arguments arguments, int bytes) {
         switch (action) {
             case MULTI -> pipeline.addReply(spec, transactions.begin());
             case DISCARD -> pipeline.addReply(spec, transactions.discard());

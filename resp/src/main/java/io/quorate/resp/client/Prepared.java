@@ -46,13 +46,10 @@ public sealed interface Prepared {
     record Deferred(Consumer<Consumer<Prepared>> work) implements Prepared {}
 
     /** Changes the state of the connection. */
-    record Control(Action action) implements Prepared {}
-
-    enum Action {
+    enum Control implements Prepared {
         MULTI,
         EXEC,
         DISCARD,
-
         RESET,
         QUIT
     }

@@ -36,13 +36,8 @@ final class ConnectionCommands {
         return List.of(
                 CONNECTION.keyless("HELLO", -1, "Negotiates the protocol version.", ConnectionCommands::hello),
                 CONNECTION.keyless("SELECT", 2, "Selects a database.", ConnectionCommands::select),
-                CONNECTION.keyless(
-                        "QUIT", -1, "Closes the connection.", (_, _) -> new Prepared.Control(Prepared.Action.QUIT)),
-                CONNECTION.keyless(
-                        "RESET",
-                        1,
-                        "Resets the connection state.",
-                        (_, _) -> new Prepared.Control(Prepared.Action.RESET)));
+                CONNECTION.keyless("QUIT", -1, "Closes the connection.", (_, _) -> Prepared.Control.QUIT),
+                CONNECTION.keyless("RESET", 1, "Resets the connection state.", (_, _) -> Prepared.Control.RESET));
     }
 
     /** Records a failed SELECT, because a client that ignored the error would go on to modify the wrong database. */

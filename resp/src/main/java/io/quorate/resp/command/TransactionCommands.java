@@ -19,9 +19,9 @@ final class TransactionCommands {
 
     static List<CommandSpec<Preparation>> all() {
         return List.of(
-                control("MULTI", Prepared.Action.MULTI, "Starts a transaction."),
-                control("EXEC", Prepared.Action.EXEC, "Executes a transaction."),
-                control("DISCARD", Prepared.Action.DISCARD, "Discards a transaction."),
+                control("MULTI", Prepared.Control.MULTI, "Starts a transaction."),
+                control("EXEC", Prepared.Control.EXEC, "Executes a transaction."),
+                control("DISCARD", Prepared.Control.DISCARD, "Discards a transaction."),
                 // Inside a transaction it has no effect, because EXEC clears all watches anyway.
                 TRANSACTION.keyless(
                         "UNWATCH",
@@ -76,7 +76,7 @@ final class TransactionCommands {
         return TRANSACTION.keyless(name, arity, summary, handler).withFlags(CommandSpec.BLOCKING);
     }
 
-    private static CommandSpec<Preparation> control(String name, Prepared.Action action, String summary) {
-        return TRANSACTION.keyless(name, 1, summary, (arguments, client) -> new Prepared.Control(action));
+    private static CommandSpec<Preparation> control(String name, Prepared.Control action, String summary) {
+        return TRANSACTION.keyless(name, 1, summary, (_, _) -> action);
     }
 }
