@@ -272,6 +272,13 @@ public final class ClientState {
         }
     }
 
+    /** Rejects a command that cannot be queued, and thereby aborts an open transaction. */
+    public void refuseInTransaction() throws CommandException {
+        if (transaction != null) {
+            throw CommandException.limit("ERR Command not allowed inside a transaction");
+        }
+    }
+
     /** Returns the time at which a command starts, and records it as the client's latest activity. */
     public long startCommand() {
         activeNanos = registry.nanos();

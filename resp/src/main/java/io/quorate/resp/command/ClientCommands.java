@@ -100,9 +100,7 @@ public final class ClientCommands {
     }
 
     private static Prepared reply(Arguments arguments, ClientState client) throws CommandException {
-        if (client.transaction().isPresent()) {
-            throw CommandException.limit("ERR Command not allowed inside a transaction");
-        }
+        client.refuseInTransaction();
         client.silence(
                 switch (arguments.keyword(2)) {
                     case "ON" -> 0;

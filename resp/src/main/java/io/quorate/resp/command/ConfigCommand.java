@@ -161,9 +161,9 @@ final class ConfigCommand {
                 || client.transaction().isPresent()) {
             return Prepared.ofReply(pairs(values));
         }
-        return new Prepared.Exclusive(callback -> new NotificationConfig(client.gateway(), callback).get(events -> {
+        return new Prepared.Exclusive(callback -> new NotificationConfig(client.gateway(), callback).read(events -> {
             values.put(NotificationConfig.NAME, events.text());
-            return pairs(values);
+            callback.accept(pairs(values));
         }));
     }
 

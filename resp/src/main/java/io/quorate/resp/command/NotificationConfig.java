@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * Reads and sets {@code notify-keyspace-events}, which every partition stores for itself.
@@ -39,17 +38,12 @@ public final class NotificationConfig {
         this(gateway.map().partitions(), gateway::run, callback);
     }
 
-    /** @param callback receives the reply to {@link #get} or {@link #set}, or an error */
+    /** @param callback receives the reply to {@link #set}, or an error */
     public NotificationConfig(
             int partitions, BiConsumer<RedisBatch, Consumer<RedisOutcome>> leaders, Consumer<Reply> callback) {
         this.partitions = partitions;
         this.leaders = leaders;
         this.callback = callback;
-    }
-
-    /** Replies with the function applied to the current value, or with an error. */
-    void get(Function<KeyspaceEvents, Reply> reply) {
-        read(current -> callback.accept(reply.apply(current)));
     }
 
     public void set(String flags) {

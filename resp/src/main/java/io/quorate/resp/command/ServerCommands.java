@@ -142,9 +142,7 @@ final class ServerCommands {
         if (!SHUTDOWN_OPTIONS.containsAll(options) || options.containsAll(List.of("SAVE", "NOSAVE"))) {
             throw Errors.syntax();
         }
-        if (client.transaction().isPresent()) {
-            throw CommandException.limit("ERR Command not allowed inside a transaction");
-        }
+        client.refuseInTransaction();
         Runnable stop = client.settings()
                 .server()
                 .shutdown()

@@ -101,14 +101,8 @@ final class SnapshotCommands {
         return snapshots(client);
     }
 
-    private static void refuseInTransaction(ClientState client) throws CommandException {
-        if (client.transaction().isPresent()) {
-            throw CommandException.limit("ERR Command not allowed inside a transaction");
-        }
-    }
-
     private static Prepared save(Arguments arguments, ClientState client) throws CommandException {
-        refuseInTransaction(client);
+        client.refuseInTransaction();
         Snapshots snapshots = forSaving(arguments, client);
         return new Prepared.Exclusive(callback -> onLoop(
                 client,
@@ -193,7 +187,7 @@ final class SnapshotCommands {
 
     /** A user who may not read all keys needs a rule that names the command, as Redis's users for backups have. */
     private static Prepared sync(Arguments arguments, ClientState client) throws CommandException {
-        refuseInTransaction(client);
+        client.refuseInTransaction();
         Permissions permissions = client.permissions();
         client.requireKeys(permissions.canRead(Bytes.EMPTY) || permissions.isGrantedByName("SYNC"), "SYNC");
         if (client.isReplica) {
