@@ -172,7 +172,7 @@ final class InfoCommand {
                 KeyCount.countEach(gateway, readable, turn, onCounted);
             }
         } else if (wanted.contains(KEYSPACE)) {
-            registry.keyCount(client.settings().mode()).count(gateway, turn, onCounted);
+            KeyCount.countEach(gateway, List.of(0), turn, onCounted);
         } else if (isWanted(KEYSPACE)) {
             registry.keyCount(client.settings().mode()).recent(gateway, onCounted);
         } else {

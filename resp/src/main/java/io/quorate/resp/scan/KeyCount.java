@@ -13,14 +13,13 @@ import io.quorate.core.scan.CountScan;
 import io.quorate.resp.discovery.ServerMode;
 import io.quorate.resp.execution.GatewayClient;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
@@ -52,29 +51,29 @@ public final class KeyCount {
 
     private final LongSupplier nanos;
 
-    /** Those who wait for the next count. */
-    private final Set<Waiter> waiting = new LinkedHashSet<>();
+    /** Those who wait for the next count, with their connections. */
+    private final SequencedMap<Once<Optional<List<Count>>>, GatewayClient> waiting = new LinkedHashMap<>();
 
     private boolean isCounting;
     private long tookNanos;
     private long endedNanos;
 
-    /** An INFO that has no reply yet, unless its callback is null. */
-    private static final class Waiter {
-        final GatewayClient gateway;
+    /** Passes on only its first result: the count, or the lack of one after the wait. */
+    private static final class Once<T> implements Consumer<T> {
+        /** Null once it has been called. */
+        @Nullable
+        Consumer<T> callback;
 
-        @Nullable Consumer<Optional<List<Count>>> callback;
-
-        Waiter(GatewayClient gateway, Consumer<Optional<List<Count>>> callback) {
-            this.gateway = gateway;
+        Once(Consumer<T> callback) {
             this.callback = callback;
         }
 
-        void answer(Optional<List<Count>> counts) {
-            var once = callback;
+        @Override
+        public void accept(T result) {
+            var first = callback;
             callback = null;
-            if (once != null) {
-                once.accept(counts);
+            if (first != null) {
+                first.accept(result);
             }
         }
     }
@@ -153,11 +152,6 @@ public final class KeyCount {
         return Optional.of(List.copyOf(sums.values()));
     }
 
-    /** Counts all databases without a time limit; returns empty on failure. */
-    public void count(GatewayClient gateway, Turn turn, Consumer<Optional<List<Count>>> callback) {
-        countEach(gateway, List.of(0), turn, callback);
-    }
-
     /**
      * Counts databases for INFO without a time limit; returns empty on failure. Database 0 is followed by all databases
      * that have a marker.
@@ -206,12 +200,7 @@ public final class KeyCount {
 
     /** Returns the size that counts toward a database's limit; empty if its leader has none within {@link #WAIT_NANOS}. */
     public static void bytes(GatewayClient gateway, int database, Consumer<Optional<Long>> callback) {
-        AtomicBoolean isAnswered = new AtomicBoolean();
-        Consumer<Optional<Long>> answer = bytes -> {
-            if (!isAnswered.getAndSet(true)) {
-                callback.accept(bytes);
-            }
-        };
+        var answer = new Once<>(callback);
         gateway.after(TimeUnit.NANOSECONDS.toMillis(WAIT_NANOS), () -> answer.accept(Optional.empty()));
         requests(gateway, List.of(database), false)
                 .ifPresent(requests -> CountRequests.send(
@@ -230,13 +219,13 @@ public final class KeyCount {
             callback.accept(Optional.empty());
             return;
         }
-        Waiter waiter = new Waiter(gateway, callback);
-        waiting.add(waiter);
+        var waiter = new Once<>(callback);
+        waiting.put(waiter, gateway);
         countNext();
         if (waiter.callback != null) {
             gateway.after(TimeUnit.NANOSECONDS.toMillis(WAIT_NANOS), () -> {
                 waiting.remove(waiter);
-                waiter.answer(Optional.empty());
+                waiter.accept(Optional.empty());
             });
         }
     }
@@ -246,12 +235,13 @@ public final class KeyCount {
             return;
         }
         isCounting = true;
-        List<Waiter> served = List.copyOf(waiting);
+        var served = List.copyOf(waiting.keySet());
+        GatewayClient gateway = waiting.lastEntry().getValue();
         waiting.clear();
         long startNanos = nanos.getAsLong();
         Consumer<Optional<List<Count>>> finish = counts -> {
             isCounting = false;
-            served.forEach(each -> each.answer(counts));
+            served.forEach(each -> each.accept(counts));
             countNext();
         };
         // Only a scan is costly. Maintained counts are slow while a leader is missing.
@@ -260,6 +250,6 @@ public final class KeyCount {
             tookNanos = counts.isPresent() ? endedNanos - startNanos : 0;
             done.accept(counts);
         });
-        countEach(served.getLast().gateway, List.of(0), timed, finish);
+        countEach(gateway, List.of(0), timed, finish);
     }
 }
