@@ -47,8 +47,7 @@ public final class InlineParser {
         while (at < line.length() && !isSpace(line.at(at))) {
             byte next = line.at(at++);
             if (next == '"' || next == '\'') {
-                boolean closed = next == '"' ? doubleQuoted(argument) : singleQuoted(argument);
-                if (!closed || (at < line.length() && !isSpace(line.at(at)))) {
+                if (!quoted(next, argument) || (at < line.length() && !isSpace(line.at(at)))) {
                     return Optional.empty();
                 }
             } else {
@@ -58,13 +57,15 @@ public final class InlineParser {
         return Optional.of(Bytes.wrap(argument.toByteArray()));
     }
 
-    private boolean doubleQuoted(ByteArrayOutputStream argument) {
+    /** Reads up to the closing quote, and returns whether there is one. */
+    private boolean quoted(byte quote, ByteArrayOutputStream argument) {
         while (at < line.length()) {
             byte next = line.at(at++);
-            if (next == '"') {
+            if (next == quote) {
                 return true;
             }
-            argument.write(next == '\\' && at < line.length() ? escaped() : next);
+            boolean isEscape = next == '\\' && at < line.length() && (quote == '"' || line.at(at) == quote);
+            argument.write(isEscape ? escaped() : next);
         }
         return false;
     }
@@ -87,18 +88,6 @@ public final class InlineParser {
             case 'a' -> 7;
             default -> kind;
         };
-    }
-
-    private boolean singleQuoted(ByteArrayOutputStream argument) {
-        while (at < line.length()) {
-            byte next = line.at(at++);
-            if (next == '\'') {
-                return true;
-            }
-            boolean quote = next == '\\' && at < line.length() && line.at(at) == '\'';
-            argument.write(quote ? line.at(at++) : next);
-        }
-        return false;
     }
 
     private static boolean isSpace(byte found) {
