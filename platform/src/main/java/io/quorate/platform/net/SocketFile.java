@@ -1,5 +1,6 @@
 package io.quorate.platform.net;
 
+import io.quorate.platform.files.Directories;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
@@ -14,7 +15,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.stream.Stream;
@@ -55,8 +55,7 @@ public final class SocketFile {
         if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
             requireStale(file.path);
         }
-        Files.createDirectory(
-                file.directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Files.createDirectory(file.directory, Directories.permissions("rwx------"));
         return file;
     }
 

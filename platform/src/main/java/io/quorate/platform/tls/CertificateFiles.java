@@ -66,11 +66,6 @@ public final class CertificateFiles {
         return new CertificateFiles(chain, chain, key, ca, clients, options);
     }
 
-    static CertificateFiles of(Path chain, Path key, Optional<Path> ca, ClientAuth clients)
-            throws InvalidCertificateException {
-        return of(chain, key, ca, clients, TlsOptions.DEFAULT);
-    }
-
     /** A directory may lack the CA, unless clients need a certificate. */
     private NodeCertificate read() throws InvalidCertificateException {
         boolean needsCa = !isDirectory() || clients == ClientAuth.REQUIRE;

@@ -1,6 +1,7 @@
 package io.quorate.platform.tls;
 
 import io.quorate.api.pem.PemFile;
+import io.quorate.platform.files.DurableFiles;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -17,7 +18,6 @@ import java.security.cert.X509Certificate;
 import java.security.interfaces.EdECKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.List;
-import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -165,11 +165,9 @@ public final class PemFiles {
     }
 
     private static List<Path> hashedFiles(Path directory) throws IOException {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(
-                            file -> file.getFileName().toString().matches("[0-9a-f]{8}\\.\\d+") && Files.exists(file))
-                    .toList();
-        }
+        return DurableFiles.list(directory).stream()
+                .filter(file -> file.getFileName().toString().matches("[0-9a-f]{8}\\.\\d+") && Files.exists(file))
+                .toList();
     }
 
     static X509ExtendedTrustManager trustManager(KeyStore trusted) throws GeneralSecurityException {

@@ -103,26 +103,18 @@ final class TlsDetector extends OptionalSslHandler {
                 nodeTls.rejected(context.channel().remoteAddress(), done.cause());
             }
         });
-        context.pipeline().addAfter(context.name(), "tls-errors", new HandshakeErrorFilter(handler));
-        return handler;
-    }
-
-    /** Hides handshake failures from the protocol handler, which would log them as errors. */
-    private static final class HandshakeErrorFilter extends ChannelInboundHandlerAdapter {
-        private final SslHandler tls;
-
-        HandshakeErrorFilter(SslHandler tls) {
-            this.tls = tls;
-        }
-
-        @Override
-        public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-            if (tls.handshakeFuture().isSuccess()) {
-                context.fireExceptionCaught(failure);
-            } else {
-                var _ = context.close();
+        // Hides handshake failures from the protocol handler, which would log them as errors.
+        context.pipeline().addAfter(context.name(), "tls-errors", new ChannelInboundHandlerAdapter() {
+            @Override
+            public void exceptionCaught(ChannelHandlerContext own, Throwable failure) {
+                if (handler.handshakeFuture().isSuccess()) {
+                    own.fireExceptionCaught(failure);
+                } else {
+                    var _ = own.close();
+                }
             }
-        }
+        });
+        return handler;
     }
 
     @Override

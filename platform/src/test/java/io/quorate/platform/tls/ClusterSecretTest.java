@@ -122,7 +122,11 @@ class ClusterSecretTest {
         TestCertificates ca = new TestCertificates(directory);
         Path own = ca.directory(new Subject(Kind.USER, "server"));
         CertificateFiles files = CertificateFiles.of(
-                own.resolve("tls.crt"), own.resolve("tls.key"), Optional.of(own.resolve("ca.crt")), ClientAuth.REQUIRE);
+                own.resolve("tls.crt"),
+                own.resolve("tls.key"),
+                Optional.of(own.resolve("ca.crt")),
+                ClientAuth.REQUIRE,
+                TlsOptions.DEFAULT);
         NodeTls server = node("n1", SECRET, Optional.of(files), true);
         NodeCertificate client = CertificateFiles.in(ca.directory(new Subject(Kind.NODE, "n2")), false)
                 .current();

@@ -207,7 +207,8 @@ class NodeTlsTest {
         putWithKey(kind);
         Path chain = directory.resolve("tls.crt");
         Path key = directory.resolve("tls.key");
-        CertificateFiles files = CertificateFiles.of(chain, key, Optional.of(directory.resolve("ca.crt")), clients);
+        CertificateFiles files =
+                CertificateFiles.of(chain, key, Optional.of(directory.resolve("ca.crt")), clients, TlsOptions.DEFAULT);
         int port = echo(NodeTls.ofNode("n1", Optional.empty(), Optional.of(files), true));
 
         for (String version : List.of("TLSv1.2", "TLSv1.3")) {
@@ -248,7 +249,8 @@ class NodeTlsTest {
                 directory.resolve("tls.crt"),
                 directory.resolve("tls.key"),
                 Optional.of(directory.resolve("ca.crt")),
-                clients);
+                clients,
+                TlsOptions.DEFAULT);
         NodeTls encryption = NodeTls.ofNode("n1", Optional.empty(), Optional.of(files), true);
         int port = echo(encryption);
         assertThat(serialNumber(port)).isEqualTo(first);

@@ -61,8 +61,7 @@ public final class KeyCount {
     /** Passes on only its first result: the count, or the lack of one after the wait. */
     private static final class Once<T> implements Consumer<T> {
         /** Null once it has been called. */
-        @Nullable
-        Consumer<T> callback;
+        @Nullable Consumer<T> callback;
 
         Once(Consumer<T> callback) {
             this.callback = callback;

@@ -299,9 +299,8 @@ public final class WorkerMeters<T> {
                 "Number of Redis databases that this worker refuses to write, as their leader, since a reverse migration.",
                 state -> state.readOnly().size());
         for (String direction : MigrationState.DIRECTIONS) {
-            Function<MigrationState, Stream<MigrationState.Report>> reports =
-                    state -> state.running().stream()
-                            .filter(each -> each.direction().equals(direction));
+            Function<MigrationState, Stream<MigrationState.Report>> reports = state ->
+                    state.running().stream().filter(each -> each.direction().equals(direction));
             meters.gauge(
                     "quorate.migration.lag.seconds",
                     "Largest lag of the migrations that report to this worker, or 0 if there is none.",

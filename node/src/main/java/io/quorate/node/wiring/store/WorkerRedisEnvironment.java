@@ -124,7 +124,8 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
 
     @Override
     public Optional<Long> scanCursor(int database, long previous, Optional<Bytes> next) {
-        return Optional.of(shared.cursors().advance(database, previous, next.map(key -> new Position(0, key, (short) 0))));
+        return Optional.of(shared.cursors()
+                .advance(database, previous, next.map(key -> new Position(0, key, (short) 0))));
     }
 
     @Override

@@ -56,10 +56,7 @@ class MembershipChangeTest {
                     false);
             try {
                 return RatisMetadataLog.open(
-                        settings,
-                        new GroupTls(Optional.empty(), false),
-                        listener,
-                        failure -> ended.put(id, failure));
+                        settings, new GroupTls(Optional.empty(), false), listener, failure -> ended.put(id, failure));
             } catch (MetadataLogException refused) {
                 throw new IllegalStateException(refused);
             }

@@ -93,8 +93,7 @@ class SecureGroupTest {
 
             assertThat(isAccepted(tls("c3"), "c3")).isTrue();
             assertThat(isAccepted(tls("c3"), "c2")).isFalse();
-            assertThat(isAccepted(new GroupTls(Optional.empty(), false), "c3"))
-                    .isFalse();
+            assertThat(isAccepted(new GroupTls(Optional.empty(), false), "c3")).isFalse();
         }
     }
 

@@ -22,10 +22,7 @@ class FaultyPeerNetworkTest extends PeerNetworkContract {
     private static PeerNetwork faulty(Loop onLoop, int lostAfterReconnect) {
         return new FaultyPeerNetwork(
                 new TcpPeerNetwork(
-                        onLoop.vertx(),
-                        PeerSettings.standard(),
-                        new Random(2),
-                        new PeerTls(Optional.empty(), false)),
+                        onLoop.vertx(), PeerSettings.standard(), new Random(2), new PeerTls(Optional.empty(), false)),
                 onLoop.vertx(),
                 new Random(1),
                 lostAfterReconnect);
