@@ -2,10 +2,8 @@ package io.quorate.cli;
 
 import io.quorate.api.Bytes;
 import io.quorate.cli.command.CommandGroup;
-import io.quorate.node.config.InvalidSettingsException;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
-import io.quorate.platform.failure.StartupException;
 import io.quorate.platform.tls.InvalidCertificateException;
 import io.quorate.platform.tls.SystemTrustStore;
 import io.quorate.storage.backup.BackupException;
@@ -112,8 +110,8 @@ public final class Main extends CommandGroup {
     private static int handleFailure(Exception failure, CommandLine command, CommandLine.ParseResult parsed)
             throws Exception {
         int code = switch (failure) {
-            case InvalidSettingsException _, InvalidCertificateException _ -> ExitCode.USAGE;
-            case StartupException _, BackupException _, ElementSpool.SpoolException _ -> ExitCode.FAILED;
+            case InvalidCertificateException _ -> ExitCode.USAGE;
+            case BackupException _, ElementSpool.SpoolException _ -> ExitCode.FAILED;
             case CommandFailedException failed -> failed.exitCode();
             default -> throw failure;
         };

@@ -43,7 +43,7 @@ final class FuzzedCluster implements AutoCloseable {
             cluster = RunningCluster.prepare(
                     new ClusterDirectory(directory), request(port), false, events(onUnexpectedExit));
             cluster.start();
-        } catch (CommandFailedException | InvalidSettingsException refused) {
+        } catch (CommandFailedException refused) {
             throw new IllegalStateException("The cluster cannot start: " + refused.getMessage(), refused);
         }
         List<String> missing = cluster.awaitReady(READY_TIMEOUT);

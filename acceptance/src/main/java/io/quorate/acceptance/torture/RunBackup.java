@@ -13,7 +13,6 @@ import io.quorate.api.Bytes;
 import io.quorate.cli.command.backup.RestoreDrill;
 import io.quorate.client.ListOptions;
 import io.quorate.client.QuorateClient;
-import io.quorate.node.config.InvalidSettingsException;
 import io.quorate.node.logging.LogSetup;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.simulation.history.Result;
@@ -137,7 +136,7 @@ final class RunBackup {
                 events.accept(state.name() + ": " + state.keys().size() + " keys");
                 checked += recorder.restored(state, keys);
                 restored.add(point.time().toString());
-            } catch (CommandFailedException | InvalidSettingsException e) {
+            } catch (CommandFailedException e) {
                 violations.violation(point.time() + " cannot be restored: " + e.getMessage());
             }
         }
@@ -168,7 +167,7 @@ final class RunBackup {
     }
 
     private RestoredState restore(RestorePoints.Restorable point)
-            throws CommandFailedException, InvalidSettingsException {
+            throws CommandFailedException {
         Map<String, Result.ReadValue> served = new TreeMap<>();
         String name = "restore to " + point.time();
         long startNanos = beforeOriginNanos + nanosSinceOrigin(point.point().startedMillis());

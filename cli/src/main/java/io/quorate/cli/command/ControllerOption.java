@@ -7,7 +7,6 @@ import io.quorate.client.http.ConnectionSecurity;
 import io.quorate.node.cluster.ClusterDirectory;
 import io.quorate.node.cluster.CredentialsFile;
 import io.quorate.node.cluster.SecurityFiles;
-import io.quorate.node.config.InvalidSettingsException;
 import io.quorate.node.config.SecretSetting;
 import io.quorate.node.config.Setting;
 import io.quorate.platform.failure.CommandFailedException;
@@ -145,13 +144,9 @@ public final class ControllerOption {
     private Optional<String> password() throws CommandFailedException {
         Optional<String> given = Optional.ofNullable(password).or(() -> variable(Setting.PASSWORD));
         Optional<String> file = variable(Setting.PASSWORD_FILE);
-        try {
-            return given.isEmpty() && file.isPresent()
-                    ? Optional.of(SecretSetting.read(Setting.PASSWORD_FILE, file.get()))
-                    : given;
-        } catch (InvalidSettingsException unusable) {
-            throw CommandFailedException.usage(String.valueOf(unusable.getMessage()));
-        }
+        return given.isEmpty() && file.isPresent()
+                ? Optional.of(SecretSetting.read(Setting.PASSWORD_FILE, file.get()))
+                : given;
     }
 
     private Optional<String> variable(Setting setting) {

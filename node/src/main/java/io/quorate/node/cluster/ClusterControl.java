@@ -3,7 +3,6 @@ package io.quorate.node.cluster;
 import io.quorate.node.cluster.Signals.Signal;
 import io.quorate.node.wiring.Service;
 import io.quorate.platform.failure.CommandFailedException;
-import io.quorate.platform.failure.StartupException;
 import io.quorate.platform.files.DurableFiles;
 import java.io.IOException;
 import java.time.Duration;
@@ -84,11 +83,7 @@ public final class ClusterControl {
         if (node.isRunning()) {
             return id + " is already running";
         }
-        try {
-            node.start();
-        } catch (StartupException e) {
-            throw new CommandFailedException(String.valueOf(e.getMessage()));
-        }
+        node.start();
         onChange.accept(id + " was started");
         return id + " is running";
     }

@@ -5,7 +5,6 @@ import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.Role;
 import io.quorate.node.directory.Occupant;
 import io.quorate.platform.failure.CommandFailedException;
-import io.quorate.platform.failure.StartupException;
 import io.quorate.platform.files.Directories;
 import io.quorate.platform.files.DurableFiles;
 import io.quorate.platform.files.LockFile;
@@ -118,8 +117,6 @@ public final class ClusterDirectory {
             Occupant.check(root, Role.CLUSTER);
             Directories.createPrivate(root);
             return LockFile.tryLock(root.resolve("up.lock")).orElseThrow(this::alreadyLocked);
-        } catch (StartupException taken) {
-            throw new CommandFailedException(String.valueOf(taken.getMessage()));
         } catch (IOException e) {
             throw new CommandFailedException(
                     "Cannot use the directory " + root + " (" + e + "). Choose another with --data.");

@@ -8,7 +8,6 @@ import io.quorate.node.config.Role;
 import io.quorate.node.config.Setting;
 import io.quorate.node.config.SettingType;
 import io.quorate.node.config.Settings;
-import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.text.Urls;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -133,12 +132,8 @@ public record ClusterPlan(
     }
 
     /** Returns what the {@link #flags} mean to a node. */
-    NodeConfig config(String id, Path dataDir) throws CommandFailedException {
-        try {
-            return NodeConfig.of(Settings.of(role(id), flags(id, dataDir)), false);
-        } catch (InvalidSettingsException e) {
-            throw CommandFailedException.usage(String.valueOf(e.getMessage()));
-        }
+    NodeConfig config(String id, Path dataDir) throws InvalidSettingsException {
+        return NodeConfig.of(Settings.of(role(id), flags(id, dataDir)), false);
     }
 
     /** Returns the flags with which a user would start the node: every stored setting of its role, its ID and its places. */

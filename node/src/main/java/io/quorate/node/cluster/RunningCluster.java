@@ -125,7 +125,7 @@ public final class RunningCluster {
      *
      * @throws CommandFailedException if a node fails to start; the others are then stopped
      */
-    public void start() throws CommandFailedException, InvalidSettingsException {
+    public void start() throws CommandFailedException {
         boolean started = false;
         try {
             for (NodeConfig config : configs) {
@@ -136,7 +136,7 @@ public final class RunningCluster {
             started = true;
         } catch (StartupException e) {
             if (!stopped.get()) {
-                throw new CommandFailedException(String.valueOf(e.getMessage()));
+                throw e;
             }
         } catch (IOException e) {
             throw unusable(directory, e);

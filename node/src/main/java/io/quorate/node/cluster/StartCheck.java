@@ -1,6 +1,5 @@
 package io.quorate.node.cluster;
 
-import io.quorate.node.config.InvalidSettingsException;
 import io.quorate.node.config.Network;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.ProtectedMode;
@@ -36,7 +35,9 @@ final class StartCheck {
      */
     static void check(ClusterDirectory directory, List<NodeConfig> nodes, boolean processes, boolean changes)
             throws CommandFailedException {
-        checkProtectedMode(nodes.getFirst());
+        if (nodes.getFirst().security().tlsDirectory().isEmpty()) {
+            ProtectedMode.check(nodes.getFirst(), "Add --secure.");
+        }
         checkOverlap(nodes);
         List<NodeConfig> stopped = new ArrayList<>();
         for (NodeConfig node : nodes) {
@@ -52,16 +53,6 @@ final class StartCheck {
             }
         }
         checkFree(stopped);
-    }
-
-    private static void checkProtectedMode(NodeConfig node) throws CommandFailedException {
-        try {
-            if (node.security().tlsDirectory().isEmpty()) {
-                ProtectedMode.check(node, "Add --secure.");
-            }
-        } catch (InvalidSettingsException e) {
-            throw CommandFailedException.usage(String.valueOf(e.getMessage()));
-        }
     }
 
     private static List<Port> ports(List<NodeConfig> nodes) {

@@ -4,7 +4,6 @@ import io.quorate.cli.command.PrintingCommand;
 import io.quorate.node.directory.SecretFile;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
-import io.quorate.platform.failure.StartupException;
 import io.quorate.platform.tls.ClusterSecret;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,13 +23,13 @@ public final class SecretCommand extends PrintingCommand {
     private @Nullable Path directory;
 
     @Override
-    public Integer call() throws CommandFailedException, StartupException {
+    public Integer call() throws CommandFailedException {
         String secret = (directory == null ? ClusterSecret.generate() : stored(directory)).text();
         out.print(secret, Map.of("secret", secret));
         return ExitCode.OK;
     }
 
-    private static ClusterSecret stored(Path directory) throws CommandFailedException, StartupException {
+    private static ClusterSecret stored(Path directory) throws CommandFailedException {
         try {
             Optional<ClusterSecret> secret = SecretFile.read(directory);
             return (secret.isPresent() ? secret : SecretFile.read(directory.resolve("quorate")))

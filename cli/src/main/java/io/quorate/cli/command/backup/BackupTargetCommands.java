@@ -2,7 +2,6 @@ package io.quorate.cli.command.backup;
 
 import io.quorate.cli.command.PrintingCommand;
 import io.quorate.cli.command.Table;
-import io.quorate.node.config.InvalidSettingsException;
 import io.quorate.node.logging.LogSetup;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
@@ -94,7 +93,7 @@ abstract class BackupTargetCommands extends PrintingCommand {
         private boolean drill;
 
         @Override
-        public Integer call() throws CommandFailedException, InvalidSettingsException {
+        public Integer call() throws CommandFailedException {
             LogSetup.select("text", "error");
             Catalog catalog = secrets.open(target, Catalog.Check.CHECKSUMS);
             RestorePoints.Restorable newest = show(catalog).at(Optional.empty(), OptionalInt.empty());

@@ -21,7 +21,6 @@ import io.quorate.node.cluster.ClusterRequest;
 import io.quorate.node.cluster.CredentialsFile;
 import io.quorate.node.cluster.RunningCluster;
 import io.quorate.node.cluster.SecurityFiles;
-import io.quorate.node.config.InvalidSettingsException;
 import io.quorate.node.config.PropertiesFile;
 import io.quorate.node.config.Role;
 import io.quorate.node.config.Setting;
@@ -95,7 +94,7 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
     private volatile @Nullable RunningCluster cluster;
 
     public RestoreDrill(String target, BackupSecrets secrets, RestorePoints.Restorable restorePoint)
-            throws CommandFailedException, InvalidSettingsException {
+            throws CommandFailedException {
         this.restorePoint = restorePoint;
         try {
             this.directory = Files.createTempDirectory("quorate-drill");
@@ -115,7 +114,7 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
         }
     }
 
-    private void restore(String target, BackupSecrets secrets) throws CommandFailedException, InvalidSettingsException {
+    private void restore(String target, BackupSecrets secrets) throws CommandFailedException {
         Map<Setting, String> flags = new EnumMap<>(Map.of(
                 Setting.REPLICAS,
                 "1",

@@ -87,7 +87,7 @@ public final class Up extends PrintingCommand implements RunningCluster.Events {
     private @Nullable Integer trainingSeconds;
 
     @Override
-    public Integer call() throws CommandFailedException, InvalidSettingsException {
+    public Integer call() throws CommandFailedException {
         Settings settings = SettingFlags.settings(spec.commandLine().getParseResult(), Role.CLUSTER, System.getenv());
         SettingFlags.configureLogging(settings, data.directory().logFile());
 
