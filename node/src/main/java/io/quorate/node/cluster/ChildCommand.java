@@ -125,7 +125,7 @@ public final class ChildCommand {
 
     private static long workerHeapBytes(Map<Setting, String> flags, int workers) {
         return MemoryBudget.heapOfProcess(
-                workers, Optional.ofNullable(flags.get(Setting.MEMORY)).map(SettingType.Size::bytes));
+                workers, Optional.ofNullable(flags.get(Setting.MEMORY)).map(SettingType::bytes));
     }
 
     /** Returns the options for the collector and the AOT cache, except those with which the JVM would not start. */

@@ -21,7 +21,7 @@ final class CrossChecks {
             checkQuorum(settings);
             checkHeartbeats(settings);
         }
-        if (role == Role.CLUSTER && SettingType.Endpoint.hasPort(settings.text(Setting.ADVERTISE_REDIS))) {
+        if (role == Role.CLUSTER && SettingType.hasPort(settings.text(Setting.ADVERTISE_REDIS))) {
             throw new InvalidSettingsException(settings.describe(Setting.ADVERTISE_REDIS)
                     + ", but each worker has its own port. Give only the host.");
         }
@@ -83,7 +83,7 @@ final class CrossChecks {
 
     private static void checkMasters(Settings settings) throws InvalidSettingsException {
         List<String> masters = settings.list(Setting.SENTINEL_MASTERS);
-        if (masters.stream().map(SettingType.MasterName::name).distinct().count() < masters.size()) {
+        if (masters.stream().map(SettingType::masterName).distinct().count() < masters.size()) {
             throw new InvalidSettingsException(
                     settings.describe(Setting.SENTINEL_MASTERS) + ", which has a duplicate name. List each name once.");
         }

@@ -66,7 +66,7 @@ public record RedisPorts(
         SequencedMap<String, Integer> masters = new LinkedHashMap<>();
         settings.list(Setting.SENTINEL_MASTERS)
                 .forEach(entry ->
-                        masters.put(SettingType.MasterName.name(entry), SettingType.MasterName.database(entry)));
+                        masters.put(SettingType.masterName(entry), SettingType.masterDatabase(entry)));
         return new RedisPorts(
                 plain,
                 tls,
@@ -90,7 +90,7 @@ public record RedisPorts(
                     ports.put(ServerMode.SENTINEL, port + (port < HIGH_PORT ? SENTINEL_OFFSET : -SENTINEL_OFFSET)));
         }
         // Clients could not reach just any port through a translation.
-        boolean isTranslated = SettingType.Endpoint.hasPort(settings.text(Setting.ADVERTISE_REDIS));
+        boolean isTranslated = SettingType.hasPort(settings.text(Setting.ADVERTISE_REDIS));
         if (!ports.containsKey(ServerMode.SENTINEL)) {
             ports.remove(ServerMode.REPLICA);
         } else if (settings.lowerCase(Setting.REPLICA_PORT).equals("any") && !isTranslated) {
@@ -107,9 +107,9 @@ public record RedisPorts(
     private static RedisEndpoints advertised(
             Settings settings, Network network, int first, Map<ServerMode, Integer> discovery) {
         Optional<String> given = settings.given(Setting.ADVERTISE_REDIS);
-        String host = given.map(SettingType.Endpoint::host)
+        String host = given.map(SettingType::hostOf)
                 .or(() -> network.address().map(Urls::host))
-                .orElse(SettingType.Endpoint.host(network.peerAddress()));
+                .orElse(SettingType.hostOf(network.peerAddress()));
         return new RedisEndpoints(
                 Optional.of(withPort(given.orElse(boundHost(settings.list(Setting.REDIS_BIND), network, host)), first)),
                 Optional.ofNullable(discovery.get(ServerMode.SENTINEL))
@@ -122,7 +122,7 @@ public record RedisPorts(
     }
 
     private static String withPort(String endpoint, int port) {
-        return SettingType.Endpoint.hasPort(endpoint) ? endpoint : endpoint + ":" + port;
+        return SettingType.hasPort(endpoint) ? endpoint : endpoint + ":" + port;
     }
 
     /** Returns the usual host, unless REDIS_BIND keeps the Redis port from it. */

@@ -13,15 +13,15 @@ import static io.quorate.node.config.SettingType.nodeId;
 import static io.quorate.node.config.SettingType.port;
 import static io.quorate.node.config.SettingType.powerOfTwo;
 import static io.quorate.node.config.SettingType.range;
+import static io.quorate.node.config.SettingType.size;
 import static io.quorate.node.config.SettingType.text;
+import static io.quorate.node.config.SettingType.time;
 import static io.quorate.node.config.SettingType.url;
 import static io.quorate.node.config.SettingType.userName;
 
 import io.quorate.api.Limits;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.SizeLimit;
-import io.quorate.node.config.SettingType.Size;
-import io.quorate.node.config.SettingType.Time;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -48,7 +48,7 @@ public enum Setting {
                     + "id@host:http-port:peer-port. Default: this controller alone.",
             CONTROLLER),
     JOIN(
-            new SettingType.Plain(
+            new SettingType(
                     "up to six URLs of nodes, such as http://10.0.0.1:8000, or yes, no or auto",
                     either(either(bool(), choice("auto")), listOf(url(true), 6))::accepts),
             "no",
@@ -123,7 +123,7 @@ public enum Setting {
             CLUSTER),
 
     SENTINEL_MASTERS(
-            listOf(new SettingType.MasterName(), 256),
+            listOf(SettingType.master(), 256),
             "mymaster",
             "Comma-separated master names for Sentinel clients. 'jobs=2' ties a name to the clients' database 2, and a "
                     + "bare name is tied to their database 0.",
@@ -151,7 +151,7 @@ public enum Setting {
             CLUSTER),
 
     ADVERTISE_REDIS(
-            new SettingType.Endpoint(),
+            SettingType.endpoint(),
             "",
             "Host, or host and port, at which Sentinel clients reach REDIS_PORT; for 'up', only a host. Default: the host "
                     + "of ADDRESS.",
@@ -159,13 +159,13 @@ public enum Setting {
             CLUSTER),
 
     ADVERTISE_SENTINEL(
-            new SettingType.Endpoint(),
+            SettingType.endpoint(),
             "",
             "Host, or host and port, at which clients reach SENTINEL_PORT. Default: the host of ADVERTISE_REDIS.",
             WORKER),
 
     ADVERTISE_CLUSTER(
-            new SettingType.Endpoint(),
+            SettingType.endpoint(),
             "",
             "Host, or host and port, at which clients reach CLUSTER_PORT. Default: the host of ADVERTISE_REDIS.",
             WORKER),
@@ -177,13 +177,13 @@ public enum Setting {
             WORKER,
             CLUSTER),
     REDIS_TIMEOUT(
-            new Time(50, 300_000),
+            time(50, 300_000),
             "30",
             "Seconds for which a worker retries a Redis command, for example during a failover.",
             WORKER,
             CLUSTER),
     REDIS_COMMIT_DELAY(
-            new Time(0, 3),
+            time(0, 3),
             "1ms",
             "How long a write of a lightly used Redis connection may wait to share a sync with others; 0 for never.",
             WORKER,
@@ -207,7 +207,7 @@ public enum Setting {
             WORKER,
             CLUSTER),
     MAXMEMORY(
-            new Size(0, SizeLimit.MAX_BYTES),
+            size(0, SizeLimit.MAX_BYTES),
             "",
             "Size limit of each Redis database that has none of its own, in the whole cluster; 0 for none.",
             Role.NODE),
@@ -290,7 +290,7 @@ public enum Setting {
                     + "read and write.",
             Role.values()),
     ACCESS_LIFETIME(
-            new Time(1_000, 30L * 24 * 3_600 * 1_000),
+            time(1_000, 30L * 24 * 3_600 * 1_000),
             "1h",
             "How long a worker uses its cached users and roles while no controller is reachable.",
             WORKER,
@@ -310,7 +310,7 @@ public enum Setting {
             CONTROLLER,
             WORKER),
     START_TIMEOUT(
-            new Time(0, 86_400_000),
+            time(0, 86_400_000),
             "60",
             "Seconds after which a starting node exits if it makes no progress, for example because no other node answers; 0 for no limit.",
             Role.NODE),
@@ -347,7 +347,7 @@ public enum Setting {
     BACKUP_S3_FILE(
             text(), "", "File with the credentials and the region or endpoint of the S3 backup target.", Role.values()),
     BACKUP_SPOOL(
-            new Size(1L << 20, 1L << 40),
+            size(1L << 20, 1L << 40),
             "1GiB",
             "Maximum backup data buffered on a worker's disk while waiting for the backup target.",
             WORKER,
@@ -420,55 +420,55 @@ public enum Setting {
             WORKER,
             CLUSTER),
     MEMORY(
-            new Size(16L << 20, 1L << 40),
+            size(16L << 20, 1L << 40),
             "",
             "Memory per worker for recently written keys and read caches. Default: 1/32 of the machine's memory,"
                     + " between 128MiB and 1GiB. Reduced if the heap is too small.",
             WORKER,
             CLUSTER),
     CLIENT_MEMORY(
-            new Size(16L << 20, 1L << 40),
+            size(16L << 20, 1L << 40),
             "",
             "Memory per worker for the requests, open transactions and unsent replies of clients. Default: about a tenth"
                     + " of the heap, and at least 16MiB.",
             WORKER,
             CLUSTER),
     LOG_MAX_BYTES(
-            new Size(64L << 20, 1L << 40),
+            size(64L << 20, 1L << 40),
             "512MiB",
             "Size limit of a worker's write-ahead log, which checkpoints truncate to stay below it.",
             WORKER,
             CLUSTER),
     DISK_RESERVE(
-            new Size(0, 1L << 50),
+            size(0, 1L << 50),
             "256MiB",
             "Free disk space below which a worker rejects new data. Deletes and the consumers of queues still work.",
             WORKER,
             CLUSTER),
     MAX_VALUE_BYTES(
-            new Size(1, Limits.MAX_STRING_BYTES),
+            size(1, Limits.MAX_STRING_BYTES),
             "512MiB",
             "Maximum size of a value. The heap also limits one that is written as a whole. Can only be lowered.",
             WORKER,
             CLUSTER),
     /** The minimum exceeds every number and HyperLogLog, whose commands read only one record. */
     CHUNK_STRINGS_ABOVE(
-            new Size(16 << 10, Limits.MAX_VALUE_BYTES),
+            size(16 << 10, Limits.MAX_VALUE_BYTES),
             "1MiB",
             "Size above which a string is stored in chunks once a Redis command changes a part of it. Watches, listings and batches show only a summary of such a string.",
             WORKER,
             CLUSTER),
-    REQUEST_TIMEOUT(new Time(50, 600_000), "2", "Timeout of a client request, in seconds.", Role.values()),
+    REQUEST_TIMEOUT(time(50, 600_000), "2", "Timeout of a client request, in seconds.", Role.values()),
     HEARTBEAT_INTERVAL(
-            new Time(20, 60_000), "0.2", "Interval between a worker's heartbeats, in seconds.", Role.values()),
+            time(20, 60_000), "0.2", "Interval between a worker's heartbeats, in seconds.", Role.values()),
     HEARTBEAT_TIMEOUT(
-            new Time(200, 3_600_000),
+            time(200, 3_600_000),
             "6",
             "Seconds without a heartbeat after which a worker is marked down and its replicas are replaced.",
             CONTROLLER,
             CLUSTER),
     CHECK_INTERVAL(
-            new Time(50, 3_600_000),
+            time(50, 3_600_000),
             "2",
             "Interval between the controller's checks of all workers, in seconds.",
             CONTROLLER,

@@ -110,7 +110,7 @@ public final class Settings {
     }
 
     public Optional<Long> givenBytes(Setting setting) {
-        return given(setting).map(SettingType.Size::bytes);
+        return given(setting).map(SettingType::bytes);
     }
 
     Optional<Boolean> givenBoolean(Setting setting) {
@@ -135,11 +135,11 @@ public final class Settings {
     }
 
     long millis(Setting setting) {
-        return SettingType.Time.millis(text(setting));
+        return SettingType.millis(text(setting));
     }
 
     long bytes(Setting setting) {
-        return SettingType.Size.bytes(text(setting));
+        return SettingType.bytes(text(setting));
     }
 
     public List<String> list(Setting setting) {

@@ -77,7 +77,7 @@ public final class DatabaseCommands extends CommandGroup {
     static final class Limit extends AdminCommand {
         private static final String POLICIES =
                 "noeviction, allkeys-lru, allkeys-lfu, allkeys-lrm, allkeys-random, volatile-lru, volatile-lfu, volatile-lrm, volatile-random or volatile-ttl";
-        private static final SettingType SIZE = new SettingType.Size(SizeLimit.MIN_BYTES, SizeLimit.MAX_BYTES);
+        private static final SettingType SIZE = SettingType.size(SizeLimit.MIN_BYTES, SizeLimit.MAX_BYTES);
 
         @Parameters(index = "0", paramLabel = "DATABASE", description = "Its clients' number, from 0 to 255.")
         private int database;
@@ -105,7 +105,7 @@ public final class DatabaseCommands extends CommandGroup {
             admin.post(
                     ROUTE,
                     new AdminApi.LimitUpdate(
-                            database, isNone ? 0 : SettingType.Size.bytes(size), Optional.ofNullable(policy)),
+                            database, isNone ? 0 : SettingType.bytes(size), Optional.ofNullable(policy)),
                     AdminApi.DatabaseList.class);
             list(admin, out);
         }

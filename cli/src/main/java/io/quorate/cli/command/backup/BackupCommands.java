@@ -30,12 +30,12 @@ import picocli.CommandLine.Parameters;
             BackupTargetCommands.Prune.class
         })
 public final class BackupCommands extends CommandGroup {
-    private static final SettingType.Time TIME =
-            new SettingType.Time(1_000, Duration.ofDays(3_650).toMillis());
-    private static final SettingType.Size RATE = new SettingType.Size(1 << 16, 1 << 30);
+    private static final SettingType TIME =
+            SettingType.time(1_000, Duration.ofDays(3_650).toMillis());
+    private static final SettingType RATE = SettingType.size(1 << 16, 1 << 30);
 
     static long millis(String flag, String text) throws CommandFailedException {
-        return SettingType.Time.millis(checked(flag, text, TIME));
+        return SettingType.millis(checked(flag, text, TIME));
     }
 
     private static String checked(String flag, String text, SettingType type) throws CommandFailedException {
@@ -74,7 +74,7 @@ public final class BackupCommands extends CommandGroup {
                     every == null ? Optional.empty() : Optional.of((int) (millis("--every", every) / 1_000)),
                     rate == null
                             ? Optional.empty()
-                            : Optional.of((int) SettingType.Size.bytes(checked("--rate", rate, RATE))));
+                            : Optional.of((int) SettingType.bytes(checked("--rate", rate, RATE))));
             BackupStatus status = new BackupOperations(admin, out::note).start(body);
             out.print(BackupText.of(status), status);
         }

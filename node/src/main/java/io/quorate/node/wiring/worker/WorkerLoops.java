@@ -39,7 +39,7 @@ public final class WorkerLoops implements Service {
     private static void checkAdvertisedHosts(NodeTls tls, RedisEndpoints redis) {
         if (redis.sentinel().isPresent() || redis.cluster().isPresent()) {
             redis.addresses()
-                    .map(SettingType.Endpoint::host)
+                    .map(SettingType::hostOf)
                     .distinct()
                     .forEach(host -> tls.checkHost(host, "ADVERTISE_REDIS"));
         }
