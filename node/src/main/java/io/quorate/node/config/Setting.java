@@ -36,7 +36,6 @@ import java.util.Set;
 @SuppressWarnings("ImmutableEnumChecker")
 public enum Setting {
     CONTROLLER_ADDRESSES(
-            "CONTROLLER",
             listOf(url(true), 6),
             "http://127.0.0.1:8000",
             "Comma-separated URLs of the controllers. With https, the worker never falls back to plaintext.",
@@ -274,9 +273,7 @@ public enum Setting {
             "yes",
             "Whether the node refuses other machines, on every port, while it requires no authentication. 'no' gives "
                     + "anyone who can reach it full access without a password.",
-            CONTROLLER,
-            WORKER,
-            CLUSTER),
+            Role.values()),
     TLS_DIR(
             text(),
             "",
@@ -490,18 +487,12 @@ public enum Setting {
             "Minimum severity to log: 'error', 'warn', 'info', 'debug' or 'trace'.",
             Role.values());
 
-    private final String variable;
     private final SettingType type;
     private final String defaultValue;
     private final String description;
     private final Set<Role> roles;
 
     Setting(SettingType type, String defaultValue, String description, Role... roles) {
-        this("", type, defaultValue, description, roles);
-    }
-
-    Setting(String variable, SettingType type, String defaultValue, String description, Role... roles) {
-        this.variable = variable.isEmpty() ? name() : variable;
         this.type = type;
         this.defaultValue = defaultValue;
         this.description = description;
@@ -510,12 +501,12 @@ public enum Setting {
 
     /** The name in the environment and in a properties file, for example {@code WRITE_QUORUM}. */
     public String variable() {
-        return variable;
+        return this == CONTROLLER_ADDRESSES ? "CONTROLLER" : name();
     }
 
     /** The name on the command line, for example {@code --write-quorum}. */
     public String flag() {
-        return "--" + variable.toLowerCase(Locale.ROOT).replace('_', '-');
+        return "--" + variable().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     public SettingType type() {
@@ -557,7 +548,7 @@ public enum Setting {
 
     public static Optional<Setting> forVariable(String variable) {
         return Arrays.stream(values())
-                .filter(setting -> setting.variable.equals(variable))
+                .filter(setting -> setting.variable().equals(variable))
                 .findFirst();
     }
 }
