@@ -90,10 +90,9 @@ final class CrossChecks {
     }
 
     private static void checkQuorum(Settings settings) throws InvalidSettingsException {
-        boolean either = settings.isGiven(Setting.WRITE_QUORUM) || settings.isGiven(Setting.REPLICAS);
         boolean certain = settings.isGiven(Setting.REPLICAS)
                 || settings.number(Setting.WRITE_QUORUM) > Integer.parseInt(Setting.REPLICAS.defaultValue());
-        if (either && certain && settings.number(Setting.WRITE_QUORUM) > settings.number(Setting.REPLICAS)) {
+        if (certain && settings.number(Setting.WRITE_QUORUM) > settings.number(Setting.REPLICAS)) {
             throw new InvalidSettingsException(settings.describe(Setting.WRITE_QUORUM) + ", but "
                     + settings.describe(Setting.REPLICAS) + ". The write quorum cannot exceed the number of replicas.");
         }
