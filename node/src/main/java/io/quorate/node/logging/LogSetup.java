@@ -15,7 +15,9 @@ import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.rolling.FixedWindowRollingPolicy;
 import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
+import ch.qos.logback.core.spi.ContextAware;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import ch.qos.logback.core.spi.LifeCycle;
 import ch.qos.logback.core.status.NopStatusListener;
 import ch.qos.logback.core.util.FileSize;
 import io.quorate.platform.files.Directories;
@@ -110,10 +112,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         String file = System.getProperty(FILE);
         String operatorsFile = System.getProperty(OPERATORS_FILE);
         if (operatorsFile != null) {
-            LogFile appender = new LogFile(operatorsFile, started(context, encoder()));
-            appender.setContext(context);
-            appender.start();
-            root.addAppender(appender);
+            root.addAppender(started(context, new LogFile(operatorsFile, started(context, encoder()))));
         } else if (file == null) {
             root.addAppender(console(context, encoder()));
         } else {
@@ -127,12 +126,10 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
 
     private static Appender<ILoggingEvent> console(LoggerContext context, Encoder<ILoggingEvent> encoder) {
         ConsoleAppender<ILoggingEvent> appender = new ConsoleAppender<>();
-        appender.setContext(context);
         appender.setName("stderr");
         appender.setTarget("System.err");
         appender.setEncoder(started(context, encoder));
-        appender.start();
-        return appender;
+        return started(context, appender);
     }
 
     private static Appender<ILoggingEvent> file(LoggerContext context, String file) {
@@ -144,23 +141,17 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         }
         RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>();
         FixedWindowRollingPolicy rolling = new FixedWindowRollingPolicy();
-        rolling.setContext(context);
         rolling.setParent(appender);
         rolling.setFileNamePattern(file + ".%i");
         rolling.setMaxIndex(1);
         SizeBasedTriggeringPolicy<ILoggingEvent> limit = new SizeBasedTriggeringPolicy<>();
-        limit.setContext(context);
         limit.setMaxFileSize(FILE_LIMIT);
-        appender.setContext(context);
         appender.setName("file");
         appender.setFile(file);
         appender.setEncoder(started(context, encoder()));
-        appender.setRollingPolicy(rolling);
-        appender.setTriggeringPolicy(limit);
-        rolling.start();
-        limit.start();
-        appender.start();
-        return appender;
+        appender.setRollingPolicy(started(context, rolling));
+        appender.setTriggeringPolicy(started(context, limit));
+        return started(context, appender);
     }
 
     /** Forwards errors to the target, except those of loggers that already write to it. */
@@ -174,15 +165,13 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
                 }
             }
         };
-        errors.setContext(context);
-        errors.start();
-        return errors;
+        return started(context, errors);
     }
 
-    private static Encoder<ILoggingEvent> started(LoggerContext context, Encoder<ILoggingEvent> encoder) {
-        encoder.setContext(context);
-        encoder.start();
-        return encoder;
+    private static <T extends ContextAware & LifeCycle> T started(LoggerContext context, T component) {
+        component.setContext(context);
+        component.start();
+        return component;
     }
 
     private static Encoder<ILoggingEvent> encoder() {
