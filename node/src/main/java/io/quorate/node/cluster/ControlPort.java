@@ -4,14 +4,13 @@ import io.quorate.platform.failure.CommandFailedException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.OutputStreamWriter;
 import java.io.Reader;
-import java.io.Writer;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.security.SecureRandom;
 import java.util.HexFormat;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -40,19 +39,14 @@ final class ControlPort implements AutoCloseable {
     private final String token;
     private final Handler handler;
 
-    private ControlPort(ServerSocket server, String token, Handler handler) {
-        this.server = server;
-        this.token = token;
-        this.handler = handler;
-    }
-
-    static ControlPort open(Handler handler) throws IOException {
+    /** Opens the port, with a new token. */
+    ControlPort(Handler handler) throws IOException {
         byte[] secret = new byte[TOKEN_BYTES];
-        new java.security.SecureRandom().nextBytes(secret);
-        ServerSocket server = new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress());
-        ControlPort port = new ControlPort(server, HexFormat.of().formatHex(secret), handler);
-        Thread.ofVirtual().name("control-port").start(port::accept);
-        return port;
+        new SecureRandom().nextBytes(secret);
+        this.token = HexFormat.of().formatHex(secret);
+        this.handler = handler;
+        this.server = new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress());
+        Thread.ofVirtual().name("control-port").start(this::accept);
     }
 
     int port() {
@@ -97,9 +91,8 @@ final class ControlPort implements AutoCloseable {
     }
 
     private static void write(Socket socket, Object message) throws IOException {
-        Writer writer = new OutputStreamWriter(socket.getOutputStream(), StandardCharsets.UTF_8);
-        writer.write(JsonMapper.shared().writeValueAsString(message) + "\n");
-        writer.flush();
+        String line = JsonMapper.shared().writeValueAsString(message) + "\n";
+        socket.getOutputStream().write(line.getBytes(StandardCharsets.UTF_8));
     }
 
     private static String readLine(Socket socket) throws IOException {

@@ -164,7 +164,7 @@ public final class RunningCluster {
     }
 
     private void openControl() throws IOException {
-        ControlPort opened = ControlPort.open(this::handle);
+        ControlPort opened = new ControlPort(this::handle);
         control = opened;
         NodeProcess self = NodeProcess.of(ProcessHandle.current(), List.of("up"));
         new ControlFile(ControlFile.FORMAT, opened.port(), opened.token(), vertx.isEmpty(), self)

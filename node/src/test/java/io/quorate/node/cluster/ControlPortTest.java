@@ -20,7 +20,7 @@ class ControlPortTest {
 
     @Test
     void aCallerWithTheTokenIsServed() throws Exception {
-        try (ControlPort port = ControlPort.open((action, id) -> action + " " + id)) {
+        try (ControlPort port = new ControlPort((action, id) -> action + " " + id)) {
             ControlFile file = new ControlFile(ControlFile.FORMAT, port.port(), port.token(), true, SELF);
 
             assertThat(ControlPort.call(file, "stop", "w1", TIMEOUT_MILLIS)).isEqualTo("stop w1");
@@ -32,7 +32,7 @@ class ControlPortTest {
         ControlPort.Handler refusing = (action, id) -> {
             throw new CommandFailedException("not now");
         };
-        try (ControlPort port = ControlPort.open(refusing)) {
+        try (ControlPort port = new ControlPort(refusing)) {
             ControlFile file = new ControlFile(ControlFile.FORMAT, port.port(), port.token(), true, SELF);
 
             assertThatThrownBy(() -> ControlPort.call(file, "stop", "w1", TIMEOUT_MILLIS))
@@ -46,7 +46,7 @@ class ControlPortTest {
         ControlPort.Handler never = (action, id) -> {
             throw new AssertionError("an unauthenticated request was executed");
         };
-        try (ControlPort port = ControlPort.open(never)) {
+        try (ControlPort port = new ControlPort(never)) {
             ControlFile file = new ControlFile(ControlFile.FORMAT, port.port(), "guessed", true, SELF);
 
             assertThatThrownBy(() -> ControlPort.call(file, "down", "", TIMEOUT_MILLIS))
