@@ -37,15 +37,17 @@ public final class CredentialsFile {
             PosixFilePermission.OTHERS_READ,
             PosixFilePermission.OTHERS_WRITE);
 
-    private final Map<String, String> values;
+    private final String user;
+    private final String secret;
 
-    private CredentialsFile(Map<String, String> values) {
-        this.values = Map.copyOf(values);
+    private CredentialsFile(String user, String secret) {
+        this.user = user;
+        this.secret = secret;
     }
 
     /** The credentials that a file with this password for the user {@code default} would have. */
     public static CredentialsFile ofDefaultUser(String password) {
-        return new CredentialsFile(Map.of(USER, AccessRules.DEFAULT_USER, PASSWORD, password));
+        return new CredentialsFile(AccessRules.DEFAULT_USER, password);
     }
 
     /** Reads the file. It must not be accessible to other users, and must contain nothing but credentials. */
@@ -58,7 +60,7 @@ public final class CredentialsFile {
             if (Files.size(file) > MAX_BYTES) {
                 throw invalid(file, "is too large. It must contain " + EXPECTED_FORMAT + ".");
             }
-            return new CredentialsFile(values(file, TextDecoding.decode(Bytes.wrap(Files.readAllBytes(file)))));
+            return parse(file, TextDecoding.decode(Bytes.wrap(Files.readAllBytes(file))));
         } catch (CharacterCodingException malformed) {
             throw invalid(file, "is not valid UTF-8 or UTF-16. Save it as UTF-8.");
         } catch (IOException e) {
@@ -70,7 +72,7 @@ public final class CredentialsFile {
     }
 
     /** Errors never quote a line, because it may contain the secret. */
-    private static Map<String, String> values(Path file, String text) throws CommandFailedException {
+    private static CredentialsFile parse(Path file, String text) throws CommandFailedException {
         Map<String, String> values = new TreeMap<>();
         try {
             for (SettingLines.Line line : SettingLines.read(text)) {
@@ -92,7 +94,8 @@ public final class CredentialsFile {
         if (!VALID_KEY_SETS.contains(values.keySet()) || values.containsValue("")) {
             throw invalid(file, "must contain " + EXPECTED_FORMAT + ".");
         }
-        return values;
+        String secret = values.getOrDefault(values.containsKey(TOKEN) ? TOKEN : PASSWORD, "");
+        return new CredentialsFile(values.getOrDefault(USER, ""), secret);
     }
 
     /** A file of its own holds any password without quoting. It may be a mounted secret, so its mode is not checked. */
@@ -113,31 +116,25 @@ public final class CredentialsFile {
 
     /** Returns the credentials for {@link Http}. */
     public Credentials credentials() {
-        return values.containsKey(TOKEN)
-                ? Credentials.token(value(TOKEN))
-                : Credentials.of(value(USER), value(PASSWORD));
+        return user.isEmpty() ? Credentials.token(secret) : Credentials.of(user, secret);
     }
 
     /** Configures the Java client with these credentials. */
     public void addTo(QuorateClientBuilder client) {
-        if (values.containsKey(TOKEN)) {
-            client.token(value(TOKEN));
+        if (user.isEmpty()) {
+            client.token(secret);
         } else {
-            client.credentials(value(USER), value(PASSWORD));
+            client.credentials(user, secret);
         }
     }
 
     /** Empty if the file has a token. */
     public String user() {
-        return value(USER);
+        return user;
     }
 
     /** The password or the token. */
     public String secret() {
-        return value(values.containsKey(TOKEN) ? TOKEN : PASSWORD);
-    }
-
-    private String value(String name) {
-        return values.getOrDefault(name, "");
+        return secret;
     }
 }
