@@ -9,7 +9,6 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -100,7 +99,7 @@ public final class ChildCommand {
         // The JVM reads the other variables itself.
         command.addAll(options("QUORATE_JAVA_OPTS"));
         command.add("-cp");
-        command.add(classPath());
+        command.add(classPath().collect(Collectors.joining(File.pathSeparator)));
         command.add("io.quorate.cli.Main");
         command.add(role == Role.WORKER ? "worker" : "controller");
         flags.forEach((setting, value) -> command.add(setting.flag() + "=" + value));
@@ -164,17 +163,14 @@ public final class ChildCommand {
         Stream<String> ownCache = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(option -> option.startsWith(AOT_CACHE))
                 .map(option -> option.substring(AOT_CACHE.length()));
-        return Stream.concat(
-                        ownCache,
-                        Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator)))
+        return Stream.concat(ownCache, classPath())
                 .findFirst()
                 .map(file -> Path.of(file).toAbsolutePath().resolveSibling("quorate.aot"))
                 .filter(Files::isRegularFile);
     }
 
-    private static String classPath() {
-        return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
-                .map(entry -> Path.of(entry).toAbsolutePath().toString())
-                .collect(Collectors.joining(File.pathSeparator));
+    private static Stream<String> classPath() {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(entry -> Path.of(entry).toAbsolutePath().toString());
     }
 }
