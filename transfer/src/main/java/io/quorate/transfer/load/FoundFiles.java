@@ -159,15 +159,9 @@ public record FoundFiles(RedisFiles config, List<Path> paths) {
         try {
             Dataset configured = configured(_ -> {});
             Dataset dataset = configured.digest() == load.digest() ? configured : dataset(_ -> {});
-            for (Path path : paths) {
-                if (!dataset.isIn(path)
-                        && Files.getLastModifiedTime(path)
-                                .toInstant()
-                                .isAfter(load.time().plus(COPY_TIME))) {
-                    return Optional.empty();
-                }
-            }
-            return dataset.digest() == load.digest() ? Optional.of(dataset) : Optional.empty();
+            List<Path> others = paths.stream().filter(path -> !dataset.isIn(path)).toList();
+            boolean isSame = !new FoundFiles(config, others).changedAfter(load.time()) && dataset.digest() == load.digest();
+            return isSame ? Optional.of(dataset) : Optional.empty();
         } catch (IOException unusable) {
             LOG.debug("The files are unusable, so they have changed", unusable);
             return Optional.empty();
