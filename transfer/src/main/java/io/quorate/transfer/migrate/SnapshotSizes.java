@@ -2,6 +2,8 @@ package io.quorate.transfer.migrate;
 
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.transfer.key.Item;
+import io.quorate.transfer.key.WholeKey;
 import io.quorate.transfer.rdb.RdbReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,9 +24,13 @@ final class SnapshotSizes {
         Map<Integer, Long> sizes = new TreeMap<>();
         for (Path snapshot : limits.isEmpty() ? List.<Path>of() : snapshots) {
             try (InputStream in = Files.newInputStream(snapshot)) {
-                new RdbReader(in)
-                        .compactBytesByDatabase()
-                        .forEach((database, bytes) -> sizes.merge(database, bytes, Long::sum));
+                new RdbReader(in).copyTo(item -> {
+                    if (item instanceof Item.Key(int database, WholeKey whole)) {
+                        try (whole) {
+                            sizes.merge(database, whole.compactBytes(), Long::sum);
+                        }
+                    }
+                });
             }
         }
         for (Map.Entry<Integer, Long> size : sizes.entrySet()) {
