@@ -44,13 +44,11 @@ public record WholeKey(Bytes key, Record record, Optional<ElementSpool> elements
         return of(new KeyedRecord(key, Record.of(value, Revision.NONE, 0, expiresMillis)));
     }
 
-    /** Decodes a value of the RDB format. As in Redis, an empty collection is no key. */
-    public static Optional<WholeKey> decode(
-            Bytes key, long expiresMillis, Function<Consumer<Element>, Optional<Value>> reader) {
-        return decode(key, expiresMillis, new ElementSpool(), reader);
-    }
-
-    /** @param elements an empty spool, which the result takes over */
+    /**
+     * Decodes a value of the RDB format. As in Redis, an empty collection is no key.
+     *
+     * @param elements an empty spool, which the result takes over
+     */
     public static Optional<WholeKey> decode(
             Bytes key, long expiresMillis, ElementSpool elements, Function<Consumer<Element>, Optional<Value>> reader) {
         try {
