@@ -59,7 +59,7 @@ public final class DryRun {
             descriptions.add(route.describe(database));
             route.storedOf(database).ifPresent(stored -> databases.put(database, stored));
         }
-        route.sharedSourceWarning().ifPresent(text -> findings.add(new Finding(false, text)));
+        route.sharedSourceWarning().ifPresent(this::warn);
         try (RespClient target = route.quorate().connect()) {
             for (int stored : databases.values()) {
                 checkTarget(target, stored);
@@ -98,6 +98,14 @@ public final class DryRun {
         }
     }
 
+    private void problem(String text) {
+        findings.add(new Finding(true, text));
+    }
+
+    private void warn(String text) {
+        findings.add(new Finding(false, text));
+    }
+
     /** Returns a section of INFO, and the parameters that the server reveals. */
     private static Map<String, String> facts(RespClient server, String section)
             throws IOException, CommandFailedException {
@@ -120,15 +128,13 @@ public final class DryRun {
                     ReservedKeys.ofMigration(0).getFirst());
             Optional<String> denial = target.denial();
             if (denial.isPresent()) {
-                findings.add(new Finding(
-                        true,
-                        Route.nameOf(target, stored) + " cannot be written: " + denial.get()
-                                + ". Give the user of --credentials write access to all its keys."));
+                problem(Route.nameOf(target, stored) + " cannot be written: " + denial.get()
+                                + ". Give the user of --credentials write access to all its keys.");
             } else {
                 TargetWriter.requireEmpty(target, stored);
             }
         } catch (CommandFailedException e) {
-            findings.add(new Finding(true, text(e.getMessage())));
+            problem(text(e.getMessage()));
         }
     }
 
@@ -136,17 +142,14 @@ public final class DryRun {
             throws IOException, CommandFailedException {
         findings.addAll(Compatibility.of(facts, supported(target, Compatibility.commandsRun(facts)), becomesSharded));
         WriteBlock.obstacle(source)
-                .ifPresent(reason -> findings.add(
-                        new Finding(false, "The source " + reason + ", so the cutover needs --writes-stopped.")));
+                .ifPresent(reason -> warn("The source " + reason + ", so the cutover needs --writes-stopped."));
         list(source.attempt("MODULE", "LIST")).stream()
                 .map(module -> text(list(module).get(1)))
                 .filter(name -> !List.of("lua", "json", JsonCommands.MODULE, IndexCommands.MODULE)
                         .contains(name))
-                .forEach(name -> findings.add(new Finding(
-                        false,
-                        "The source has the module " + name
+                .forEach(name -> warn("The source has the module " + name
                                 + ", whose commands and types Quorate does not support. Keep the"
-                                + " applications that use it on Redis.")));
+                                + " applications that use it on Redis."));
         if (!facts.getOrDefault("number_of_libraries", "0").equals("0")) {
             checkFunctions(source, target);
         }
@@ -160,17 +163,14 @@ public final class DryRun {
         source.select(0);
         IndexCatalog catalog = ServerIndexes.read(
                 source,
-                _ -> findings.add(new Finding(
-                        false, "The source's search indexes are not checked, because it denies FT._LIST or FT.INFO.")));
+                _ -> warn("The source's search indexes are not checked, because it denies FT._LIST or FT.INFO."));
         catalog.definitions()
                 .forEach((name, create) -> IndexCopier.obstacle(create)
                         .or(() -> Optional.of(
                                         "the sharded keyspace has no indexes. Start the workers with REDIS_PROFILE=yes, or use --db 0:1")
                                 .filter(_ -> stored == 0))
-                        .ifPresent(reason -> findings.add(new Finding(
-                                true,
-                                Printable.of("The search index '" + name + "' cannot be migrated: "
-                                        + reason.replaceFirst("^ERR ", "") + ".")))));
+                        .ifPresent(reason -> problem(Printable.of("The search index '" + name + "' cannot be migrated: "
+                                        + reason.replaceFirst("^ERR ", "") + "."))));
     }
 
     private void checkHabits(RespClient source, Map<String, String> facts, Map<String, String> ofTarget)
@@ -186,20 +186,18 @@ public final class DryRun {
                         .filter(at -> known.get(at) instanceof Reply.Null)
                         .mapToObj(Habits.GUARDED_COMMANDS::get)
                         .toList());
-        Habits.of(revealed, ofTarget).forEach(text -> findings.add(new Finding(false, text)));
+        Habits.of(revealed, ofTarget).forEach(this::warn);
     }
 
     /** The sizes on the two sides differ, so this is no problem. */
     private void checkSize(SizeLimit limit, long bytes) {
         if (bytes > limit.maxBytes()) {
-            findings.add(new Finding(
-                    false,
-                    "Database %d of Quorate has a limit of %,d bytes, and its keys take %,d in the source. If they do not fit, the migration will %s. To keep all, raise the limit with 'quorate database limit %1$d'."
+            warn("Database %d of Quorate has a limit of %,d bytes, and its keys take %,d in the source. If they do not fit, the migration will %s. To keep all, raise the limit with 'quorate database limit %1$d'."
                             .formatted(
                                     limit.database(),
                                     limit.maxBytes(),
                                     bytes,
-                                    limit.policy().mayEvict(true) ? "stop" : "wait")));
+                                    limit.policy().mayEvict(true) ? "stop" : "wait"));
         }
     }
 
@@ -246,10 +244,8 @@ public final class DryRun {
         source.send(words);
         Optional<String> denial = source.denial();
         if (denial.isPresent()) {
-            findings.add(new Finding(
-                    true,
-                    "The source denies " + (command.matches("(PSYNC|REPLCONF) .*") ? "replication" : words.getFirst())
-                            + ": " + denial.get() + ". Allow " + words.getFirst() + ", or import an RDB file."));
+            problem("The source denies " + (command.matches("(PSYNC|REPLCONF) .*") ? "replication" : words.getFirst())
+                            + ": " + denial.get() + ". Allow " + words.getFirst() + ", or import an RDB file.");
         }
         return denial.isEmpty();
     }
@@ -258,17 +254,13 @@ public final class DryRun {
         // No library can have this name.
         target.send("FUNCTION", "DELETE", "-");
         target.denial()
-                .ifPresent(denial -> findings.add(new Finding(
-                        true,
-                        "The source has functions, which the user of --credentials may not load: " + denial + ".")));
+                .ifPresent(denial -> problem("The source has functions, which the user of --credentials may not load: " + denial + "."));
         if (list(source.attempt("FUNCTION", "LIST", "WITHCODE")).stream()
                         .mapToLong(
                                 library -> Resp.bytes(list(library).getLast()).length())
                         .sum()
                 > Limits.MAX_VALUE_BYTES) {
-            findings.add(new Finding(
-                    true,
-                    "The source's functions exceed Quorate's limit of %,d bytes.".formatted(Limits.MAX_VALUE_BYTES)));
+            problem("The source's functions exceed Quorate's limit of %,d bytes.".formatted(Limits.MAX_VALUE_BYTES));
         }
     }
 }
