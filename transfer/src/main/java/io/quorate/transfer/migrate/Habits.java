@@ -227,23 +227,20 @@ final class Habits {
     }
 
     private void unread() {
-        Map.of(
-                        "CONFIG GET",
-                        source.facts().containsKey("timeout"),
-                        "ACL LIST",
-                        !source.users().isEmpty() || text("redis_version").matches("[1-5]\\..*"),
-                        "CLIENT LIST",
-                        !source.clients().isEmpty())
-                .entrySet()
-                .stream()
-                .filter(command -> !command.getValue())
-                .map(Map.Entry::getKey)
-                .sorted()
-                .reduce((one, other) -> one + ", " + other)
-                .ifPresent(denied -> warn(
-                        true,
-                        "The source denies %s, so some of its parameters, users or clients were not checked. Allow that, or review them yourself.",
-                        denied));
+        List<String> denied = new ArrayList<>();
+        if (source.users().isEmpty() && !text("redis_version").matches("[1-5]\\..*")) {
+            denied.add("ACL LIST");
+        }
+        if (source.clients().isEmpty()) {
+            denied.add("CLIENT LIST");
+        }
+        if (!source.facts().containsKey("timeout")) {
+            denied.add("CONFIG GET");
+        }
+        warn(
+                !denied.isEmpty(),
+                "The source denies %s, so some of its parameters, users or clients were not checked. Allow that, or review them yourself.",
+                String.join(", ", denied));
     }
 
     @SuppressWarnings("AnnotateFormatMethod")
