@@ -59,14 +59,10 @@ public record NodeIdentity(String id, String controllerId, boolean isFounder, Li
     public void store(NodeState state) throws IOException {
         state.put(
                 NodeState.Section.IDENTITY,
-                Map.of(
-                        "id",
-                        id,
-                        "controller",
-                        controllerId,
-                        "founder",
-                        isFounder,
-                        "controllers",
-                        String.join(",", controllers)));
+                Map.ofEntries(
+                        Map.entry("id", id),
+                        Map.entry("controller", controllerId),
+                        Map.entry("founder", isFounder),
+                        Map.entry("controllers", String.join(",", controllers))));
     }
 }

@@ -26,35 +26,22 @@ import java.util.stream.IntStream;
 /** Reads the indexes of a running server. Quorate lists its commands, and for Redis they are derived from {@code FT.INFO}. */
 public final class ServerIndexes {
     /** The members of {@code index_definition} that have one value, and their options. */
-    private static final Map<String, String> OPTIONS = Map.of(
-            "key_type",
-            "ON",
-            "filter",
-            "FILTER",
-            "default_language",
-            "LANGUAGE",
-            "language_field",
-            "LANGUAGE_FIELD",
-            "default_score",
-            "SCORE",
-            "score_field",
-            "SCORE_FIELD",
-            "payload_field",
-            "PAYLOAD_FIELD");
+    private static final Map<String, String> OPTIONS = Map.ofEntries(
+            Map.entry("key_type", "ON"),
+            Map.entry("filter", "FILTER"),
+            Map.entry("default_language", "LANGUAGE"),
+            Map.entry("language_field", "LANGUAGE_FIELD"),
+            Map.entry("default_score", "SCORE"),
+            Map.entry("score_field", "SCORE_FIELD"),
+            Map.entry("payload_field", "PAYLOAD_FIELD"));
 
-    private static final Map<String, String> VECTOR_OPTIONS = Map.of(
-            "data_type",
-            "TYPE",
-            "dim",
-            "DIM",
-            "distance_metric",
-            "DISTANCE_METRIC",
-            "M",
-            "M",
-            "ef_construction",
-            "EF_CONSTRUCTION",
-            "ef_runtime",
-            "EF_RUNTIME");
+    private static final Map<String, String> VECTOR_OPTIONS = Map.ofEntries(
+            Map.entry("data_type", "TYPE"),
+            Map.entry("dim", "DIM"),
+            Map.entry("distance_metric", "DISTANCE_METRIC"),
+            Map.entry("M", "M"),
+            Map.entry("ef_construction", "EF_CONSTRUCTION"),
+            Map.entry("ef_runtime", "EF_RUNTIME"));
 
     private ServerIndexes() {}
 
