@@ -19,26 +19,23 @@ public final class RequestFailedException extends CommandFailedException {
     private static final String APPLIED = "applied";
     private static final String TYPE_PREFIX = "urn:quorate:problem:";
 
-    private final String type;
     private final String outcome;
-    private final boolean retryable;
+    private final transient Refusal refusal;
 
-    private RequestFailedException(int exitCode, String type, String outcome, boolean retryable, String message) {
-        super(exitCode, message);
-        this.retryable = retryable;
-        this.type = type;
+    private RequestFailedException(String outcome, Refusal refusal) {
+        super(outcome.equals(UNKNOWN) ? ExitCode.UNKNOWN : exitCode(refusal), refusal.detail());
         this.outcome = outcome;
+        this.refusal = refusal;
     }
 
     /** No node was reachable, so nothing was changed. */
     static RequestFailedException unreachable(String message) {
-        return new RequestFailedException(ExitCode.UNREACHABLE, Refusal.UNREACHED, NOT_APPLIED, true, message);
+        return new RequestFailedException(NOT_APPLIED, Refusal.unreached(message));
     }
 
     /** The request was definitely not applied. */
     public static RequestFailedException notApplied(Problem problem, String message) {
-        return new RequestFailedException(
-                problem.exitCode(), problem.type(), NOT_APPLIED, problem.retryable(), message);
+        return new RequestFailedException(NOT_APPLIED, Refusal.of(problem, message));
     }
 
     /** The arguments are invalid, so the request fails as if the cluster had rejected it. */
@@ -55,32 +52,28 @@ public final class RequestFailedException extends CommandFailedException {
 
     /** Like {@link #notApplied(Refusal)}, for one step of a command whose earlier steps may have made changes. */
     public static RequestFailedException of(Refusal refusal) {
-        String type = refusal.type();
-        return new RequestFailedException(
-                exitCode(refusal), type, NOT_APPLIED, refusal.retryable(), withHint(type, refusal.detail()));
+        return new RequestFailedException(NOT_APPLIED, withHint(refusal));
     }
 
     /** The request may have been applied. */
     public static RequestFailedException unknownOutcome(Refusal refusal) {
-        return refusal.type().equals(Refusal.UNREACHED)
-                ? noResponse(refusal.detail())
-                : new RequestFailedException(ExitCode.UNKNOWN, refusal.type(), UNKNOWN, true, refusal.detail());
+        String type = refusal.type().equals(Refusal.UNREACHED) ? "no-answer" : refusal.type();
+        return new RequestFailedException(UNKNOWN, new Refusal(type, true, refusal.detail()));
     }
 
     /** The outcome was still unknown at the deadline. */
     public static RequestFailedException unknownOutcome(String message) {
-        return new RequestFailedException(ExitCode.UNKNOWN, Problem.DEADLINE.type(), UNKNOWN, true, message);
+        return unknownOutcome(Refusal.of(Problem.DEADLINE, message));
     }
 
     /** The write was applied, but on fewer replicas than requested. */
     public static RequestFailedException tooFewAcks(String message) {
-        return new RequestFailedException(
-                Problem.TOO_FEW_ACKS.exitCode(), Problem.TOO_FEW_ACKS.type(), APPLIED, false, message);
+        return new RequestFailedException(APPLIED, Refusal.of(Problem.TOO_FEW_ACKS, message));
     }
 
     /** The request was sent, but no response arrived. */
     static RequestFailedException noResponse(String message) {
-        return new RequestFailedException(ExitCode.UNKNOWN, "no-answer", UNKNOWN, true, message);
+        return unknownOutcome(Refusal.unreached(message));
     }
 
     /** Reads the problem from an error response. */
@@ -93,19 +86,21 @@ public final class RequestFailedException extends CommandFailedException {
         Refusal refusal = new Refusal(type, body.path("retryable").asBoolean(false), detail);
         return outcome.equals(UNKNOWN)
                 ? unknownOutcome(refusal)
-                : new RequestFailedException(
-                        exitCode(refusal), type, outcome, refusal.retryable(), withHint(type, detail));
+                : new RequestFailedException(outcome, withHint(refusal));
     }
 
     /** Adds command-line advice to authentication and authorization errors. */
-    private static String withHint(String type, String detail) {
-        if (type.equals(Problem.UNAUTHENTICATED.type())) {
-            return Sentence.terminated(detail)
-                    + " Credentials are read from the file given by --credentials or CREDENTIALS." + PASSWORD_HINT;
+    private static Refusal withHint(Refusal refusal) {
+        if (refusal.is(Problem.UNAUTHENTICATED)) {
+            return followedBy(refusal, "Credentials are read from the file given by --credentials or CREDENTIALS." + PASSWORD_HINT);
         }
-        return type.equals(Problem.FORBIDDEN.type()) && !detail.contains("read-only")
-                ? Sentence.terminated(detail) + " An administrator can assign another role with 'quorate user set'."
-                : detail;
+        return refusal.is(Problem.FORBIDDEN) && !refusal.detail().contains("read-only")
+                ? followedBy(refusal, "An administrator can assign another role with 'quorate user set'.")
+                : refusal;
+    }
+
+    private static Refusal followedBy(Refusal refusal, String sentence) {
+        return new Refusal(refusal.type(), refusal.retryable(), Sentence.terminated(refusal.detail()) + " " + sentence);
     }
 
     private static int exitCode(Refusal refusal) {
@@ -116,16 +111,16 @@ public final class RequestFailedException extends CommandFailedException {
 
     /** Whether the cause is transient. If the outcome is unknown, only an idempotent request may be retried. */
     public boolean isRetryable() {
-        return retryable;
+        return refusal.retryable();
     }
 
     /** Whether the content or the size of the request was rejected. */
     public boolean isInvalidRequest() {
-        return !isUnknown() && ProblemBody.isInvalidRequest(new Refusal(type, retryable, message()));
+        return !isUnknown() && ProblemBody.isInvalidRequest(refusal);
     }
 
     public boolean is(Problem problem) {
-        return type.equals(problem.type());
+        return refusal.is(problem);
     }
 
     /** Whether the request may have been applied. */
@@ -135,25 +130,20 @@ public final class RequestFailedException extends CommandFailedException {
 
     /** Whether no node was reachable. */
     public boolean isUnreachable() {
-        return type.equals(Refusal.UNREACHED);
+        return refusal.type().equals(Refusal.UNREACHED);
     }
 
     /** Returns a copy with a sentence of advice appended. */
     public RequestFailedException withAdvice(String sentence) {
-        return new RequestFailedException(
-                exitCode(), type, outcome, retryable, Sentence.terminated(message()) + " " + sentence);
-    }
-
-    private String message() {
-        return String.valueOf(getMessage());
+        return new RequestFailedException(outcome, followedBy(refusal, sentence));
     }
 
     /** Returns the error for {@code -o json}. */
     public Map<String, Object> json() {
         LinkedHashMap<String, Object> json = new LinkedHashMap<>();
-        json.put("error", type);
+        json.put("error", refusal.type());
         json.put("outcome", outcome);
-        json.put("detail", message());
+        json.put("detail", refusal.detail());
         return json;
     }
 }
