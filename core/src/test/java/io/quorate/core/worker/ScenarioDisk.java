@@ -15,7 +15,7 @@ import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.port.StoredChange;
 import io.quorate.core.replica.rules.Invariants;
 import io.quorate.core.replica.state.Recovery;
-import io.quorate.core.replica.table.UnflushedKeys;
+import io.quorate.core.replica.table.MemoryRange;
 import io.quorate.core.wire.RecordCodecV1;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -211,7 +211,7 @@ final class ScenarioDisk {
                 .toList();
     }
 
-    List<KeyCounts> counts(int partition, UnflushedKeys unflushed) {
+    List<KeyCounts> counts(int partition, MemoryRange unflushed) {
         Map<Bytes, Record> keys = new TreeMap<>();
         recordsFrom(partition, Bytes.EMPTY, Integer.MAX_VALUE).forEach(each -> keys.put(each.key(), each.record()));
         keys.keySet().removeIf(unflushed.cleared()::contains);

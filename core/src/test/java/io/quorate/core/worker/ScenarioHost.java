@@ -8,13 +8,12 @@ import io.quorate.core.message.KeyCounts;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.replica.context.LongTask;
-import io.quorate.core.replica.table.UnflushedKeys;
+import io.quorate.core.replica.table.MemoryRange;
 import java.util.List;
 import java.util.Optional;
 
 /** Lets a long request read the store of a scenario. */
 record ScenarioHost(ScenarioDisk disk, int partition, boolean hasMemory) implements LongTask.Host {
-
     @Override
     public Optional<Record> read(Space space, Bytes key) {
         return disk.read(partition, space, key);
@@ -27,7 +26,7 @@ record ScenarioHost(ScenarioDisk disk, int partition, boolean hasMemory) impleme
 
     @Override
     public Optional<List<KeyCounts>> counts() {
-        return Optional.of(disk.counts(partition, UnflushedKeys.NONE));
+        return Optional.of(disk.counts(partition, MemoryRange.NONE));
     }
 
     @Override

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.cluster.SizeLimit.Policy;
 import io.quorate.core.message.KeyCounts;
-import io.quorate.core.replica.table.UnflushedKeys;
+import io.quorate.core.replica.table.MemoryRange;
 import java.util.List;
 import java.util.Random;
 import java.util.function.IntFunction;
@@ -81,7 +81,7 @@ class EvictionOrderTest extends RedisScenario {
     }
 
     private long flushedBytes() {
-        return cluster.worker("w1").disk.counts(ScenarioCluster.PARTITION, UnflushedKeys.NONE).stream()
+        return cluster.worker("w1").disk.counts(ScenarioCluster.PARTITION, MemoryRange.NONE).stream()
                 .filter(counts -> counts.database() == 1)
                 .mapToLong(KeyCounts::bytes)
                 .sum();

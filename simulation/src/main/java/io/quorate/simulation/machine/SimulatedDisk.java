@@ -16,7 +16,7 @@ import io.quorate.core.port.KeyTally;
 import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.port.StoredChange;
 import io.quorate.core.replica.state.Recovery;
-import io.quorate.core.replica.table.UnflushedKeys;
+import io.quorate.core.replica.table.MemoryRange;
 import io.quorate.core.wire.RecordCodecV1;
 import java.util.ArrayList;
 import java.util.List;
@@ -264,7 +264,7 @@ public final class SimulatedDisk {
     }
 
     /** Counts the keys as they would be with these changes. Only the count for a size limit, which has none, includes the pages. */
-    public List<KeyCounts> counts(int partition, UnflushedKeys unflushed, int level) {
+    public List<KeyCounts> counts(int partition, MemoryRange unflushed, int level) {
         Map<Bytes, Record> keys = new TreeMap<>();
         recordsFrom(partition, Bytes.EMPTY, Integer.MAX_VALUE).forEach(each -> keys.put(each.key(), each.record()));
         keys.keySet().removeIf(unflushed.cleared()::contains);
@@ -274,7 +274,7 @@ public final class SimulatedDisk {
                         keys.compute(change.key(), (_, _) -> change.record().orElse(null)));
         KeyTally tally = new KeyTally(List.of(), level >= FeatureLevel.V0_7);
         keys.forEach((key, record) -> tally.add(Space.KEYS, key, RecordCodecV1.encode(record), 1));
-        if (unflushed.equals(UnflushedKeys.NONE)) {
+        if (unflushed.equals(MemoryRange.NONE)) {
             pages(partition)
                     .forEach((page, record) -> tally.add(Space.PAGES, page.key(), RecordCodecV1.encode(record), 1));
         }

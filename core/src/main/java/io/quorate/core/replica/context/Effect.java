@@ -16,7 +16,6 @@ import io.quorate.core.message.Replication;
 import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.replica.table.FrozenTable;
 import io.quorate.core.replica.table.MemoryRange;
-import io.quorate.core.replica.table.UnflushedKeys;
 
 /** I/O that a worker's core requests, like the contents of etcd's {@code Ready}. Effects are executed in order. */
 public sealed interface Effect {
@@ -51,7 +50,7 @@ public sealed interface Effect {
     record Scan(int partition, long readId, ScanRequest request, MemoryRange memory) implements Effect {}
 
     /** Ask the store on the pool for its counts with these changes, then call {@code WorkerCore.counted}. */
-    record Count(int partition, long readId, UnflushedKeys unflushed) implements Effect {}
+    record Count(int partition, long readId, MemoryRange unflushed) implements Effect {}
 
     /** Add a committed entry to the backup. */
     record BackUp(int partition, Entry entry) implements Effect {}

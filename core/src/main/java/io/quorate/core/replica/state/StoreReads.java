@@ -12,7 +12,6 @@ import io.quorate.core.replica.table.KeyTable;
 import io.quorate.core.replica.table.Lookup;
 import io.quorate.core.replica.table.MemoryRange;
 import io.quorate.core.replica.table.ScannedPage;
-import io.quorate.core.replica.table.UnflushedKeys;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -120,14 +119,14 @@ public final class StoreReads {
                 || (table.activeKeys() > 0 && table.unflushedBytes() > MAX_COUNTED_BYTES)) {
             replica.flush();
         }
-        UnflushedKeys unflushed =
-                context.rules.enforces(Rule.COUNT_INCLUDES_MEMTABLES) ? table.unflushedKeys() : UnflushedKeys.NONE;
+        MemoryRange unflushed =
+                context.rules.enforces(Rule.COUNT_INCLUDES_MEMTABLES) ? table.unflushedKeys() : MemoryRange.NONE;
         context.emit(new Effect.Count(replica.partition, load, unflushed));
     }
 
     /** Counts only the keys that have been flushed, which reads none of them. */
     public void countStored(Consumer<Optional<List<KeyCounts>>> onCounted) {
-        context.emit(new Effect.Count(replica.partition, counts.begin(onCounted, () -> {}), UnflushedKeys.NONE));
+        context.emit(new Effect.Count(replica.partition, counts.begin(onCounted, () -> {}), MemoryRange.NONE));
     }
 
     public void counted(long load, Optional<List<KeyCounts>> result) {

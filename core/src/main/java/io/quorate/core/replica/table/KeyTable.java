@@ -15,7 +15,6 @@ import io.quorate.core.wire.PlainChanges;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -308,10 +307,8 @@ public final class KeyTable {
     }
 
     /** Returns the unflushed changes of clients' keys. It copies the active table, which should be small. */
-    public UnflushedKeys unflushedKeys() {
-        Stream<MemTable> older = frozen.stream().map(FrozenTable::share);
-        MemTable copy = active.copy(Bytes.EMPTY, Bytes.EMPTY, Integer.MAX_VALUE, logTimeMillis);
-        return new UnflushedKeys(Stream.concat(Stream.of(copy), older).toList(), initialFlush != null);
+    public MemoryRange unflushedKeys() {
+        return range(Bytes.EMPTY, Bytes.EMPTY, Integer.MAX_VALUE);
     }
 
     /** How many keys changed since the last {@link #freeze}. */
@@ -327,6 +324,7 @@ public final class KeyTable {
     /** Returns the unflushed changes that a scan needs for {@code limit} keys with the prefix, from {@code from} on. */
     public MemoryRange range(Bytes prefix, Bytes from, int limit) {
         MemTable copy = active.copy(prefix, from.compareTo(prefix) > 0 ? from : prefix, limit, logTimeMillis);
-        return new MemoryRange(logTimeMillis, copy, List.copyOf(frozen).reversed(), initialFlush != null);
+        Stream<MemTable> tables = Stream.concat(Stream.of(copy), frozen.stream().map(FrozenTable::share));
+        return new MemoryRange(logTimeMillis, tables.toList(), initialFlush != null, Bytes.EMPTY);
     }
 }

@@ -7,23 +7,29 @@ import io.quorate.api.ScanRequest;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.RecordChunk;
+import io.quorate.core.port.StoredChange;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A point-in-time view of a key range in the memtables, which a scan merges with the store. Thread-safe.
+ * A point-in-time view of a key range in the memtables, which a scan or a count merges with the store. Thread-safe.
  *
  * <p>The store must not be written between the creation of the view and the end of {@link #page}.
  */
 public final class MemoryRange {
+    /** No changes, so that a count sees only the store. */
+    public static final MemoryRange NONE = empty(0);
+
     private static final int MAX_CHUNK = 1_024;
 
     /** The store, as a scan reads it. */
@@ -41,27 +47,14 @@ public final class MemoryRange {
     }
 
     private final long logTimeMillis;
-    /** The memtables, oldest first. */
+    /** A copy of the active table's keys in the range, and then the unflushed tables, newest first. */
     private final List<MemTable> memTables;
 
     private final boolean hidesStore;
     private final Bytes pattern;
 
-    /**
-     * @param active a copy of the active table's keys in the range
-     * @param frozen the unflushed tables, oldest first
-     * @param hidesStore whether the store still holds a dropped replica's state
-     */
-    MemoryRange(long logTimeMillis, MemTable active, List<FrozenTable> frozen, boolean hidesStore) {
-        this(
-                logTimeMillis,
-                Stream.concat(frozen.stream().map(FrozenTable::share), Stream.of(active))
-                        .toList(),
-                hidesStore,
-                Bytes.EMPTY);
-    }
-
-    private MemoryRange(long logTimeMillis, List<MemTable> memTables, boolean hidesStore, Bytes pattern) {
+    /** @param hidesStore whether the store still holds a dropped replica's state */
+    MemoryRange(long logTimeMillis, List<MemTable> memTables, boolean hidesStore, Bytes pattern) {
         this.logTimeMillis = logTimeMillis;
         this.memTables = memTables;
         this.hidesStore = hidesStore;
@@ -75,7 +68,7 @@ public final class MemoryRange {
 
     /** Returns the view of a replica whose changes are all flushed. */
     public static MemoryRange empty(long logTimeMillis) {
-        return new MemoryRange(logTimeMillis, new MemTable(0, new ChunkPool()), List.of(), false);
+        return new MemoryRange(logTimeMillis, List.of(), false, Bytes.EMPTY);
     }
 
     /** Whether the store alone has the state. */
@@ -94,13 +87,45 @@ public final class MemoryRange {
 
     /** Looks up a key or a page. The range must cover it. */
     public Lookup lookup(Space space, Bytes key) {
-        for (int index = memTables.size() - 1; index >= 0; index--) {
+        for (int index = 0; index < memTables.size(); index++) {
             Lookup known = memTables.get(index).get(space, key);
             if (known != null) {
                 return known;
             }
         }
         return hidesStore ? Lookup.Absent.ABSENT : Lookup.NotInMemory.NOT_IN_MEMORY;
+    }
+
+    /** The keys whose records in the store are obsolete. */
+    public KeyRanges cleared() {
+        return memTables.stream()
+                .map(MemTable::cleared)
+                .reduce(hidesStore ? KeyRanges.ALL : KeyRanges.NONE, KeyRanges::union);
+    }
+
+    /**
+     * The latest change of each client key. Applied to the store after {@link #cleared}, they give the same keys whichever
+     * of the tables have been flushed meanwhile.
+     */
+    public Stream<StoredChange> changes() {
+        return IntStream.range(0, memTables.size()).boxed().flatMap(this::latestIn);
+    }
+
+    private Stream<StoredChange> latestIn(int index) {
+        MemTable table = memTables.get(index);
+        List<MemTable> newer = memTables.subList(0, index);
+        return Arrays.stream(table.of(Space.KEYS).sorted())
+                .mapToObj(handle -> table.change(Space.KEYS, handle))
+                .filter(change -> !isSuperseded(change.key(), newer));
+    }
+
+    private static boolean isSuperseded(Bytes key, List<MemTable> newer) {
+        for (MemTable table : newer) {
+            if (table.get(Space.KEYS, key) != null) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Reads a page from a store that crosses any number of deleted records. */
@@ -113,7 +138,7 @@ public final class MemoryRange {
         PageBuilder page = new PageBuilder(request, pattern, logTimeMillis);
         List<Source> sources = new ArrayList<>();
         KeyRanges hidden = KeyRanges.NONE;
-        for (MemTable memTable : memTables.reversed()) {
+        for (MemTable memTable : memTables) {
             sources.add(new Source(request, hidden));
             hidden = hidden.union(memTable.cleared());
         }
@@ -131,7 +156,7 @@ public final class MemoryRange {
                     sources.get(index).pass(key);
                 }
             } else if (first != stored) {
-                first.read(memTables.reversed().get(sources.indexOf(first)));
+                first.read(memTables.get(sources.indexOf(first)));
             } else if (page.isFullOfTombstones()) {
                 return page.build(Optional.of(key));
             } else {
