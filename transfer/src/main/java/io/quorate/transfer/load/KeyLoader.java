@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 
 /**
  * Writes the whole keys of a {@link Replay}: those of a snapshot, and those of RESTORE, MOVE and COPY.
@@ -26,13 +25,13 @@ import java.util.function.LongSupplier;
  * @param expiry empty if no command follows, so that the real times can be written
  */
 record KeyLoader(
-        CommandPipeline pipeline, Optional<PostponedExpiry> expiry, Path spoolDirectory, LongSupplier clockMillis) {
+        CommandPipeline pipeline, Optional<PostponedExpiry> expiry, Path spoolDirectory) {
     /** Writes a key with the times that the files have, and closes it. */
     void load(int database, WholeKey whole) throws IOException {
         try (whole) {
             long expiresMillis = whole.record().expiresMillis();
             if (expiry.isEmpty()) {
-                if (expiresMillis > clockMillis.getAsLong()) {
+                if (expiresMillis > System.currentTimeMillis()) {
                     write(database, whole, expiresMillis);
                 }
             } else if (!whole.hasExpiringField()) {
@@ -58,7 +57,7 @@ record KeyLoader(
     void restore(Path file, int database, Arguments command) throws IOException {
         long ttl = number(command.at(2));
         boolean isAbsolute = CommandEffect.indexOf(command, "ABSTTL", 4) > 0;
-        long expiresMillis = ttl == 0 ? Record.NEVER : isAbsolute ? ttl : Math.addExact(clockMillis.getAsLong(), ttl);
+        long expiresMillis = ttl == 0 ? Record.NEVER : isAbsolute ? ttl : Math.addExact(System.currentTimeMillis(), ttl);
         Optional<WholeKey> whole = decode(file, command.at(1), expiresMillis, command.at(3));
         if (whole.isPresent()) {
             load(database, whole.get());

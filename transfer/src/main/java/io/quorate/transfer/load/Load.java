@@ -24,7 +24,6 @@ import org.slf4j.LoggerFactory;
 /** The load of Redis's files that a node has to complete before it serves anybody. */
 public final class Load {
     private static final Logger LOG = LoggerFactory.getLogger(Load.class);
-    private static final long PROGRESS_NANOS = 5_000_000_000L;
 
     /** What the node does once the data is in its cluster. */
     public interface Step {
@@ -127,13 +126,12 @@ public final class Load {
     public void run(
             Function<List<Arguments>, CompletableFuture<List<Reply>>> node, SizeCheck sizes, boolean acceptsLoss)
             throws StartupException {
-        ProgressLog progress = new ProgressLog();
+        long startNanos = System.nanoTime();
         LOG.info("Loading {}", dataset);
         try {
             ReplayPlan plan = ReplayPlan.of(dataset, config.loadsTruncated(), LOG::warn);
-            progress.totalBytes = plan.bytes();
-            CommandPipeline pipeline = new CommandPipeline(node);
-            new Replay(plan, pipeline, directory, System::currentTimeMillis, progress).run(acceptsLoss);
+            Replay replay = new Replay(plan, new CommandPipeline(node), directory, startNanos);
+            replay.run(acceptsLoss);
             sizes.run();
             if (!FoundFiles.find(config, true).paths().containsAll(found.paths())
                     || !found.dataset(_ -> {}).equals(dataset)
@@ -142,7 +140,8 @@ public final class Load {
                         + " Stop it, and start this node again.");
             }
             commit.run(digest);
-            progress.finished();
+            String seconds = String.format(Locale.ROOT, "%.1f", (System.nanoTime() - startNanos) / 1e9);
+            LOG.info("Loaded {} in {} s", replay.counts(), seconds);
             cleanUp.run(digest);
         } catch (IOException failure) {
             throw stopped(failure, config);
@@ -168,42 +167,5 @@ public final class Load {
         };
         return new StartupException(
                 message + " The node has not served any client, and Redis's files are unchanged.", failure);
-    }
-
-    private static final class ProgressLog implements Replay.Progress {
-        private final long startNanos = System.nanoTime();
-        private long loggedNanos = startNanos;
-        private long totalBytes;
-        private long keys;
-        private long commands;
-
-        @Override
-        public void loaded(long bytes, long loadedKeys, long loadedCommands) {
-            keys = loadedKeys;
-            commands = loadedCommands;
-            if (System.nanoTime() - loggedNanos > PROGRESS_NANOS) {
-                loggedNanos = System.nanoTime();
-                LOG.info("Loading: {}%, {}", 100 * bytes / totalBytes, counts());
-            }
-        }
-
-        @Override
-        public void restoresTimes() {
-            LOG.info("Loading: 100%, applying the TTLs");
-        }
-
-        @Override
-        public void warn(String warning) {
-            LOG.warn("Loading: {}", warning.replaceFirst("^Warning: ", ""));
-        }
-
-        void finished() {
-            String seconds = String.format(Locale.ROOT, "%.1f", (System.nanoTime() - startNanos) / 1e9);
-            LOG.info("Loaded {} in {} s", counts(), seconds);
-        }
-
-        private String counts() {
-            return String.format(Locale.ROOT, "%,d keys and %,d commands", keys, commands);
-        }
     }
 }

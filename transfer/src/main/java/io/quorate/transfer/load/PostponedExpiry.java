@@ -16,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.LongSupplier;
 
 /**
  * Keeps keys and fields from expiring during a replay, as Redis does while it loads. Every expiry time is moved far into the
@@ -38,13 +37,8 @@ final class PostponedExpiry {
     private static final Bytes FIRST_CURSOR = Bytes.utf8("0");
     private static final Set<String> WITH_OPERAND = Set.of("IFEQ", "IFNE", "IFDEQ", "IFDNE");
 
-    private final LongSupplier clockMillis;
     private boolean hasKeys;
     private boolean hasFields;
-
-    PostponedExpiry(LongSupplier clockMillis) {
-        this.clockMillis = clockMillis;
-    }
 
     private static long postponed(long millis) {
         return millis >= FAR_MILLIS ? millis : Math.min(Math.max(millis, 0) + DELAY_MILLIS, FAR_MILLIS - 1);
@@ -109,7 +103,7 @@ final class PostponedExpiry {
         hasKeys |= !isForFields(command);
         long number = Resp.number(command.at(index));
         long millis = form.startsWith("EX") ? Math.multiplyExact(number, 1_000) : number;
-        return postponed(form.endsWith("AT") ? millis : Math.addExact(millis, clockMillis.getAsLong()));
+        return postponed(form.endsWith("AT") ? millis : Math.addExact(millis, System.currentTimeMillis()));
     }
 
     private static boolean isForFields(Arguments command) {

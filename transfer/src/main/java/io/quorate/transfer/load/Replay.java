@@ -26,29 +26,25 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Writes the keys and commands of a {@link ReplayPlan} to an empty node. Nobody else uses the node meanwhile, so the commands
  * of a transaction run one by one. Redis logs only commands that have succeeded, so any error ends the replay.
  */
 final class Replay {
-    /** Receives the state after each key and command. */
-    interface Progress {
-        void loaded(long bytes, long keys, long commands);
+    /** The lines belong to the load as a whole. */
+    private static final Logger LOG = LoggerFactory.getLogger(Load.class);
 
-        void restoresTimes();
-
-        void warn(String warning);
-    }
+    private static final long PROGRESS_NANOS = 5_000_000_000L;
 
     private final ReplayPlan plan;
     private final CommandPipeline pipeline;
-    private final Path spoolDirectory;
 
-    private final Progress progress;
-    private final PostponedExpiry expiry;
+    private final PostponedExpiry expiry = new PostponedExpiry();
     private final LoggedScripts scripts = new LoggedScripts();
 
     /** Where each database of the files is loaded, as of the current command. */
@@ -65,22 +61,18 @@ final class Replay {
     private long earlierBytes;
     private long keys;
     private long commands;
+    private long loggedNanos;
 
-    /** @param spoolDirectory holds the elements of a large collection while it is written */
-    Replay(
-            ReplayPlan plan,
-            CommandPipeline pipeline,
-            Path spoolDirectory,
-            LongSupplier clockMillis,
-            Progress progress) {
+    /**
+     * @param spoolDirectory holds the elements of a large collection while it is written
+     * @param startNanos when the load began
+     */
+    Replay(ReplayPlan plan, CommandPipeline pipeline, Path spoolDirectory, long startNanos) {
         this.plan = plan;
         this.pipeline = pipeline;
-        this.spoolDirectory = spoolDirectory;
-
-        this.progress = progress;
-        this.expiry = new PostponedExpiry(clockMillis);
+        this.loggedNanos = startNanos;
         this.loader = new KeyLoader(
-                pipeline, plan.hasCommands() ? Optional.of(expiry) : Optional.empty(), spoolDirectory, clockMillis);
+                pipeline, plan.hasCommands() ? Optional.of(expiry) : Optional.empty(), spoolDirectory);
         this.lost = new LostIndexes(pipeline);
         this.databases = new ArrayList<>(plan.databases());
         this.file = plan.parts().getFirst().file();
@@ -100,9 +92,9 @@ final class Replay {
                 pipeline.flush();
                 earlierBytes += part.end();
             }
-            lost.check(plan.parts().getFirst().file(), acceptsLoss, progress::warn);
+            lost.check(plan.parts().getFirst().file(), acceptsLoss, Replay::warn);
             if (expiry.isUsed()) {
-                progress.restoresTimes();
+                LOG.info("Loading: 100%, applying the TTLs");
             }
             for (int database : pipeline.written.stream().toArray()) {
                 expiry.restore(pipeline, database);
@@ -114,12 +106,29 @@ final class Replay {
         }
     }
 
+    private static void warn(String warning) {
+        LOG.warn("Loading: {}", warning.replaceFirst("^Warning: ", ""));
+    }
+
+    /** @param position in the current file */
+    private void logProgress(long position) {
+        if (System.nanoTime() - loggedNanos > PROGRESS_NANOS) {
+            loggedNanos = System.nanoTime();
+            LOG.info("Loading: {}%, {}", 100 * (earlierBytes + position) / plan.bytes(), counts());
+        }
+    }
+
+    /** Names what has been written so far. */
+    String counts() {
+        return String.format(Locale.ROOT, "%,d keys and %,d commands", keys, commands);
+    }
+
     private void loadSnapshot() throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            RdbReader reader = new RdbReader(in, LaterWrites.IGNORED, spoolDirectory);
+            RdbReader reader = new RdbReader(in, LaterWrites.IGNORED, loader.spoolDirectory());
             reader.copyTo(item -> {
                 load(item);
-                progress.loaded(earlierBytes + reader.position(), keys, commands);
+                logProgress(reader.position());
             });
             jsonDialect = reader.jsonDialect();
         } catch (CommandFailedException impossible) {
@@ -166,7 +175,8 @@ final class Replay {
             } catch (IndexOutOfBoundsException | IllegalArgumentException | ArithmeticException malformed) {
                 throw CommandPipeline.explain(file, command, "ERR its arguments are invalid, before byte " + end);
             }
-            progress.loaded(earlierBytes + end, keys, ++commands);
+            commands++;
+            logProgress(end);
         });
     }
 
