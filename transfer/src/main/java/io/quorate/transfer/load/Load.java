@@ -38,14 +38,18 @@ public final class Load {
     private final Step commit;
     private final Step cleanUp;
 
-    private Load(FoundFiles found, Path directory, Dataset dataset, Step commit, Step cleanUp) throws IOException {
+    Load(FoundFiles found, Path directory, Step commit, Step cleanUp, Consumer<String> warnings) throws StartupException {
         this.found = found;
         this.config = found.config();
         this.directory = directory;
-        this.dataset = dataset;
-        this.digest = dataset.digest();
         this.commit = commit;
         this.cleanUp = cleanUp;
+        try {
+            this.dataset = found.dataset(warnings);
+            this.digest = dataset.digest();
+        } catch (IOException failure) {
+            throw stopped(failure, config);
+        }
     }
 
     /**
@@ -56,16 +60,7 @@ public final class Load {
      * @param cleanUp moves the files aside
      */
     public static Load prepare(FoundFiles found, Path directory, Step commit, Step cleanUp) throws StartupException {
-        return prepare(found, directory, commit, cleanUp, LOG::warn);
-    }
-
-    static Load prepare(FoundFiles found, Path directory, Step commit, Step cleanUp, Consumer<String> warnings)
-            throws StartupException {
-        try {
-            return new Load(found, directory, found.dataset(warnings), commit, cleanUp);
-        } catch (IOException failure) {
-            throw stopped(failure, found.config());
-        }
+        return new Load(found, directory, commit, cleanUp, LOG::warn);
     }
 
     /** Returns a number that changes when Redis writes to the files, but not when they are copied. */

@@ -66,7 +66,7 @@ class LoadTest {
         warnings.clear();
         var files =
                 new RedisFiles(directory, "dump.rdb", appendOnly, "appendonly.aof", "appendonlydir", loadsTruncated);
-        return Load.prepare(FoundFiles.find(files, true), directory, this::keep, _ -> {}, warnings::add);
+        return new Load(FoundFiles.find(files, true), directory, this::keep, _ -> {}, warnings::add);
     }
 
     private CompletableFuture<List<Reply>> run(List<Arguments> batch) {
