@@ -281,9 +281,9 @@ public final class ControllerCore {
         return active.map(current -> new WorkerViews(state, current).all(now)).orElse(List.of());
     }
 
-    /** Returns all partitions. On a standby, the view has committed state only, without replica reports. */
+    /** Returns all partitions. The controller must be active. */
     public ClusterView partitions(Now now) {
-        return new PartitionViews(state, active, now).all();
+        return new PartitionViews(state, active.orElseThrow(), now).all();
     }
 
     /**

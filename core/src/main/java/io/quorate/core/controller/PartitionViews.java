@@ -4,6 +4,7 @@ import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.controller.leadership.PartitionTracker;
+import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.state.ClusterSettings;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.ControllerRules;
@@ -18,6 +19,7 @@ import io.quorate.core.port.ControllerService.ReplicaView;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -31,18 +33,18 @@ final class PartitionViews {
     private static final long UNKNOWN = -1;
 
     private final ClusterState state;
-    private final Optional<ActiveController> active;
+    private final Workers workers;
+    private final PartitionReconciler reconciler;
 
     /** The members whose workers are waiting to register with a stale disk. */
     private final List<Member> staleMembers;
 
-    PartitionViews(ClusterState state, Optional<ActiveController> active, Now now) {
-        this.staleMembers = active.stream()
-                .flatMap(current -> current.staleDisks.held(now).stream())
-                .map(Heartbeat::member)
-                .toList();
+    PartitionViews(ClusterState state, ActiveController active, Now now) {
         this.state = state;
-        this.active = active;
+        this.workers = active.workers;
+        this.reconciler = active.partitions;
+        this.staleMembers =
+                active.staleDisks.held(now).stream().map(Heartbeat::member).toList();
     }
 
     ClusterView all() {
@@ -66,15 +68,11 @@ final class PartitionViews {
 
     /** Whether the partition has an established, live leader. */
     private boolean hasLeader(PartitionState partition) {
-        return partition.established() && partition.leader().filter(this::alive).isPresent();
-    }
-
-    private boolean alive(Member member) {
-        return active.map(current -> current.workers.alive(member)).orElse(true);
+        return partition.established() && partition.leader().filter(workers::alive).isPresent();
     }
 
     private PartitionView view(PartitionState partition, int target) {
-        Optional<PartitionTracker> tracker = active.map(current -> current.partitions.tracker(partition.partition()));
+        PartitionTracker tracker = reconciler.tracker(partition.partition());
         List<ReplicaView> replicas = partition.configuration().members().stream()
                 .map(member -> replica(member, partition, tracker))
                 .toList();
@@ -97,7 +95,7 @@ final class PartitionViews {
     private record Condition(String name, String detail) {}
 
     private Condition condition(
-            PartitionState partition, Optional<PartitionTracker> tracker, List<ReplicaView> replicas, int target) {
+            PartitionState partition, PartitionTracker tracker, List<ReplicaView> replicas, int target) {
         if (!hasLeader(partition)) {
             return leaderless(partition, tracker);
         }
@@ -111,15 +109,15 @@ final class PartitionViews {
                 .orElse(new Condition("healthy", ""));
     }
 
-    private Condition leaderless(PartitionState partition, Optional<PartitionTracker> tracker) {
+    private Condition leaderless(PartitionState partition, PartitionTracker tracker) {
         if (partition.elected().isEmpty()) {
-            SortedSet<String> awaited = awaited(partition, tracker);
+            SortedSet<String> awaited = awaited(partition, tracker.fenced.keySet());
             return awaited.isEmpty()
                     ? new Condition("electing", "a leader is being elected")
                     : new Condition("stuck", electionNeeds(awaited));
         }
         Member leader = partition.elected().get().leader();
-        if (alive(leader)) {
+        if (workers.alive(leader)) {
             return new Condition(
                     "electing",
                     noQuorum(partition)
@@ -127,7 +125,7 @@ final class PartitionViews {
                             .orElse(leader.worker() + " was elected and has not committed its barrier yet"));
         }
         // Replies to the fence of the current term do not count for the next term.
-        SortedSet<String> awaited = awaited(partition, Optional.empty());
+        SortedSet<String> awaited = awaited(partition, Set.of());
         String cause = "its leader " + leader.worker() + " is unreachable";
         return new Condition("stuck", awaited.isEmpty() ? cause : cause + ", and " + electionNeeds(awaited));
     }
@@ -146,10 +144,9 @@ final class PartitionViews {
                 : Optional.of("no quorum for reads and writes: " + unreachable(missing));
     }
 
-    private static Optional<String> corrupt(PartitionState partition, Optional<PartitionTracker> tracker) {
+    private static Optional<String> corrupt(PartitionState partition, PartitionTracker tracker) {
         String corrupted = partition.configuration().members().stream()
-                .filter(member ->
-                        tracker.filter(found -> found.isCorrupted(member)).isPresent())
+                .filter(tracker::isCorrupted)
                 .map(Member::worker)
                 .collect(Collectors.joining(", "));
         return corrupted.isEmpty()
@@ -178,7 +175,7 @@ final class PartitionViews {
 
     private List<String> missing(PartitionState partition) {
         return partition.configuration().members().stream()
-                .filter(member -> !alive(member))
+                .filter(member -> !workers.alive(member))
                 .map(this::name)
                 .sorted()
                 .toList();
@@ -189,8 +186,8 @@ final class PartitionViews {
                 + pronoun(missing) + ", or add a worker if there is no replacement.";
     }
 
-    private static String pronoun(Collection<String> workers) {
-        return workers.size() == 1 ? "it" : "them";
+    private static String pronoun(Collection<String> names) {
+        return names.size() == 1 ? "it" : "them";
     }
 
     /** A worker that runs on another disk is shown as up, so its ID alone would be misleading. */
@@ -212,12 +209,11 @@ final class PartitionViews {
     }
 
     /** Returns the workers that must return before the fence can complete; empty if the reachable ones are enough. */
-    private SortedSet<String> awaited(PartitionState partition, Optional<PartitionTracker> tracker) {
+    private SortedSet<String> awaited(PartitionState partition, Set<Member> fenced) {
         SortedSet<Member> reachable = new TreeSet<>(partition.fenceTargets());
-        reachable.removeIf(member -> !alive(member)
-                && !tracker.map(found -> found.fenced.containsKey(member)).orElse(false));
+        reachable.removeIf(member -> !workers.alive(member) && !fenced.contains(member));
         SortedSet<String> awaited = new TreeSet<>();
-        if (!ControllerRules.STANDARD.fenceIsComplete(partition, reachable, member -> !alive(member))) {
+        if (!ControllerRules.STANDARD.fenceIsComplete(partition, reachable, member -> !workers.alive(member))) {
             partition.fenceTargets().stream()
                     .filter(member -> !reachable.contains(member))
                     .filter(member -> partition.retained().isEmpty() || partition.isRetained(member))
@@ -226,13 +222,13 @@ final class PartitionViews {
         return awaited;
     }
 
-    private ReplicaView replica(Member member, PartitionState partition, Optional<PartitionTracker> tracker) {
-        Optional<PartitionReport> own = tracker.map(found -> found.reports.get(member.worker()));
-        Optional<PartitionReport> leader = tracker.flatMap(found -> found.leaderReport(partition));
-        Optional<PeerProgress> progress = tracker.flatMap(found -> found.peer(partition, member));
+    private ReplicaView replica(Member member, PartitionState partition, PartitionTracker tracker) {
+        Optional<PartitionReport> own = Optional.ofNullable(tracker.reports.get(member.worker()));
+        Optional<PartitionReport> leader = tracker.leaderReport(partition);
+        Optional<PeerProgress> progress = tracker.peer(partition, member);
         boolean leads = leader.isPresent() && own.equals(leader);
         long lag = leads ? 0 : lag(leader, progress);
-        boolean healthy = alive(member)
+        boolean healthy = workers.alive(member)
                 && lag != UNKNOWN
                 && lag <= HEALTHY_LAG
                 && own.filter(report ->

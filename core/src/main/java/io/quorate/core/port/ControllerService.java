@@ -27,6 +27,7 @@ public interface ControllerService {
     /** Returns the registered workers, sorted by ID. */
     List<WorkerView> workers();
 
+    /** Active controller only. */
     ClusterView partitions();
 
     /** Returns what the cluster survives, given the current {@link #partitions}; empty on a standby. */
