@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +22,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
@@ -44,8 +46,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** This controller's Ratis server. */
-final class GroupMember {
+/** This controller's Ratis server, and what it knows of the group. */
+public final class GroupMember {
     private static final Logger LOG = LoggerFactory.getLogger(GroupMember.class);
 
     private static final long CLOSE_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -146,74 +148,89 @@ final class GroupMember {
                         .toList());
     }
 
-    Optional<ControllerPeer> peer(String id) {
+    /** Returns the current addresses of a controller, if known. */
+    public Optional<ControllerPeer> peer(String id) {
         return addresses.find(id);
     }
 
-    /** Returns the members sorted by ID, including one that is joining or leaving; empty once closed. */
-    List<ControllerPeer> members() {
+    /**
+     * Returns the members sorted by ID, including one that is joining or leaving; empty once closed. A controller that is
+     * waiting to join is not among them.
+     */
+    public List<ControllerPeer> members() {
+        return loggedPeers()
+                .map(peer -> peer(peer.getId().toString()).orElseGet(() -> ControllerPeer.of(peer)))
+                .sorted(Comparator.comparing(ControllerPeer::id))
+                .toList();
+    }
+
+    private Stream<RaftPeer> loggedPeers() {
+        return division().stream().flatMap(division -> division.getRaftConf().getAllPeers().stream());
+    }
+
+    /** Returns empty once the server is closed. */
+    private Optional<RaftServer.Division> division() {
         try {
-            return server.getDivision(groupId).getRaftConf().getAllPeers().stream()
-                    .map(peer -> peer(peer.getId().toString()).orElseGet(() -> ControllerPeer.of(peer)))
-                    .sorted(Comparator.comparing(ControllerPeer::id))
-                    .toList();
+            return Optional.of(server.getDivision(groupId));
         } catch (IOException closed) {
-            return List.of();
+            return Optional.empty();
         }
     }
 
     /** Whether {@link #members} is committed. Until then, an election may still need a majority of the former members. */
-    boolean hasStableMembers() {
-        try {
-            RaftServer.Division division = server.getDivision(groupId);
-            RaftConfiguration members = division.getRaftConf();
-            return members.getPreviousPeers().isEmpty()
-                    && members.getLogEntryIndex() <= division.getRaftLog().getLastCommittedIndex();
-        } catch (IOException closed) {
-            return false;
-        }
+    public boolean hasStableMembers() {
+        return division().filter(GroupMember::hasStableMembers).isPresent();
     }
 
-    /** Changes the membership if it still equals {@code before}. Blocks on the server's lock. */
-    CompletableFuture<RaftClientReply> change(List<ControllerPeer> before, List<ControllerPeer> after)
-            throws IOException {
+    private static boolean hasStableMembers(RaftServer.Division division) {
+        RaftConfiguration members = division.getRaftConf();
+        return members.getPreviousPeers().isEmpty()
+                && members.getLogEntryIndex() <= division.getRaftLog().getLastCommittedIndex();
+    }
+
+    /**
+     * Adds or removes one controller other than this active one, and waits for the commit. A new controller catches up
+     * before it counts towards the quorum.
+     *
+     * @param before the expected current members
+     * @return false if the change did not complete; it may still take effect
+     */
+    public boolean change(List<ControllerPeer> before, List<ControllerPeer> after) {
         after.stream().filter(peer -> !before.contains(peer)).forEach(addresses::advertised);
         return change(before, after, priority());
     }
 
     /** Records the address that a controller has announced in another way than by a request. */
-    void advertised(ControllerPeer peer) {
+    public void advertised(ControllerPeer peer) {
         if (addresses.advertised(peer)) {
             LOG.info("Controller {} changed its address to {}", peer.id(), peer.address());
         }
     }
 
-    /** Whether a member has another address than the log gives. */
-    boolean hasUnloggedAddress() {
-        try {
-            return !server.getDivision(groupId).getRaftConf().getAllPeers().stream()
-                    .map(ControllerPeer::of)
-                    .allMatch(members()::contains);
-        } catch (IOException closed) {
-            return false;
-        }
+    /** Whether a member has another address than the log gives, so that others would look for it there after a restart. */
+    public boolean hasUnloggedAddress() {
+        List<ControllerPeer> members = members();
+        return members.size() > 1 && !loggedPeers().map(ControllerPeer::of).allMatch(members::contains);
     }
 
-    /** Ratis ignores a change of addresses alone. So the priority changes too, which means nothing while all have the same. */
-    CompletableFuture<RaftClientReply> logAddresses() throws IOException {
+    /**
+     * Writes the members' current addresses to the log, and returns like {@link #change}. Ratis ignores a change of addresses
+     * alone. So the priority changes too, which means nothing while all have the same.
+     */
+    public boolean logAddresses() {
         List<ControllerPeer> members = members();
         return change(members, members, priority() == 0 ? 1 : 0);
     }
 
-    private int priority() throws IOException {
-        return server.getDivision(groupId).getRaftConf().getCurrentPeers().stream()
+    private int priority() {
+        return division().stream()
+                .flatMap(division -> division.getRaftConf().getCurrentPeers().stream())
                 .mapToInt(RaftPeer::getPriority)
                 .max()
                 .orElse(0);
     }
 
-    private CompletableFuture<RaftClientReply> change(
-            List<ControllerPeer> before, List<ControllerPeer> after, int priority) throws IOException {
+    private boolean change(List<ControllerPeer> before, List<ControllerPeer> after, int priority) {
         SetConfigurationRequest.Arguments change = SetConfigurationRequest.Arguments.newBuilder()
                 .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
                 .setServersInCurrentConf(
@@ -224,8 +241,19 @@ final class GroupMember {
                                 .build())
                         .toList())
                 .build();
-        return server.setConfigurationAsync(
-                new SetConfigurationRequest(ClientId.randomId(), server.getId(), groupId, 0, change));
+        try {
+            RaftClientReply reply = server.setConfigurationAsync(
+                            new SetConfigurationRequest(ClientId.randomId(), server.getId(), groupId, 0, change))
+                    .orTimeout(MetadataLogLimits.CHANGE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                    .join();
+            if (!reply.isSuccess()) {
+                throw reply.getException();
+            }
+            return true;
+        } catch (IOException | CompletionException failed) {
+            LOG.info("Controller membership change did not complete: {}", failed.getMessage());
+            return false;
+        }
     }
 
     DivisionInfo info() throws IOException {

@@ -3,7 +3,6 @@ package io.quorate.node.metadata.ratis;
 import io.quorate.api.Bytes;
 import io.quorate.core.controller.MetadataLog;
 import io.quorate.core.controller.MetadataLog.ProposalOutcome.Rejected;
-import io.quorate.node.metadata.ControllerPeer;
 import io.quorate.node.metadata.GroupTls;
 import io.quorate.node.metadata.MetadataLogException;
 import io.quorate.node.metadata.MetadataLogLimits;
@@ -13,15 +12,10 @@ import io.quorate.node.metadata.disk.TornTail;
 import io.quorate.node.metadata.disk.UnfinishedPurge;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.RaftClientReply;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -130,73 +124,18 @@ public final class RatisMetadataLog implements MetadataLog {
         } else if (!now.active()) {
             callback.accept(new Rejected(RejectReason.NOT_ACTIVE, now.activeControllerId()));
         } else {
-            proposer.propose(command, members().size() > 1 ? diskGuard.watch(callback) : callback);
+            proposer.propose(command, member.members().size() > 1 ? diskGuard.watch(callback) : callback);
         }
     }
 
-    /** Returns the current addresses of a controller, if known. */
-    public Optional<ControllerPeer> peer(String id) {
-        return member.peer(id);
+    /** Returns this controller as a member of its group, through which the membership is read and changed. */
+    public GroupMember member() {
+        return member;
     }
 
     /** The wall-clock time of the last {@link ControllerRecovery} of this controller. */
     public Optional<Long> recoveredAtMillis() {
         return recoveredAtMillis;
-    }
-
-    /** Returns the known members, sorted by ID. A controller that is waiting to join is not among them. */
-    public List<ControllerPeer> members() {
-        return member.members();
-    }
-
-    /**
-     * Adds or removes one controller other than this active one, and waits for the commit. A new controller catches up
-     * before it counts towards the quorum.
-     *
-     * @param before the expected current members
-     * @return false if the change did not complete; it may still take effect
-     */
-    public boolean change(List<ControllerPeer> before, List<ControllerPeer> after) {
-        return await(() -> member.change(before, after));
-    }
-
-    /** Uses this address for a controller from now on. */
-    public void advertised(ControllerPeer peer) {
-        member.advertised(peer);
-    }
-
-    /** Whether no change of the members is in progress. */
-    public boolean hasStableMembers() {
-        return member.hasStableMembers();
-    }
-
-    /** Whether a controller would look for another at a former address after a restart. */
-    public boolean hasUnloggedAddress() {
-        return members().size() > 1 && member.hasUnloggedAddress();
-    }
-
-    /** Writes the members' current addresses to the log, and returns like {@link #change}. */
-    public boolean logAddresses() {
-        return await(member::logAddresses);
-    }
-
-    private interface Change {
-        CompletableFuture<RaftClientReply> start() throws IOException;
-    }
-
-    private static boolean await(Change change) {
-        try {
-            RaftClientReply reply = change.start()
-                    .orTimeout(MetadataLogLimits.CHANGE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-                    .join();
-            if (!reply.isSuccess()) {
-                throw reply.getException();
-            }
-            return true;
-        } catch (IOException | CompletionException failed) {
-            LOG.info("Controller membership change did not complete: {}", failed.getMessage());
-            return false;
-        }
     }
 
     @Override
@@ -216,7 +155,7 @@ public final class RatisMetadataLog implements MetadataLog {
 
     @Override
     public void stepDown() {
-        if (members().size() > 1 && activity().active()) {
+        if (member.members().size() > 1 && activity().active()) {
             member.transferLeadership();
         }
     }

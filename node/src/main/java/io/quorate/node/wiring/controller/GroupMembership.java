@@ -12,6 +12,7 @@ import io.quorate.http.outgoing.ControllerHealth;
 import io.quorate.http.outgoing.ControllerHealth.Identity;
 import io.quorate.node.access.Authenticator;
 import io.quorate.node.metadata.ControllerPeer;
+import io.quorate.node.metadata.ratis.GroupMember;
 import io.quorate.node.metadata.ratis.RatisMetadataLog;
 import io.quorate.platform.net.HttpAddress;
 import java.util.ArrayList;
@@ -83,7 +84,7 @@ final class GroupMembership implements GroupService {
     }
 
     private List<ControllerPeer> peers() {
-        return log.get().map(RatisMetadataLog::members).orElse(List.of());
+        return log.get().map(open -> open.member().members()).orElse(List.of());
     }
 
     /** Returns the HTTP addresses of the other members, by ID. */
@@ -102,7 +103,7 @@ final class GroupMembership implements GroupService {
     /** Reports the members' releases to the core, and changed addresses to the workers. Active controller only. */
     void refresh() {
         if (loop.core().state().growth().isPresent()) {
-            log.get().ifPresent(this::updateAddresses);
+            log.get().ifPresent(open -> updateAddresses(open.member()));
         }
         probe(releases -> loop.input(new ControllerInput.ControllersProbed(releases)));
         if (!announced.equals(others())) {
@@ -116,23 +117,23 @@ final class GroupMembership implements GroupService {
         if (loop.core().active() && loop.core().state().growth().isPresent()) {
             SortedSet<String> voters = ids(peers());
             if (!voters.equals(loop.core().voters())
-                    && log.get().filter(RatisMetadataLog::hasStableMembers).isPresent()) {
+                    && log.get().filter(open -> open.member().hasStableMembers()).isPresent()) {
                 loop.input(new ControllerInput.VotersObserved(voters));
             }
         }
     }
 
     /** A voter that has moved may not find the others, but its heartbeats do. The log then gets its address for everyone. */
-    private void updateAddresses(RatisMetadataLog open) {
+    private void updateAddresses(GroupMember member) {
         Set<String> voters = ids(peers());
         for (NodeController node : loop.core().nodeControllers()) {
             if (voters.contains(node.id())) {
-                open.advertised(ControllerPeer.at(node.id(), node.http(), node.peer()));
+                member.advertised(ControllerPeer.at(node.id(), node.http(), node.peer()));
             }
         }
-        if (!changing && open.hasUnloggedAddress()) {
+        if (!changing && member.hasUnloggedAddress()) {
             runBlocking(
-                    _ -> open.logAddresses() ? Optional.empty() : retryLater("The addresses were not logged."),
+                    _ -> member.logAddresses() ? Optional.empty() : retryLater("The addresses were not logged."),
                     _ -> {});
         }
     }
@@ -285,7 +286,7 @@ final class GroupMembership implements GroupService {
         List<ControllerPeer> before = peers();
         runBlocking(
                 open -> {
-                    if (!open.change(before, after)) {
+                    if (!open.member().change(before, after)) {
                         return Optional.of(new Failure(
                                 Problem.DEADLINE,
                                 "The membership change did not complete. Check that the controllers can"
