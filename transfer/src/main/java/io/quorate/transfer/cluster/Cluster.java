@@ -68,13 +68,7 @@ public record Cluster(ClusterKeys keys, AdminClient controllers, Sockets sockets
     public Map<Integer, EvictingDatabase> evicting() {
         Map<Integer, EvictingDatabase> found = new TreeMap<>();
         try {
-            int swapped = controllers
-                    .json("/map")
-                    .path("workers")
-                    .valueStream()
-                    .mapToInt(worker -> worker.path("redis").path("database").asInt(0))
-                    .max()
-                    .orElse(0);
+            int swapped = redisDatabases(controllers).getLast();
             for (AdminApi.Database each : controllers
                     .get("/admin/databases", AdminApi.DatabaseList.class)
                     .limited(swapped)) {
