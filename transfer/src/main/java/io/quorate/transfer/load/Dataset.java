@@ -1,6 +1,7 @@
 package io.quorate.transfer.load;
 
 import io.quorate.api.Bytes;
+import io.quorate.platform.files.DurableFiles;
 import io.quorate.transfer.rdb.AppendOnlyFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,7 +19,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
@@ -112,11 +112,9 @@ record Dataset(List<Path> files, boolean isAppendOnly) {
     }
 
     static boolean hasData(Path directory) throws IOException {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.anyMatch(file ->
-                    String.valueOf(file.getFileName()).matches("(?!temp-|" + FoundFiles.GUARD_BASE + ").*\\.(aof|rdb)")
-                            && file.toFile().length() > 0);
-        }
+        return DurableFiles.names(directory).stream()
+                .filter(name -> name.matches("(?!temp-|" + FoundFiles.GUARD_BASE + ").*\\.(aof|rdb)"))
+                .anyMatch(name -> directory.resolve(name).toFile().length() > 0);
     }
 
     /** Redis saves its snapshot last when it shuts down, so later append-only files have writes that the snapshot lacks. */

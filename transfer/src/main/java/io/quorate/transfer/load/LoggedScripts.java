@@ -4,9 +4,9 @@ import static io.quorate.transfer.redis.Resp.arguments;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.Checksums;
+import io.quorate.core.collection.BytePacker;
 import io.quorate.core.redis.Arguments;
 import io.quorate.platform.files.Resources;
-import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -56,8 +56,6 @@ final class LoggedScripts {
                 .mapToObj(number -> "[" + number + "]=" + databases.get(number))
                 .collect(Collectors.joining(",", "{", "}"));
         Bytes before = Bytes.utf8(PRELUDE + "return replayLogged(" + swapped + ", function() ");
-        ByteBuffer wrapped = ByteBuffer.allocate(before.length() + source.length() + AFTER.length());
-        wrapped.put(before.asBuffer()).put(source.asBuffer()).put(AFTER.asBuffer());
-        return Optional.of(arguments("EVAL", Bytes.wrap(wrapped.array()), call.from(2)));
+        return Optional.of(arguments("EVAL", BytePacker.join(List.of(before, source, AFTER)), call.from(2)));
     }
 }

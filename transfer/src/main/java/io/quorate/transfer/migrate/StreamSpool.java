@@ -2,6 +2,7 @@ package io.quorate.transfer.migrate;
 
 import io.quorate.core.redis.Arguments;
 import io.quorate.platform.files.Directories;
+import io.quorate.platform.files.DurableFiles;
 import io.quorate.transfer.redis.RespReader;
 import java.io.IOException;
 import java.net.ProtocolException;
@@ -14,7 +15,6 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.stream.Stream;
 
 /**
  * The replication stream of one shard, as it was received, in files that are named after their first offset. One thread
@@ -35,11 +35,9 @@ final class StreamSpool implements AutoCloseable {
     StreamSpool(Path directory, long start, int segmentBytes) throws IOException {
         this.directory = directory;
         this.segmentBytes = segmentBytes;
-        try (Stream<Path> files = Files.list(directory)) {
-            files.map(file -> String.valueOf(file.getFileName()))
-                    .filter(name -> name.endsWith(SUFFIX))
-                    .forEach(name -> segments.add(Long.valueOf(name.replace(SUFFIX, ""))));
-        }
+        DurableFiles.names(directory).stream()
+                .filter(name -> name.endsWith(SUFFIX))
+                .forEach(name -> segments.add(Long.valueOf(name.replace(SUFFIX, ""))));
         last = open(segments.isEmpty() ? start : segments.last());
         end = segments.last() + last.size();
     }
