@@ -166,8 +166,7 @@ final class RunBackup {
                 .toList();
     }
 
-    private RestoredState restore(RestorePoints.Restorable point)
-            throws CommandFailedException {
+    private RestoredState restore(RestorePoints.Restorable point) throws CommandFailedException {
         Map<String, Result.ReadValue> served = new TreeMap<>();
         String name = "restore to " + point.time();
         long startNanos = beforeOriginNanos + nanosSinceOrigin(point.point().startedMillis());

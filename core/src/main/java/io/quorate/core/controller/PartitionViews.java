@@ -68,7 +68,8 @@ final class PartitionViews {
 
     /** Whether the partition has an established, live leader. */
     private boolean hasLeader(PartitionState partition) {
-        return partition.established() && partition.leader().filter(workers::alive).isPresent();
+        return partition.established()
+                && partition.leader().filter(workers::alive).isPresent();
     }
 
     private PartitionView view(PartitionState partition, int target) {

@@ -65,8 +65,7 @@ public record RedisPorts(
         List<String> bind = settings.list(Setting.REDIS_BIND);
         SequencedMap<String, Integer> masters = new LinkedHashMap<>();
         settings.list(Setting.SENTINEL_MASTERS)
-                .forEach(entry ->
-                        masters.put(SettingType.masterName(entry), SettingType.masterDatabase(entry)));
+                .forEach(entry -> masters.put(SettingType.masterName(entry), SettingType.masterDatabase(entry)));
         return new RedisPorts(
                 plain,
                 tls,

@@ -456,8 +456,7 @@ public enum Setting {
             WORKER,
             CLUSTER),
     REQUEST_TIMEOUT(time(50, 600_000), "2", "Timeout of a client request, in seconds.", Role.values()),
-    HEARTBEAT_INTERVAL(
-            time(20, 60_000), "0.2", "Interval between a worker's heartbeats, in seconds.", Role.values()),
+    HEARTBEAT_INTERVAL(time(20, 60_000), "0.2", "Interval between a worker's heartbeats, in seconds.", Role.values()),
     HEARTBEAT_TIMEOUT(
             time(200, 3_600_000),
             "6",

@@ -174,7 +174,8 @@ public record SettingType(String expected, Predicate<String> syntax) {
     /** A number of bytes with an optional unit. All units are powers of 1024. */
     public static SettingType size(long minBytes, long maxBytes) {
         return new SettingType(
-                "a size from " + formatSize(minBytes) + " to " + formatSize(maxBytes) + ", such as 64MiB, 1GiB or 1048576",
+                "a size from " + formatSize(minBytes) + " to " + formatSize(maxBytes)
+                        + ", such as 64MiB, 1GiB or 1048576",
                 text -> SIZE.matcher(text.toLowerCase(Locale.ROOT)).matches()
                         && bytes(text) >= minBytes
                         && bytes(text) <= maxBytes);
@@ -226,7 +227,8 @@ public record SettingType(String expected, Predicate<String> syntax) {
     static SettingType master() {
         return new SettingType(
                 "a name without spaces, optionally with a database from 0 to 255, such as mymaster or jobs=2",
-                text -> text.matches("[\\p{Graph}&&[^=,]]{1,128}(=\\d{1,3})?") && masterDatabase(text) < Databases.COUNT);
+                text -> text.matches("[\\p{Graph}&&[^=,]]{1,128}(=\\d{1,3})?")
+                        && masterDatabase(text) < Databases.COUNT);
     }
 
     static String masterName(String master) {

@@ -92,7 +92,9 @@ public final class RequestFailedException extends CommandFailedException {
     /** Adds command-line advice to authentication and authorization errors. */
     private static Refusal withHint(Refusal refusal) {
         if (refusal.is(Problem.UNAUTHENTICATED)) {
-            return followedBy(refusal, "Credentials are read from the file given by --credentials or CREDENTIALS." + PASSWORD_HINT);
+            return followedBy(
+                    refusal,
+                    "Credentials are read from the file given by --credentials or CREDENTIALS." + PASSWORD_HINT);
         }
         return refusal.is(Problem.FORBIDDEN) && !refusal.detail().contains("read-only")
                 ? followedBy(refusal, "An administrator can assign another role with 'quorate user set'.")

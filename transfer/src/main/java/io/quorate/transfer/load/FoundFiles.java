@@ -159,8 +159,10 @@ public record FoundFiles(RedisFiles config, List<Path> paths) {
         try {
             Dataset configured = configured(_ -> {});
             Dataset dataset = configured.digest() == load.digest() ? configured : dataset(_ -> {});
-            List<Path> others = paths.stream().filter(path -> !dataset.isIn(path)).toList();
-            boolean isSame = !new FoundFiles(config, others).changedAfter(load.time()) && dataset.digest() == load.digest();
+            List<Path> others =
+                    paths.stream().filter(path -> !dataset.isIn(path)).toList();
+            boolean isSame =
+                    !new FoundFiles(config, others).changedAfter(load.time()) && dataset.digest() == load.digest();
             return isSame ? Optional.of(dataset) : Optional.empty();
         } catch (IOException unusable) {
             LOG.debug("The files are unusable, so they have changed", unusable);

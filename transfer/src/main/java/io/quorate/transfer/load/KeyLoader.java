@@ -24,8 +24,7 @@ import java.util.Optional;
  *
  * @param expiry empty if no command follows, so that the real times can be written
  */
-record KeyLoader(
-        CommandPipeline pipeline, Optional<PostponedExpiry> expiry, Path spoolDirectory) {
+record KeyLoader(CommandPipeline pipeline, Optional<PostponedExpiry> expiry, Path spoolDirectory) {
     /** Writes a key with the times that the files have, and closes it. */
     void load(int database, WholeKey whole) throws IOException {
         try (whole) {
@@ -57,7 +56,8 @@ record KeyLoader(
     void restore(Path file, int database, Arguments command) throws IOException {
         long ttl = number(command.at(2));
         boolean isAbsolute = CommandEffect.indexOf(command, "ABSTTL", 4) > 0;
-        long expiresMillis = ttl == 0 ? Record.NEVER : isAbsolute ? ttl : Math.addExact(System.currentTimeMillis(), ttl);
+        long expiresMillis =
+                ttl == 0 ? Record.NEVER : isAbsolute ? ttl : Math.addExact(System.currentTimeMillis(), ttl);
         Optional<WholeKey> whole = decode(file, command.at(1), expiresMillis, command.at(3));
         if (whole.isPresent()) {
             load(database, whole.get());

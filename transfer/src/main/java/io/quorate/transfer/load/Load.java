@@ -38,7 +38,8 @@ public final class Load {
     private final Step commit;
     private final Step cleanUp;
 
-    Load(FoundFiles found, Path directory, Step commit, Step cleanUp, Consumer<String> warnings) throws StartupException {
+    Load(FoundFiles found, Path directory, Step commit, Step cleanUp, Consumer<String> warnings)
+            throws StartupException {
         this.found = found;
         this.config = found.config();
         this.directory = directory;

@@ -71,8 +71,8 @@ final class Replay {
         this.plan = plan;
         this.pipeline = pipeline;
         this.loggedNanos = startNanos;
-        this.loader = new KeyLoader(
-                pipeline, plan.hasCommands() ? Optional.of(expiry) : Optional.empty(), spoolDirectory);
+        this.loader =
+                new KeyLoader(pipeline, plan.hasCommands() ? Optional.of(expiry) : Optional.empty(), spoolDirectory);
         this.lost = new LostIndexes(pipeline);
         this.databases = new ArrayList<>(plan.databases());
         this.file = plan.parts().getFirst().file();

@@ -129,7 +129,7 @@ public final class DryRun {
             Optional<String> denial = target.denial();
             if (denial.isPresent()) {
                 problem(Route.nameOf(target, stored) + " cannot be written: " + denial.get()
-                                + ". Give the user of --credentials write access to all its keys.");
+                        + ". Give the user of --credentials write access to all its keys.");
             } else {
                 TargetWriter.requireEmpty(target, stored);
             }
@@ -148,8 +148,8 @@ public final class DryRun {
                 .filter(name -> !List.of("lua", "json", JsonCommands.MODULE, IndexCommands.MODULE)
                         .contains(name))
                 .forEach(name -> warn("The source has the module " + name
-                                + ", whose commands and types Quorate does not support. Keep the"
-                                + " applications that use it on Redis."));
+                        + ", whose commands and types Quorate does not support. Keep the"
+                        + " applications that use it on Redis."));
         if (!facts.getOrDefault("number_of_libraries", "0").equals("0")) {
             checkFunctions(source, target);
         }
@@ -170,7 +170,7 @@ public final class DryRun {
                                         "the sharded keyspace has no indexes. Start the workers with REDIS_PROFILE=yes, or use --db 0:1")
                                 .filter(_ -> stored == 0))
                         .ifPresent(reason -> problem(Printable.of("The search index '" + name + "' cannot be migrated: "
-                                        + reason.replaceFirst("^ERR ", "") + "."))));
+                                + reason.replaceFirst("^ERR ", "") + "."))));
     }
 
     private void checkHabits(RespClient source, Map<String, String> facts, Map<String, String> ofTarget)
@@ -192,7 +192,8 @@ public final class DryRun {
     /** The sizes on the two sides differ, so this is no problem. */
     private void checkSize(SizeLimit limit, long bytes) {
         if (bytes > limit.maxBytes()) {
-            warn("Database %d of Quorate has a limit of %,d bytes, and its keys take %,d in the source. If they do not fit, the migration will %s. To keep all, raise the limit with 'quorate database limit %1$d'."
+            warn(
+                    "Database %d of Quorate has a limit of %,d bytes, and its keys take %,d in the source. If they do not fit, the migration will %s. To keep all, raise the limit with 'quorate database limit %1$d'."
                             .formatted(
                                     limit.database(),
                                     limit.maxBytes(),
@@ -245,7 +246,7 @@ public final class DryRun {
         Optional<String> denial = source.denial();
         if (denial.isPresent()) {
             problem("The source denies " + (command.matches("(PSYNC|REPLCONF) .*") ? "replication" : words.getFirst())
-                            + ": " + denial.get() + ". Allow " + words.getFirst() + ", or import an RDB file.");
+                    + ": " + denial.get() + ". Allow " + words.getFirst() + ", or import an RDB file.");
         }
         return denial.isEmpty();
     }
@@ -254,7 +255,8 @@ public final class DryRun {
         // No library can have this name.
         target.send("FUNCTION", "DELETE", "-");
         target.denial()
-                .ifPresent(denial -> problem("The source has functions, which the user of --credentials may not load: " + denial + "."));
+                .ifPresent(denial -> problem(
+                        "The source has functions, which the user of --credentials may not load: " + denial + "."));
         if (list(source.attempt("FUNCTION", "LIST", "WITHCODE")).stream()
                         .mapToLong(
                                 library -> Resp.bytes(list(library).getLast()).length())
