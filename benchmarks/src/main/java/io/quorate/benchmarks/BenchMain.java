@@ -2,7 +2,6 @@ package io.quorate.benchmarks;
 
 import io.quorate.acceptance.harness.ToolCommand;
 import io.quorate.benchmarks.command.CommandsCommand;
-import io.quorate.benchmarks.command.CostsCommand;
 import io.quorate.benchmarks.command.JobsCommand;
 import io.quorate.benchmarks.command.JsonCommand;
 import io.quorate.benchmarks.command.LargeCommand;
@@ -35,7 +34,6 @@ import redis.clients.jedis.exceptions.JedisException;
             JsonCommand.class,
             SearchCommand.class,
             PeersCommand.class,
-            CostsCommand.class,
             LargeCommand.class,
             JobsCommand.class,
             RecoveryCommand.class,

@@ -17,7 +17,7 @@ import redis.clients.jedis.Pipeline;
 
 /**
  * The bytes that all threads of a cluster allocate for a pipelined command. One client and a compiler without escape
- * analysis make them repeatable, but higher than those of {@code ./quorate bench costs}.
+ * analysis make them repeatable, but higher than those of a server with its default options.
  */
 class AllocationIT {
     private static final int GET_BYTES = 650;

@@ -217,7 +217,7 @@ public final class PeersBenchmark {
         return switch (workload) {
             case SET, SET_512, SET_64X16 -> runAndVerify(target, filled, workload.load(), timing, usage);
             case GET, GET_64X16 -> filled.run(workload.load(), timing, usage);
-            case SET_100KB -> runAndVerify(target, withLargeValues(workspace, filled), workload.load(), timing, usage);
+            case SET_100KB -> runAndVerify(target, withLargeValues(filled), workload.load(), timing, usage);
             case MGET, MSET ->
                 generator(target, RedisWrite.valueOf(workload.name())).run(WRITES, timing, usage);
             case TRANSFER -> transfers(target).run(WRITES, timing, usage);
@@ -240,7 +240,7 @@ public final class PeersBenchmark {
         return target.title().equals(Reference.SINGLE.title) ? filled : generator(target, RedisWrite.TRANSFER);
     }
 
-    static LoadGenerator withLargeValues(Workspace workspace, LoadGenerator filled) {
+    private LoadGenerator withLargeValues(LoadGenerator filled) {
         Content large = new Content(LARGE_VALUE_BYTES, workspace.keys());
         return filled.withOwnKeys(_ -> new RedisCodec(large, Wait.NOTHING), LARGE_KEYS);
     }

@@ -32,7 +32,7 @@ public enum PeersWorkload {
     /** Runs last, because its keys expire in the background. */
     LIMITER;
 
-    /** The workloads of {@code --native} and of {@code bench costs}. */
+    /** The workloads of {@code --native}. */
     public static final Set<PeersWorkload> MAIN = Set.of(SET, GET, SET_512, SET_64X16, GET_64X16, BULLMQ, SET_100KB);
 
     /** The connections of a workload that the load generator runs. */
