@@ -47,7 +47,6 @@ class BenchMainTest {
         assertThat(run("peers", "--only", "set", "--rounds", "0")).isEqualTo(2);
         assertThat(run("peers", "--baseline", "no-such-build")).isEqualTo(2);
         assertThat(run("peers", "--with", "mysql")).isEqualTo(2);
-        assertThat(run("peers", "--native", "--only", "lock")).isEqualTo(2);
         assertThat(run("large", "--only", "get")).isEqualTo(2);
         assertThat(run("large", "--size", "10")).isEqualTo(2);
         assertThat(run("mix", "--minutes", "2")).isEqualTo(2);

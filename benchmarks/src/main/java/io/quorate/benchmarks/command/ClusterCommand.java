@@ -3,15 +3,11 @@ package io.quorate.benchmarks.command;
 import io.quorate.acceptance.harness.ToolCommand;
 import io.quorate.acceptance.harness.Unchecked;
 import io.quorate.benchmarks.stores.Machine;
-import io.quorate.benchmarks.stores.PeersWorkload;
 import io.quorate.benchmarks.stores.Workspace;
 import io.quorate.benchmarks.wire.Content;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumSet;
-import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -48,12 +44,6 @@ abstract class ClusterCommand extends ToolCommand {
             throw usageError(option + " must be a directory that contains bin/quorate, but " + build + " does not.");
         }
         return launcher;
-    }
-
-    void requireAmong(Set<PeersWorkload> available, List<PeersWorkload> only) {
-        if (!available.containsAll(only)) {
-            throw usageError("--only must name workloads from " + EnumSet.copyOf(available) + ".");
-        }
     }
 
     /** Creates a temporary directory, and rejects tmpfs. */

@@ -52,7 +52,7 @@ public final class PeersCommand extends ClusterCommand {
             split = ",",
             showDefaultValue = Visibility.NEVER,
             description = "The workloads to run, from ${COMPLETION-CANDIDATES}. Default: all.")
-    private List<PeersWorkload> only = new ArrayList<>();
+    private List<PeersWorkload> only = List.of(PeersWorkload.values());
 
     @Option(
             names = "--with",
@@ -69,12 +69,6 @@ public final class PeersCommand extends ClusterCommand {
             description = "An earlier build to compare with: a directory that contains bin/quorate. May be repeated.")
     private List<Path> baselines = new ArrayList<>();
 
-    @Option(
-            names = "--native",
-            description =
-                    "Compares the main workloads with Valkey only, and uses valkey-benchmark 9.1 or newer as the client.")
-    private boolean nativeClient;
-
     @Override
     public Integer call() {
         if (shortRun) {
@@ -87,8 +81,6 @@ public final class PeersCommand extends ClusterCommand {
         requireAtLeast("--seconds", seconds, 1);
         requireAtLeast("--warm-up", warmUp, 1);
         requireAtLeast("--keys", keys, 1);
-        Set<PeersWorkload> available = nativeClient ? PeersWorkload.MAIN : EnumSet.allOf(PeersWorkload.class);
-        requireAmong(available, only);
         PeersBenchmark.Plan plan = new PeersBenchmark.Plan(
                 baselines.stream()
                         .map(baseline -> launcher("--baseline", baseline))
@@ -96,29 +88,21 @@ public final class PeersCommand extends ClusterCommand {
                 references.isEmpty() && baselines.isEmpty() ? EnumSet.allOf(Reference.class) : Set.copyOf(references),
                 rounds,
                 Duration.ofSeconds(seconds),
-                Duration.ofSeconds(warmUp),
-                nativeClient);
+                Duration.ofSeconds(warmUp));
         List<PeersReport.Sample> samples = new ArrayList<>();
         try (Workspace workspace = workspace(keys, VALUE_BYTES)) {
             PeersBenchmark benchmark = new PeersBenchmark(workspace, plan, this::progress, sample -> {
                 output.print(sample.text(), sample);
                 samples.add(sample);
             });
-            List<String> versions = benchmark.run(EnumSet.copyOf(only.isEmpty() ? available : only));
+            List<String> versions = benchmark.run(EnumSet.copyOf(only));
             output.event("report", new PeersReport(description(workspace.directory(), versions), samples).text());
             return ExitCode.OK;
         }
     }
 
     private String description(Path directory, List<String> versions) {
-        return "Measured with `./quorate bench peers%s --rounds %d --seconds %d --warm-up %d --keys %d`.\n\n- Machine: %s\n- %s"
-                .formatted(
-                        nativeClient ? " --native" : "",
-                        rounds,
-                        seconds,
-                        warmUp,
-                        keys,
-                        Machine.text(directory),
-                        String.join("\n- ", versions));
+        return "Measured with `./quorate bench peers --rounds %d --seconds %d --warm-up %d --keys %d`.\n\n- Machine: %s\n- %s"
+                .formatted(rounds, seconds, warmUp, keys, Machine.text(directory), String.join("\n- ", versions));
     }
 }

@@ -22,7 +22,7 @@ public record LoadResult(
         long unsent,
         Latency latency,
         String refusal) {
-    /** Latencies in microseconds; NaN if the client does not report one. */
+    /** Latencies in microseconds. */
     public record Latency(double p50, double p90, double p99, double p999, double max) {
         public static Latency of(Histogram nanos) {
             return new Latency(
@@ -58,36 +58,18 @@ public record LoadResult(
         return new LoadResult(load, seconds, count, count / seconds, 0, 0, 0, Latency.of(nanos), "");
     }
 
-    /** Returns this result with the latency of another run, and the errors of both. */
-    public LoadResult withLatencyOf(LoadResult other) {
-        return new LoadResult(
-                load,
-                seconds,
-                operations,
-                perSecond,
-                refused + other.refused,
-                missing,
-                unsent,
-                other.latency,
-                refusal.isEmpty() ? other.refusal : refusal);
-    }
-
     public String text() {
-        String text = "%-12s %,10.0f/s   p50 %s   p99 %s   p99.9 %s   max %s"
+        String text = "%-12s %,10.0f/s   p50 %.2f ms   p99 %.2f ms   p99.9 %.2f ms   max %.2f ms"
                 .formatted(
                         load,
                         perSecond,
-                        millis(latency.p50()),
-                        millis(latency.p99()),
-                        millis(latency.p999()),
-                        millis(latency.max()));
+                        latency.p50() / 1_000,
+                        latency.p99() / 1_000,
+                        latency.p999() / 1_000,
+                        latency.max() / 1_000);
         return text
                 + (missing == 0 ? "" : "   %,d not found".formatted(missing))
                 + (unsent == 0 ? "" : "   %,d overdue and unsent".formatted(unsent))
                 + (refused == 0 ? "" : "   %,d rejected, first error: %s".formatted(refused, refusal));
-    }
-
-    private static String millis(double micros) {
-        return Double.isNaN(micros) ? "unknown" : "%.2f ms".formatted(micros / 1_000);
     }
 }

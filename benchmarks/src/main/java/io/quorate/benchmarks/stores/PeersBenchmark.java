@@ -39,8 +39,8 @@ public final class PeersBenchmark {
     private static final Load WRITES = Load.parse("put:64");
     private static final Duration SHORT_WARM_UP = Duration.ofMillis(500);
     private static final int WORKERS = 4;
-    static final int LARGE_VALUE_BYTES = 100_000;
-    static final int LARGE_KEYS = 1_000;
+    private static final int LARGE_VALUE_BYTES = 100_000;
+    private static final int LARGE_KEYS = 1_000;
     private static final int HOT_ACCOUNTS = 10;
     private static final int SERVE_NODES = 3;
 
@@ -50,15 +50,9 @@ public final class PeersBenchmark {
      * @param baselines the launchers of earlier builds
      * @param references those that may take part
      * @param warmUp how long each build runs each workload before the first round
-     * @param nativeClient whether to use {@link NativeClient}
      */
     public record Plan(
-            List<Path> baselines,
-            Set<Reference> references,
-            int rounds,
-            Duration measured,
-            Duration warmUp,
-            boolean nativeClient) {}
+            List<Path> baselines, Set<Reference> references, int rounds, Duration measured, Duration warmUp) {}
 
     /**
      * A running store.
@@ -85,10 +79,6 @@ public final class PeersBenchmark {
 
     /** Runs the workloads, and returns a description of each store that took part. */
     public List<String> run(Collection<PeersWorkload> workloads) {
-        if (plan.nativeClient()) {
-            versions.add("Client: " + NativeClient.version()
-                    + ", except for `bullmq` and the latencies of `set` and `set-512`");
-        }
         QuorateStore cluster = start(PeersReport.THIS_BUILD, QuorateStore.script());
         versions.add("%s, %d workers in one process, JVM options `%s`"
                 .formatted(cluster.version(), cluster.workers(), cluster.jvmOptions()));
@@ -96,7 +86,7 @@ public final class PeersBenchmark {
         builds.addFirst(new Target(PeersReport.THIS_BUILD, cluster, cluster::generator, Wait.NOTHING));
         Map<Reference, Target> running = new EnumMap<>(Reference.class);
         for (PeersWorkload workload : workloads) {
-            List<Reference> references = workload.references(plan.nativeClient());
+            List<Reference> references = workload.references();
             running.forEach((reference, target) -> {
                 if (!references.contains(reference) && !target.store().equals(cluster)) {
                     target.store().close();
@@ -184,32 +174,12 @@ public final class PeersBenchmark {
 
     private PeersReport.Sample measure(PeersWorkload workload, Target target, int round, Timing timing) {
         ResourceUsage usage = new ResourceUsage(target.store().processes());
-        LoadResult result = plan.nativeClient() && workload != PeersWorkload.BULLMQ
-                ? runNatively(workload, target, round, timing, usage)
-                : runLoad(workload, target, timing, usage);
+        LoadResult result = runLoad(workload, target, timing, usage);
         long memoryBytes = target.store().memoryBytes();
         target.store().awaitIdle();
         double cpuMicros = usage.micros() / (double) Math.max(1, result.operations());
         return new PeersReport.Sample(
                 workload, target.title(), round, result, cpuMicros, usage.clientCores(), memoryBytes);
-    }
-
-    /** Round 0 is the warm-up. */
-    private LoadResult runNatively(
-            PeersWorkload workload, Target target, int round, Timing timing, ResourceUsage usage) {
-        NativeClient client = new NativeClient(workspace, target.store(), target.acknowledgement());
-        if (round == 0) {
-            return client.measure(workload, timing.warmUp().plus(timing.measured()), usage);
-        }
-        LoadResult result = client.measure(workload, timing.measured(), usage);
-        if (workload != PeersWorkload.SET && workload != PeersWorkload.SET_512) {
-            return result;
-        }
-        // The native client does not time a WAITAOF, so the load generator times the durable writes of both stores.
-        LoadGenerator generator = target.store() instanceof QuorateStore cluster
-                ? cluster.viaFirstWorkers(1)
-                : target.store().generator();
-        return result.withLatencyOf(generator.run(workload.load(), timing, MeasurementListener.NONE));
     }
 
     private LoadResult runLoad(PeersWorkload workload, Target target, Timing timing, ResourceUsage usage) {

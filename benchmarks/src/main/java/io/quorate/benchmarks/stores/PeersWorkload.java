@@ -11,7 +11,6 @@ import static io.quorate.benchmarks.stores.Reference.SINGLE;
 import io.quorate.benchmarks.load.Load;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 
 /** The workloads of {@code bench peers}, in the order in which they run. The module's README describes each. */
 public enum PeersWorkload {
@@ -32,9 +31,6 @@ public enum PeersWorkload {
     /** Runs last, because its keys expire in the background. */
     LIMITER;
 
-    /** The workloads of {@code --native}. */
-    public static final Set<PeersWorkload> MAIN = Set.of(SET, GET, SET_512, SET_64X16, GET_64X16, BULLMQ, SET_100KB);
-
     /** The connections of a workload that the load generator runs. */
     Load load() {
         return Load.parse(
@@ -48,10 +44,7 @@ public enum PeersWorkload {
                 });
     }
 
-    List<Reference> references(boolean nativeClient) {
-        if (nativeClient) {
-            return List.of(this == SET || this == GET || this == SET_512 ? REPLICATED : ASYNCHRONOUS);
-        }
+    List<Reference> references() {
         return switch (this) {
             case SET, GET -> List.of(LEADER, HTTP, REPLICATED, ETCD);
             case SET_512 -> List.of(LEADER, REPLICATED);
