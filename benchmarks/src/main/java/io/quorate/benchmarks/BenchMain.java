@@ -14,7 +14,6 @@ import io.quorate.benchmarks.command.SearchCommand;
 import io.quorate.benchmarks.command.SizeCommand;
 import io.quorate.benchmarks.command.StartupCommand;
 import io.quorate.benchmarks.command.SteadyCommand;
-import io.quorate.benchmarks.command.UpkeepCommand;
 import io.quorate.benchmarks.load.LostWriteException;
 import io.quorate.platform.failure.ExitCode;
 import picocli.CommandLine;
@@ -37,7 +36,6 @@ import redis.clients.jedis.exceptions.JedisException;
             LargeCommand.class,
             JobsCommand.class,
             RecoveryCommand.class,
-            UpkeepCommand.class,
             SizeCommand.class,
             ScaleCommand.class,
             SteadyCommand.class,

@@ -7,10 +7,7 @@ import io.quorate.node.cluster.ClusterControl;
 import io.quorate.node.cluster.ClusterDirectory;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.threads.Pause;
-import io.quorate.transfer.admin.Http;
 import java.time.Duration;
-import java.util.Map;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** Stops and starts the workers of {@code quorate up --processes}, and waits for the cluster's state. */
@@ -19,7 +16,7 @@ public record ClusterOperator(QuorateStore cluster) {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-    /** Beside a load, more frequent polls or the command line's JVM would take more CPU than the operation does. */
+    /** Beside a load, more frequent polls would take more CPU than a restart does. */
     private static final Duration RARE_INTERVAL = Duration.ofSeconds(1);
 
     /** What docs/upgrade.md allows a restarted worker. */
@@ -51,15 +48,6 @@ public record ClusterOperator(QuorateStore cluster) {
 
     ClusterStatus awaitHealthy() {
         return await("healthy", status -> status.isHealthy(cluster.workers()));
-    }
-
-    /** Starts an operation of the controller, and waits until it is done. */
-    void perform(String path, Map<String, Object> request, BooleanSupplier isDone) {
-        Http.Reply reply = cluster.view().post(path, request);
-        if (!reply.isSuccess()) {
-            throw new IllegalStateException("POST " + path + " failed: " + reply);
-        }
-        Polling.require(path, TIMEOUT, RARE_INTERVAL, isDone);
     }
 
     /** Restarts each worker in turn, as in a rolling upgrade. */

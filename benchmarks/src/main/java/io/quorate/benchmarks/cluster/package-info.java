@@ -1,4 +1,4 @@
-/** Benchmarks of failover, re-replication, maintenance, and scaling in keys and partitions. */
+/** Benchmarks of failover, re-replication, lost jobs, and scaling in keys and partitions. */
 @NullMarked
 package io.quorate.benchmarks.cluster;
 

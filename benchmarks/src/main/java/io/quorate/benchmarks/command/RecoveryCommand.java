@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.command;
 
 import io.quorate.benchmarks.cluster.FailoverBenchmark;
-import io.quorate.benchmarks.cluster.MaintenanceBenchmark;
 import io.quorate.benchmarks.cluster.Outage;
+import io.quorate.benchmarks.cluster.RepairBenchmark;
 import io.quorate.benchmarks.cluster.TransferResult;
 import io.quorate.benchmarks.report.SummaryRow;
 import io.quorate.benchmarks.stores.Workspace;
@@ -50,7 +50,7 @@ public final class RecoveryCommand extends ClusterCommand {
         if (fillMebi > 0) {
 
             try (Workspace workspace = largeWorkspace(fillMebi)) {
-                TransferResult transfer = new MaintenanceBenchmark(workspace, 0, this::progress).rereplicate();
+                TransferResult transfer = RepairBenchmark.measure(workspace, this::progress);
                 output.print(transfer.text(), transfer);
                 summaryRows.addAll(transfer.summary("re-replication"));
             }

@@ -192,11 +192,6 @@ public final class QuorateStore implements Store {
         return generator.withRouting(some(IntStream.rangeClosed(1, count), REDIS_OFFSET), redis());
     }
 
-    /** Returns a generator that verifies this cluster's writes on another cluster. */
-    public LoadGenerator through(QuorateStore other) {
-        return generator.withRouting(other.any(REDIS_OFFSET), redis());
-    }
-
     /** Returns a generator that connects to the workers that currently respond. */
     public LoadGenerator throughLiveWorkers() {
         IntStream live = IntStream.rangeClosed(1, workers)
