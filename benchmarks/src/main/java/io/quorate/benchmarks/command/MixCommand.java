@@ -12,9 +12,6 @@ import io.quorate.benchmarks.stores.ServeStore;
 import io.quorate.benchmarks.stores.Store;
 import io.quorate.benchmarks.stores.Workspace;
 import io.quorate.platform.failure.ExitCode;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -63,9 +60,6 @@ public final class MixCommand extends ClusterCommand {
     @Option(names = "--only", paramLabel = "valkey|quorate", description = "Measure only this store.")
     private @Nullable Subject only;
 
-    @Option(names = "--plot", paramLabel = "FILE", description = "Write an SVG image of each minute's p99.")
-    private @Nullable Path plot;
-
     private final List<Minute> results = new ArrayList<>();
 
     @Override
@@ -89,15 +83,7 @@ public final class MixCommand extends ClusterCommand {
                             ? new QuorateStore(workspace, WORKERS, flags)
                             : ServeStore.start(workspace, served));
         }
-        MixReport report = new MixReport(results);
-        output.event("report", "\n" + report.table());
-        if (plot != null) {
-            try {
-                Files.writeString(plot, report.plot());
-            } catch (IOException e) {
-                throw new IllegalStateException("Cannot write the plot: " + e, e);
-            }
-        }
+        output.event("report", "\n" + new MixReport(results).table());
         return results.stream().allMatch(minute -> minute.errors() == 0) ? ExitCode.OK : ExitCode.FAILED;
     }
 

@@ -40,14 +40,4 @@ class MixReportTest {
                 .endsWith("\n\nQuorate has 2.50 times Valkey's p99, 2.00 times its CPU time,"
                         + " and 0.25 times its bytes written.");
     }
-
-    @Test
-    void thePlotHasEveryMinuteOnALogarithmicScale() {
-        assertThat(report.plot()).contains("points=\"70,30 220,78 370,126 520,222 670,174\"");
-    }
-
-    @Test
-    void thePlotShowsLatenciesBelowAMillisecond() {
-        assertThat(new MixReport(valkey(0.1, 0.5, 1).toList()).plot()).contains("points=\"70,270 370,236 670,222\"");
-    }
 }
