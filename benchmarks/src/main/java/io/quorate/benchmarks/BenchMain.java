@@ -5,7 +5,6 @@ import io.quorate.benchmarks.command.CommandsCommand;
 import io.quorate.benchmarks.command.JobsCommand;
 import io.quorate.benchmarks.command.JsonCommand;
 import io.quorate.benchmarks.command.LargeCommand;
-import io.quorate.benchmarks.command.LoadCommand;
 import io.quorate.benchmarks.command.MixCommand;
 import io.quorate.benchmarks.command.PeersCommand;
 import io.quorate.benchmarks.command.RecoveryCommand;
@@ -27,7 +26,6 @@ import redis.clients.jedis.exceptions.JedisException;
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
-            LoadCommand.class,
             MixCommand.class,
             CommandsCommand.class,
             JsonCommand.class,

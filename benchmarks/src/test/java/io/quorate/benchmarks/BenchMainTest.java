@@ -2,29 +2,28 @@ package io.quorate.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.benchmarks.load.LoadGenerator;
+import io.quorate.benchmarks.load.Routing;
+import io.quorate.benchmarks.wire.Content;
+import io.quorate.benchmarks.wire.RedisCodec;
+import io.quorate.benchmarks.wire.Wait;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 
 @Timeout(30)
 class BenchMainTest {
     private final StringWriter printed = new StringWriter();
 
     @Test
-    void aLoadIsMeasuredAndReadBack() throws IOException {
-        try (LoopbackStore store = LoopbackStore.honest()) {
-            assertThat(load(store, "put:2x2,get:2")).isZero();
-        }
-        assertThat(printed.toString()).contains("put:2x2").contains("get:2").contains("no acknowledged write was lost");
-    }
-
-    @Test
     void aLostWriteIsExitCode3() throws IOException {
         try (LoopbackStore store = LoopbackStore.forgetting("key-000000000007")) {
-            assertThat(load(store, "get:2")).isEqualTo(3);
+            assertThat(fillAndVerify(store)).isEqualTo(3);
         }
         assertThat(printed.toString()).contains("LOST");
     }
@@ -33,16 +32,12 @@ class BenchMainTest {
     void aLostServerIsExitCode1AndOneLine() throws IOException {
         LoopbackStore gone = LoopbackStore.honest();
         gone.close();
-        assertThat(load(gone, "get:2")).isEqualTo(1);
+        assertThat(fillAndVerify(gone)).isEqualTo(1);
         assertThat(printed.toString().lines().toList()).last().asString().startsWith("Cannot connect to");
     }
 
     @Test
-    void aUsageErrorIsExitCode2() throws IOException {
-        try (LoopbackStore store = LoopbackStore.honest()) {
-            assertThat(load(store, "hop:2")).isEqualTo(2);
-        }
-        assertThat(run("load", "--load", "put:1")).isEqualTo(2);
+    void aUsageErrorIsExitCode2() {
         assertThat(run("peers", "--only", "mysql")).isEqualTo(2);
         assertThat(run("peers", "--only", "set", "--rounds", "0")).isEqualTo(2);
         assertThat(run("peers", "--baseline", "no-such-build")).isEqualTo(2);
@@ -58,13 +53,22 @@ class BenchMainTest {
         assertThat(printed.toString()).contains("--rounds must be at least 1.", "no-such-build does not.");
     }
 
-    private int load(LoopbackStore store, String load) {
-        String address = "127.0.0.1:" + store.address().getPort();
-        return run("load", "--at", address, "--load", load, "--seconds", "0.1", "--warm-up", "0", "--keys", "100");
+    /** Runs a subcommand that does what every benchmark does. */
+    private int fillAndVerify(LoopbackStore store) {
+        Routing routing = Routing.local(IntStream.of(store.address().getPort()));
+        LoadGenerator generator = LoadGenerator.over(routing, _ -> new RedisCodec(new Content(20), Wait.NOTHING), 100);
+        Runnable benchmark = () -> {
+            generator.fill();
+            generator.verify("The store");
+        };
+        return run(BenchMain.commandLine().addSubcommand("fill", CommandSpec.wrapWithoutInspection(benchmark)), "fill");
     }
 
     private int run(String... words) {
-        CommandLine line = BenchMain.commandLine();
+        return run(BenchMain.commandLine(), words);
+    }
+
+    private int run(CommandLine line, String... words) {
         line.setOut(new PrintWriter(printed)).setErr(new PrintWriter(printed));
         return line.execute(words);
     }

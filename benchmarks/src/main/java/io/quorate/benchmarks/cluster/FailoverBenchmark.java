@@ -3,6 +3,7 @@ package io.quorate.benchmarks.cluster;
 import io.quorate.acceptance.harness.Tasks;
 import io.quorate.benchmarks.load.Load;
 import io.quorate.benchmarks.load.LostServerException;
+import io.quorate.benchmarks.load.LostWriteException;
 import io.quorate.benchmarks.load.MeasurementListener;
 import io.quorate.benchmarks.load.Timing;
 import io.quorate.benchmarks.stores.QuorateStore;
@@ -17,7 +18,6 @@ import java.util.function.Consumer;
 /** Measures failover by repeatedly killing leaders under load. */
 public final class FailoverBenchmark {
     private static final int WORKERS = 3;
-    private static final Load WRITES = Load.parse("put:64");
 
     /** Coprime with the number of partitions, so that every partition is visited. */
     private static final int STEP = 11;
@@ -65,7 +65,7 @@ public final class FailoverBenchmark {
             shouldRebalance = false;
             try {
                 cluster.throughLiveWorkers()
-                        .run(WRITES, LONG, MeasurementListener.until(() -> shouldRebalance || isOver));
+                        .run(Load.WRITES, LONG, MeasurementListener.until(() -> shouldRebalance || isOver));
             } catch (LostServerException lost) {
                 Pause.millis(RECONNECT_PAUSE_MILLIS);
             }

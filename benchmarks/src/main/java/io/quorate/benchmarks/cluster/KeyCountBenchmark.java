@@ -12,9 +12,6 @@ import java.util.function.Consumer;
 /** Measures throughput, resource use, failover and restart of a cluster filled with the workspace's keys. */
 public final class KeyCountBenchmark {
     private static final int WORKERS = 3;
-    private static final Load FILL = Load.parse("put:64x16");
-    private static final Load WRITES = Load.parse("put:64");
-    private static final Load READS = Load.parse("get:64");
     private static final Timing TIMING = new Timing(Duration.ofSeconds(5), Duration.ofSeconds(10), 0);
 
     private KeyCountBenchmark() {}
@@ -26,11 +23,11 @@ public final class KeyCountBenchmark {
     public static KeyCountResult measure(Workspace workspace, Consumer<String> events, String... flags) {
         try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, flags)) {
             long startNanos = System.nanoTime();
-            cluster.generator().fill(FILL);
+            cluster.generator().fill(Load.PIPELINED_WRITES);
             double fillSeconds = (System.nanoTime() - startNanos) / 1e9;
             events.accept("%,d keys written in %.1f s".formatted(workspace.keys(), fillSeconds));
-            LoadResult writes = load(cluster, WRITES, events);
-            LoadResult reads = load(cluster, READS, events);
+            LoadResult writes = load(cluster, Load.WRITES, events);
+            LoadResult reads = load(cluster, Load.READS, events);
 
             long memoryBytes = cluster.memoryBytes();
             cluster.awaitIdle();

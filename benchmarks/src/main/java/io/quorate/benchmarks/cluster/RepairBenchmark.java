@@ -22,7 +22,6 @@ public final class RepairBenchmark {
     /** The worker that is lost. It has no clients. */
     private static final String LAST = "w" + WORKERS;
 
-    private static final Load WRITES = Load.parse("put:64");
     private static final Timing BASELINE = new Timing(Duration.ofSeconds(10), Duration.ofSeconds(10), 0);
     private static final Timing UNTIL_REPAIRED = new Timing(Duration.ZERO, ClusterOperator.TIMEOUT, 0);
 
@@ -40,7 +39,7 @@ public final class RepairBenchmark {
             events.accept("Filling four workers…");
             cluster.generator().fill();
             double mebibytes = mebibytesOfLast(workspace, operator.awaitHealthy());
-            LoadResult baseline = clients.run(WRITES, BASELINE, MeasurementListener.NONE);
+            LoadResult baseline = clients.run(Load.WRITES, BASELINE, MeasurementListener.NONE);
             events.accept(baseline.text());
 
             events.accept("Killing " + LAST + ", and re-replicating once it is declared down…");
@@ -50,7 +49,7 @@ public final class RepairBenchmark {
             CompletableFuture<Double> seconds = Tasks.run(
                             () -> operator.await("healthy again", status -> status.isHealthy(WORKERS - 1)))
                     .thenApply(_ -> (System.nanoTime() - startNanos) / 1e9);
-            LoadResult during = clients.run(WRITES, UNTIL_REPAIRED, MeasurementListener.until(seconds::isDone));
+            LoadResult during = clients.run(Load.WRITES, UNTIL_REPAIRED, MeasurementListener.until(seconds::isDone));
             TransferResult transfer = new TransferResult(mebibytes, Tasks.join(seconds), baseline, during);
             clients.verify("Quorate");
             return transfer;

@@ -1,6 +1,5 @@
 package io.quorate.benchmarks.command;
 
-import io.quorate.benchmarks.load.Action;
 import io.quorate.benchmarks.load.Load;
 import io.quorate.benchmarks.load.LoadGenerator;
 import io.quorate.benchmarks.load.MeasurementListener;
@@ -28,8 +27,6 @@ import picocli.CommandLine.Option;
         description = "Compares JSON commands on 'quorate serve' with Kvrocks, and with SET and GET of the same bytes.")
 public final class JsonCommand extends ClusterCommand {
     private static final int KEYS = 10_000;
-    private static final Load LOAD = new Load(Action.GET, 64, 1);
-    private static final Load FILL = new Load(Action.PUT, 64, 1);
 
     @Option(names = "--bytes", paramLabel = "N", description = "Of a document.")
     private int bytes = 1000;
@@ -52,9 +49,9 @@ public final class JsonCommand extends ClusterCommand {
                 Store quorate = ServeStore.start(workspace, 1);
                 Store kvrocks = KvrocksStore.start(workspace, true)) {
             progress(quorate.version() + "; " + kvrocks.version() + "; " + Machine.text(workspace.directory()));
-            generator(quorate, set).fill(FILL);
+            generator(quorate, set).fill(Load.WRITES);
             List.of(quorate, kvrocks)
-                    .forEach(store -> generator(store, setDocument).fill(FILL));
+                    .forEach(store -> generator(store, setDocument).fill(Load.WRITES));
             output.event(
                     "report",
                     """
@@ -94,7 +91,7 @@ public final class JsonCommand extends ClusterCommand {
             rates.get(index)
                     .add(generators
                             .get(index)
-                            .run(LOAD, timing, MeasurementListener.NONE)
+                            .run(Load.READS, timing, MeasurementListener.NONE)
                             .perSecond());
         }
         double[] medians = rates.stream()

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 public final class SteadyCommand extends ClusterCommand {
     private static final int WORKERS = 4;
     private static final Duration MAX_COMPACTION_WAIT = Duration.ofMinutes(3);
-    private static final List<Load> LOADS = List.of(Load.parse("put:64"), Load.parse("get:64"));
+    private static final List<Load> LOADS = List.of(Load.WRITES, Load.READS);
     private static final Timing HALF_MINUTE = new Timing(Duration.ZERO, Duration.ofSeconds(30), 0);
 
     @Option(names = "--fill-mib", paramLabel = "N", description = "MiB of values to write, each to three replicas.")

@@ -11,7 +11,6 @@ public final class LoadGenerator {
     private static final Duration FILL_TIMEOUT = Duration.ofMinutes(5);
     private static final Duration FILL_TIMEOUT_PER_KEY = Duration.ofNanos(500_000);
     private static final Load FILL = new Load(Action.PUT, 256, 1);
-    private static final Load READ_BACK = new Load(Action.GET, 64, 1);
 
     private final SocketDriver driver;
     private final WriteTracker tracker;
@@ -72,7 +71,7 @@ public final class LoadGenerator {
     /** Verifies a sample of the acknowledged writes. */
     public ReadBackResult readBack() {
         ReadBack workload = new ReadBack(tracker);
-        driver.run(workload, READ_BACK, FILL_TIMEOUT);
+        driver.run(workload, Load.READS, FILL_TIMEOUT);
         return workload.result();
     }
 }

@@ -5,7 +5,7 @@ import org.HdrHistogram.Histogram;
 /**
  * The result of a workload, excluding the warm-up.
  *
- * @param load the workload as written on the command line
+ * @param load the name of the workload
  * @param operations the number of completed operations
  * @param refused the number of rejected requests
  * @param missing the number of reads that found no key

@@ -22,15 +22,10 @@ public record Routing(List<Group> groups) {
         groups = List.copyOf(groups);
     }
 
-    /** Sends any key to any server. */
-    public static Routing any(List<InetSocketAddress> addresses) {
-        return new Routing(
-                addresses.stream().map(address -> new Group(address, List.of())).toList());
-    }
-
     /** Sends any key to any of these ports of the loopback address. */
     public static Routing local(IntStream ports) {
-        return any(ports.mapToObj(port -> new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
+        return new Routing(ports.mapToObj(port -> new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
+                .map(address -> new Group(address, List.of()))
                 .toList());
     }
 

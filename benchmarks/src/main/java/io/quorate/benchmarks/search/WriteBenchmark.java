@@ -22,7 +22,6 @@ import redis.clients.jedis.util.SafeEncoder;
 /** The rate of {@code HSET} on a node with an index, and on one without. */
 public final class WriteBenchmark {
     private static final Load PIPELINED = new Load(Action.PUT, 16, 64);
-    private static final Load UNPIPELINED = new Load(Action.PUT, 64, 1);
     private static final int ROUNDS = 2;
     private static final int MAX_COMMAND_BYTES = 256;
 
@@ -76,7 +75,7 @@ public final class WriteBenchmark {
             return List.of(
                     new Rate("insert " + PIPELINED, documents.count(), seconds, search(redis)),
                     update(generator, PIPELINED, redis),
-                    update(generator, UNPIPELINED, redis));
+                    update(generator, Load.WRITES, redis));
         }
     }
 

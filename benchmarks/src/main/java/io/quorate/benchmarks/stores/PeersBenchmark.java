@@ -36,7 +36,6 @@ public final class PeersBenchmark {
     /** An AOT cache carries profiles for the JIT compiler, and a baseline may have none. */
     private static final String NO_AOT_CACHE = "-XX:AOTMode=off";
 
-    private static final Load WRITES = Load.parse("put:64");
     private static final Duration SHORT_WARM_UP = Duration.ofMillis(500);
     private static final int WORKERS = 4;
     private static final int LARGE_VALUE_BYTES = 100_000;
@@ -109,7 +108,7 @@ public final class PeersBenchmark {
                 new QuorateStore(workspace, WORKERS, launcher, plan.baselines().isEmpty() ? "" : NO_AOT_CACHE);
         LoadGenerator generator = cluster.generator();
         generator.fill();
-        generator.run(WRITES, new Timing(plan.warmUp(), plan.warmUp(), 0), MeasurementListener.NONE);
+        generator.run(Load.WRITES, new Timing(plan.warmUp(), plan.warmUp(), 0), MeasurementListener.NONE);
         return cluster;
     }
 
@@ -189,15 +188,15 @@ public final class PeersBenchmark {
             case GET, GET_64X16 -> filled.run(workload.load(), timing, usage);
             case SET_100KB -> runAndVerify(target, withLargeValues(filled), workload.load(), timing, usage);
             case MGET, MSET ->
-                generator(target, RedisWrite.valueOf(workload.name())).run(WRITES, timing, usage);
-            case TRANSFER -> transfers(target).run(WRITES, timing, usage);
+                generator(target, RedisWrite.valueOf(workload.name())).run(Load.WRITES, timing, usage);
+            case TRANSFER -> transfers(target).run(Load.WRITES, timing, usage);
             case HOT_TRANSFER ->
-                generator(target, RedisWrite.TRANSFER, HOT_ACCOUNTS).run(WRITES, timing, usage);
+                generator(target, RedisWrite.TRANSFER, HOT_ACCOUNTS).run(Load.WRITES, timing, usage);
             case LOCK -> LockHandover.measure(((QuorateStore) target.store()).controller(), timing, usage);
             case PUBLISH -> delivery(target, DeliveryLatency.Kind.PUBLISH).run(timing, usage);
             case BLPOP -> delivery(target, DeliveryLatency.Kind.RPUSH).run(timing, usage);
             case BULLMQ -> BullMq.measure(workspace, target.store(), timing, usage);
-            case LIMITER -> generator(target, RedisWrite.LIMITER).run(WRITES, timing, usage);
+            case LIMITER -> generator(target, RedisWrite.LIMITER).run(Load.WRITES, timing, usage);
         };
     }
 

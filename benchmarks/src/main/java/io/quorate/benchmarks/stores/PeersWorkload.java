@@ -8,6 +8,7 @@ import static io.quorate.benchmarks.stores.Reference.REPLICATED;
 import static io.quorate.benchmarks.stores.Reference.SERVE;
 import static io.quorate.benchmarks.stores.Reference.SINGLE;
 
+import io.quorate.benchmarks.load.Action;
 import io.quorate.benchmarks.load.Load;
 import java.util.List;
 import java.util.Locale;
@@ -33,15 +34,14 @@ public enum PeersWorkload {
 
     /** The connections of a workload that the load generator runs. */
     Load load() {
-        return Load.parse(
-                switch (this) {
-                    case GET -> "get:64";
-                    case SET_512 -> "put:512";
-                    case SET_64X16 -> "put:64x16";
-                    case GET_64X16 -> "get:64x16";
-                    case SET_100KB -> "put:16";
-                    default -> "put:64";
-                });
+        return switch (this) {
+            case GET -> Load.READS;
+            case SET_512 -> new Load(Action.PUT, 512, 1);
+            case SET_64X16 -> Load.PIPELINED_WRITES;
+            case GET_64X16 -> new Load(Action.GET, 64, 16);
+            case SET_100KB -> new Load(Action.PUT, 16, 1);
+            default -> Load.WRITES;
+        };
     }
 
     List<Reference> references() {

@@ -29,7 +29,7 @@ public final class QuorateStore implements Store {
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(5);
 
     /** The offset from a worker's HTTP port to its Redis port. */
-    public static final int REDIS_OFFSET = -1_000;
+    private static final int REDIS_OFFSET = -1_000;
 
     private static final int PEER_OFFSET = 1_000;
 

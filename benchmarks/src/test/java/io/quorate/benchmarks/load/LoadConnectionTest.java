@@ -28,7 +28,7 @@ class LoadConnectionTest {
                     0,
                     (InetSocketAddress) silent.getLocalSocketAddress(),
                     channel.register(selector, SelectionKey.OP_READ),
-                    Load.parse("put:1x1000"),
+                    new Load(Action.PUT, 1, 1000),
                     slots -> new RedisCodec(new Content(16), Wait.NOTHING),
                     new FillWorkload(new WriteTracker(2_000, 0)));
 

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -26,11 +27,11 @@ class LoadGeneratorTest {
             LoadGenerator generator = generator(store.address());
             generator.fill();
             assertThat(store.commands()).isEqualTo(KEYS);
-            for (String load : List.of("put:4x3", "get:4")) {
-                LoadResult result = generator.run(Load.parse(load), SHORT, MeasurementListener.NONE);
-                assertThat(result.operations()).as(load).isPositive();
-                assertThat(result.refused()).as(load).isZero();
-                assertThat(result.latency().p50()).as(load).isPositive();
+            for (Load load : List.of(new Load(Action.PUT, 4, 3), new Load(Action.GET, 4, 1))) {
+                LoadResult result = generator.run(load, SHORT, MeasurementListener.NONE);
+                assertThat(result.operations()).as(load.toString()).isPositive();
+                assertThat(result.refused()).as(load.toString()).isZero();
+                assertThat(result.latency().p50()).as(load.toString()).isPositive();
             }
             ReadBackResult result = generator.readBack();
             assertThat(result.lost()).as(result.text()).isZero();
@@ -42,7 +43,7 @@ class LoadGeneratorTest {
     void anOpenLoopSendsAtTheConfiguredRate() throws IOException {
         try (LoopbackStore store = LoopbackStore.honest()) {
             Timing paced = new Timing(Duration.ZERO, Duration.ofMillis(500), 1_000);
-            LoadResult result = generator(store.address()).run(Load.parse("put:8"), paced, MeasurementListener.NONE);
+            LoadResult result = generator(store.address()).run(new Load(Action.PUT, 8, 1), paced, MeasurementListener.NONE);
             assertThat(result.operations() + result.unsent()).isBetween(400L, 501L);
         }
     }
@@ -51,7 +52,7 @@ class LoadGeneratorTest {
     void openLoopLatencyIncludesQueueingTime() throws IOException {
         try (LoopbackStore store = LoopbackStore.honest()) {
             Timing tooFast = new Timing(Duration.ofMillis(50), Duration.ofMillis(200), 10_000_000);
-            LoadResult result = generator(store.address()).run(Load.parse("put:8"), tooFast, MeasurementListener.NONE);
+            LoadResult result = generator(store.address()).run(new Load(Action.PUT, 8, 1), tooFast, MeasurementListener.NONE);
 
             assertThat(result.latency().p50()).isGreaterThan(10_000);
         }
@@ -68,7 +69,7 @@ class LoadGeneratorTest {
         try (LoopbackStore store = LoopbackStore.honest()) {
             Timing anHour = new Timing(Duration.ZERO, Duration.ofHours(1), 0);
             assertThat(generator(store.address())
-                            .run(Load.parse("put:2"), anHour, atOnce)
+                            .run(new Load(Action.PUT, 2, 1), anHour, atOnce)
                             .seconds())
                     .isLessThan(30);
         }
@@ -103,6 +104,6 @@ class LoadGeneratorTest {
     }
 
     private static LoadGenerator generator(InetSocketAddress address) {
-        return LoadGenerator.over(Routing.any(List.of(address)), slots -> new RedisCodec(CONTENT, Wait.NOTHING), KEYS);
+        return LoadGenerator.over(Routing.local(IntStream.of(address.getPort())), slots -> new RedisCodec(CONTENT, Wait.NOTHING), KEYS);
     }
 }

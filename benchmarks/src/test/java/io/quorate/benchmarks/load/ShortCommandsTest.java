@@ -9,7 +9,7 @@ import io.quorate.benchmarks.wire.RedisCodec;
 import io.quorate.benchmarks.wire.Wait;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -21,7 +21,7 @@ class ShortCommandsTest {
     void commandsAreSentAndMeasuredUntilTheTaskHasEnded() throws IOException {
         try (LoopbackStore store = LoopbackStore.honest()) {
             LoadGenerator generator = LoadGenerator.over(
-                    Routing.any(List.of(store.address())), _ -> new RedisCodec(CONTENT, Wait.NOTHING), 1);
+                    Routing.local(IntStream.of(store.address().getPort())), _ -> new RedisCodec(CONTENT, Wait.NOTHING), 1);
             ShortCommands.Observed<Boolean> observed = new ShortCommands(generator, CONTENT, 0)
                     .during(
                             () -> {
