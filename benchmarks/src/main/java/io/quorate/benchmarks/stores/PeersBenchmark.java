@@ -119,7 +119,7 @@ public final class PeersBenchmark {
             case SINGLE -> new Target(reference.title, ours, ours::generator, Wait.NOTHING);
             case SERVE -> fill(reference, ServeStore.start(workspace, SERVE_NODES), Wait.NOTHING);
             case ETCD -> fill(reference, EtcdStore.start(workspace), Wait.NOTHING);
-            case REPLICATED -> startRedis(reference, RedisStore.strongestWait());
+            case REPLICATED -> startRedis(reference, Wait.DISKS);
             case ASYNCHRONOUS -> startRedis(reference, Wait.NOTHING);
         };
     }

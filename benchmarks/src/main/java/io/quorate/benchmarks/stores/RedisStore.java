@@ -52,17 +52,16 @@ public final class RedisStore {
     public static Store start(Workspace workspace, int replicas, Wait wait) {
         List<ChildProcess> processes = new ArrayList<>();
         Program program = program();
+        if (wait == Wait.DISKS && !hasWaitAof(program)) {
+            throw new IllegalStateException(
+                    "WAITAOF needs Valkey, or Redis 7.2 or newer. Install one, or omit 'replicated' from --with.");
+        }
         int port = workspace.ports().take(1 + replicas);
         for (int server = 0; server <= replicas; server++) {
             processes.add(workspace.start("redis" + server, command(program.path(), port, server)));
         }
         processes.getFirst().await(READY_TIMEOUT, () -> replicasOnline(port) == replicas);
         return ExternalStore.ofRedis(workspace, version(program, replicas, wait), processes, port, wait);
-    }
-
-    /** Returns the strongest guarantee that the installed server offers with replicas. */
-    static Wait strongestWait() {
-        return PROGRAMS.stream().anyMatch(RedisStore::hasWaitAof) ? Wait.DISKS : Wait.REPLICA;
     }
 
     private static boolean hasWaitAof(Program program) {
@@ -93,17 +92,10 @@ public final class RedisStore {
     }
 
     private static String version(Program program, int replicas, Wait wait) {
-        if (wait == Wait.NOTHING) {
-            return program.text() + (replicas == 0 ? " without replicas" : " with replicas that it does not wait for")
-                    + ", `appendfsync always`";
+        if (wait == Wait.DISKS) {
+            return "%s, writes acknowledged after `%s`".formatted(program.text(), wait.command());
         }
-        return "%s, writes acknowledged after `%s`%s"
-                .formatted(
-                        program.text(),
-                        wait.command(),
-                        wait == Wait.DISKS
-                                ? ""
-                                : ": a weaker guarantee than Quorate's, as the replica's disk may lack them. Redis 7.2 and"
-                                        + " Valkey have `" + Wait.DISKS.command() + "`");
+        return program.text() + (replicas == 0 ? " without replicas" : " with replicas that it does not wait for")
+                + ", `appendfsync always`";
     }
 }

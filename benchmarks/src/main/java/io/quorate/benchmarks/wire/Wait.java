@@ -3,8 +3,6 @@ package io.quorate.benchmarks.wire;
 /** The replication guarantee that a Redis write waits for. */
 public enum Wait {
     NOTHING("", ""),
-    /** A replica has received the write. */
-    REPLICA("WAIT 1 0", ":"),
     /** The write is on the disks of the primary and a replica. Requires Redis 7.2 or newer. */
     DISKS("WAITAOF 1 1 0", "*::");
 

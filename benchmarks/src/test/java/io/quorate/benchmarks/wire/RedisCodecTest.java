@@ -37,15 +37,14 @@ class RedisCodecTest {
 
     @Test
     void aWriteThatWaitsIsDoneWhenAReplicaHasIt() {
-        read(new RedisCodec(CONTENT, Wait.REPLICA), "+OK\r\n:1\r\n+OK\r\n", 3);
         read(new RedisCodec(CONTENT, Wait.DISKS), "+OK\r\n*2\r\n:1\r\n:1\r\n$-1\r\n+OK\r\n*2\r\n:1\r\n", 3);
 
-        assertThat(received.responses).containsExactly("0 done", "0 done", "1 done");
+        assertThat(received.responses).containsExactly("0 done", "1 done");
     }
 
     @Test
     void aRejectedWriteThatWaitsEndsTheRun() {
-        assertThatThrownBy(() -> read(new RedisCodec(CONTENT, Wait.REPLICA), "-MISCONF disk\r\n", 99))
+        assertThatThrownBy(() -> read(new RedisCodec(CONTENT, Wait.DISKS), "-MISCONF disk\r\n", 99))
                 .hasMessage("Redis returned an error: -MISCONF disk");
     }
 
