@@ -97,8 +97,8 @@ public final class QuorateStore implements Store {
     }
 
     /** Returns the time from the last start until every key was served. */
-    public Duration startTime() {
-        return Duration.ofNanos(startupNanos);
+    public double startSeconds() {
+        return startupNanos / 1e9;
     }
 
     /** Returns the cluster directory, which has one subdirectory per node. */

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
  * Measures the CPU time of a store's processes during a load, and the CPU time of its client. The set of the
  * store's processes is fixed at construction.
  */
-public final class ResourceUsage implements MeasurementListener {
+final class ResourceUsage implements MeasurementListener {
 
     private final List<ProcessHandle> processes;
     private long beginMicros;
@@ -17,7 +17,7 @@ public final class ResourceUsage implements MeasurementListener {
     private long beginClientMicros;
     private double clientCores;
 
-    public ResourceUsage(List<ProcessHandle> processes) {
+    ResourceUsage(List<ProcessHandle> processes) {
         this.processes = List.copyOf(processes);
     }
 
@@ -36,7 +36,7 @@ public final class ResourceUsage implements MeasurementListener {
     }
 
     /** Returns how many cores the client used in the measured interval. Near 1, it may have limited the rate. */
-    public double clientCores() {
+    double clientCores() {
         return clientCores;
     }
 
@@ -50,7 +50,7 @@ public final class ResourceUsage implements MeasurementListener {
     }
 
     /** Returns the CPU time used in the measured interval. */
-    public long micros() {
+    long micros() {
         return endMicros - beginMicros;
     }
 }

@@ -61,9 +61,14 @@ public interface Store extends AutoCloseable {
 
     /** Waits for this long, and returns whether the servers have used at most a tenth of a core meanwhile. */
     default boolean isIdleFor(Duration window) {
+        return coresDuring(window) <= 0.1;
+    }
+
+    /** Waits for this long, and returns how many cores the servers have used meanwhile. */
+    default double coresDuring(Duration window) {
         long beforeMicros = total(ProcessStats::cpuMicros);
         Pause.millis(window.toMillis());
-        return total(ProcessStats::cpuMicros) - beforeMicros <= window.toMillis() * 1_000 / 10;
+        return (total(ProcessStats::cpuMicros) - beforeMicros) / (window.toMillis() * 1e3);
     }
 
     String version();

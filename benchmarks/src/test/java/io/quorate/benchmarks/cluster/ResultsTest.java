@@ -32,12 +32,10 @@ class ResultsTest {
     }
 
     @Test
-    void eachNumberOfKeysIsARow() {
-        KeyCountResult results = new KeyCountResult(
-                1_000_000, 20, result(10_000), result(5_000), 3L << 20, 5L << 20, new Outage(0, "w1", 250, 1_500), 4);
-        assertThat(KeyCountResult.table(List.of(results)))
-                .endsWith(
-                        "| 1,000,000 | 20.0 s | 100 | 10.0 ms | 100 | 5.0 ms | 3 MiB | 5 MiB | 0.25 s | 1.5 s | 4.0 s |");
+    void aFilledClusterIsReportedWithItsLoadsAndSizes() {
+        assertThat(new SizeBenchmark.Filled(1_000_000, result(10_000), result(5_000), 3L << 20, 5L << 20, 4).text())
+                .containsSubsequence("100/s", "p99 10.00 ms", "100/s", "p99 5.00 ms")
+                .endsWith("3 MiB of memory, 5 MiB on disk; restarted in 4.0 s");
     }
 
     @Test
