@@ -1,6 +1,5 @@
 package io.quorate.benchmarks.cluster;
 
-import io.quorate.benchmarks.report.SummaryRow;
 import java.util.List;
 
 /**
@@ -12,15 +11,13 @@ import java.util.List;
  */
 public record Outage(int partition, String worker, double unwritableMillis, double syncMillis) {
     /** @param outages at least one */
-    public static List<SummaryRow> summary(List<Outage> outages) {
+    public static String summary(List<Outage> outages) {
         double[] seconds = outages.stream()
                 .mapToDouble(outage -> outage.unwritableMillis / 1_000)
                 .sorted()
                 .toArray();
-        String what = "Failover time after `kill -9` of the leader, %s of " + seconds.length;
-        return List.of(
-                new SummaryRow(what.formatted("median"), seconds[(seconds.length - 1) / 2], "%.2f s"),
-                new SummaryRow(what.formatted("longest"), seconds[seconds.length - 1], "%.2f s"));
+        return "Failover time after %d kills of a leader: median %.2f s, longest %.2f s"
+                .formatted(seconds.length, seconds[(seconds.length - 1) / 2], seconds[seconds.length - 1]);
     }
 
     public String text() {

@@ -1,9 +1,6 @@
 package io.quorate.benchmarks.cluster;
 
 import io.quorate.benchmarks.load.LoadResult;
-import io.quorate.benchmarks.report.SummaryRow;
-import java.util.List;
-import java.util.Locale;
 
 /**
  * The measurement of a data transfer under write load.
@@ -25,23 +22,8 @@ public record TransferResult(double mebibytes, double seconds, LoadResult baseli
         return during.latency().p99() / baseline.latency().p99();
     }
 
-    public List<SummaryRow> summary(String task) {
-        return List.of(
-                new SummaryRow(
-                        "Speed of the %s of %.0f MiB".formatted(task, mebibytes), megabytesPerSecond(), "%.0f MB/s"),
-                new SummaryRow(
-                        "p99 write latency during the " + task + ", relative to the baseline",
-                        slowdown(),
-                        "%.2f times"));
-    }
-
     public String text() {
-        return String.format(
-                Locale.ROOT,
-                "%.0f MiB copied in %.1f s; p99 write latency %.1f ms, baseline %.1f ms",
-                mebibytes,
-                seconds,
-                during.latency().p99() / 1_000,
-                baseline.latency().p99() / 1_000);
+        return "%.0f MiB copied in %.1f s, at %.0f MB/s; p99 write latency %.1f ms, %.2f times the baseline"
+                .formatted(mebibytes, seconds, megabytesPerSecond(), during.latency().p99() / 1_000, slowdown());
     }
 }

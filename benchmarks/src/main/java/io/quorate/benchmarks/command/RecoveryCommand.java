@@ -4,10 +4,8 @@ import io.quorate.benchmarks.cluster.FailoverBenchmark;
 import io.quorate.benchmarks.cluster.Outage;
 import io.quorate.benchmarks.cluster.RepairBenchmark;
 import io.quorate.benchmarks.cluster.TransferResult;
-import io.quorate.benchmarks.report.SummaryRow;
 import io.quorate.benchmarks.stores.Workspace;
 import io.quorate.platform.failure.ExitCode;
-import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -39,12 +37,11 @@ public final class RecoveryCommand extends ClusterCommand {
     public Integer call() {
         requireAtLeast("--kills", kills, 0);
         requireBetween("--fill-mib", fillMebi, 0, MAX_FILL_MEBI);
-        List<SummaryRow> summaryRows = new ArrayList<>();
         if (kills > 0) {
             progress("Starting and filling three workers…");
             try (Workspace workspace = workspace(KEYS, VALUE_BYTES)) {
-                summaryRows.addAll(Outage.summary(
-                        FailoverBenchmark.kill(workspace, kills, outage -> output.print(outage.text(), outage))));
+                List<Outage> outages = FailoverBenchmark.kill(workspace, kills, each -> output.print(each.text(), each));
+                output.event("report", Outage.summary(outages));
             }
         }
         if (fillMebi > 0) {
@@ -52,10 +49,8 @@ public final class RecoveryCommand extends ClusterCommand {
             try (Workspace workspace = largeWorkspace(fillMebi)) {
                 TransferResult transfer = RepairBenchmark.measure(workspace, this::progress);
                 output.print(transfer.text(), transfer);
-                summaryRows.addAll(transfer.summary("re-replication"));
             }
         }
-        output.print(SummaryRow.table(summaryRows), summaryRows);
         return ExitCode.OK;
     }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.benchmarks.load.LoadResult;
-import io.quorate.benchmarks.report.SummaryRow;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.DoubleStream;
@@ -17,8 +16,7 @@ class ResultsTest {
         List<Outage> outages = DoubleStream.of(900, 300, 2_500, 400)
                 .mapToObj(millis -> new Outage(1, "w1", millis, 1_000))
                 .toList();
-        List<SummaryRow> summaryRows = Outage.summary(outages);
-        assertThat(summaryRows).extracting(SummaryRow::measured).containsExactly(0.4, 2.5);
+        assertThat(Outage.summary(outages)).endsWith("median 0.40 s, longest 2.50 s");
     }
 
     @Test
@@ -26,9 +24,7 @@ class ResultsTest {
         TransferResult transfer = new TransferResult(100, 2, result(10_000), result(25_000));
         assertThat(transfer.megabytesPerSecond()).isBetween(52.4, 52.5);
         assertThat(transfer.slowdown()).isEqualTo(2.5);
-        assertThat(transfer.summary("re-replication"))
-                .extracting(SummaryRow::measured)
-                .containsExactly(transfer.megabytesPerSecond(), 2.5);
+        assertThat(transfer.text()).contains("52 MB/s", "2.50 times");
     }
 
     @Test
