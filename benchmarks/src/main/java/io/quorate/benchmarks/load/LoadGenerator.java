@@ -1,6 +1,10 @@
 package io.quorate.benchmarks.load;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Generates load on one store and tracks the acknowledged writes. Every run terminates: an unreachable or unresponsive
@@ -11,6 +15,11 @@ public final class LoadGenerator {
     private static final Duration FILL_TIMEOUT = Duration.ofMinutes(5);
     private static final Duration FILL_TIMEOUT_PER_KEY = Duration.ofNanos(500_000);
     private static final Load FILL = new Load(Action.PUT, 256, 1);
+
+    /** The approximate number of keys to read back. */
+    private static final int VERIFIED_KEYS = 20_000;
+
+    private static final int DESCRIBED_KEYS = 10;
 
     private final SocketDriver driver;
     private final WriteTracker tracker;
@@ -47,10 +56,8 @@ public final class LoadGenerator {
 
     /** Writes every key once, with the given connections and pipeline depth. */
     public void fill(Load concurrency) {
-        driver.run(
-                new FillWorkload(tracker),
-                concurrency,
-                FILL_TIMEOUT.plus(FILL_TIMEOUT_PER_KEY.multipliedBy(tracker.keys())));
+        KeyPass pass = new KeyPass(Action.PUT, IntStream.range(0, tracker.keys()), tracker::started, tracker::acknowledged);
+        driver.run(pass, concurrency, FILL_TIMEOUT.plus(FILL_TIMEOUT_PER_KEY.multipliedBy(tracker.keys())));
     }
 
     /** Puts the load on the store and measures it. */
@@ -60,18 +67,17 @@ public final class LoadGenerator {
         return workload.result();
     }
 
-    /** Throws {@link LostWriteException} if {@link #readBack} misses an acknowledged write. */
+    /** Reads a sample of the keys, and throws {@link LostWriteException} if one is older than an acknowledged write. */
     public void verify(String store) {
-        ReadBackResult result = readBack();
-        if (result.lost() > 0) {
-            throw new LostWriteException(store + ": " + result.text());
+        int step = Math.max(1, tracker.keys() / VERIFIED_KEYS);
+        IntStream sample = IntStream.iterate(0, key -> key < tracker.keys(), key -> key + step)
+                .filter(key -> tracker.oldest(key) > 0);
+        List<String> lost = new ArrayList<>();
+        KeyPass pass = new KeyPass(Action.GET, sample, _ -> {}, read -> tracker.loss(read).ifPresent(lost::add));
+        driver.run(pass, Load.READS, FILL_TIMEOUT);
+        if (!lost.isEmpty()) {
+            throw new LostWriteException("%s has LOST an acknowledged write of %,d keys:%n  %s"
+                    .formatted(store, lost.size(), lost.stream().limit(DESCRIBED_KEYS).collect(Collectors.joining("\n  "))));
         }
-    }
-
-    /** Verifies a sample of the acknowledged writes. */
-    public ReadBackResult readBack() {
-        ReadBack workload = new ReadBack(tracker);
-        driver.run(workload, Load.READS, FILL_TIMEOUT);
-        return workload.result();
     }
 }

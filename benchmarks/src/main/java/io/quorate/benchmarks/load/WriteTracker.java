@@ -1,5 +1,8 @@
 package io.quorate.benchmarks.load;
 
+import io.quorate.benchmarks.wire.Content;
+import java.util.Optional;
+
 /**
  * Tracks acknowledged writes so that they can be verified later. Not thread-safe.
  *
@@ -51,5 +54,14 @@ final class WriteTracker {
     /** Returns the lowest stamp that a read may return, or 0 if no write was acknowledged. */
     long oldest(int key) {
         return oldest[key];
+    }
+
+    /** Describes the acknowledged write that a completed read has missed, if any. */
+    Optional<String> loss(Request read) {
+        if (read.found >= oldest[read.key]) {
+            return Optional.empty();
+        }
+        String found = read.found == Content.NO_STAMP ? "nothing" : "write " + Long.toHexString(read.found);
+        return Optional.of("key %d: expected write %x or later, found %s".formatted(read.key, oldest[read.key], found));
     }
 }

@@ -13,6 +13,7 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -30,7 +31,7 @@ class LoadConnectionTest {
                     channel.register(selector, SelectionKey.OP_READ),
                     new Load(Action.PUT, 1, 1000),
                     slots -> new RedisCodec(new Content(16), Wait.NOTHING),
-                    new FillWorkload(new WriteTracker(2_000, 0)));
+                    new KeyPass(Action.PUT, IntStream.range(0, 2_000), _ -> {}, _ -> {}));
 
             connection.sendRequests();
 

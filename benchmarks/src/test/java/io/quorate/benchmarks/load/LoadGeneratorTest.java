@@ -33,9 +33,9 @@ class LoadGeneratorTest {
                 assertThat(result.refused()).as(load.toString()).isZero();
                 assertThat(result.latency().p50()).as(load.toString()).isPositive();
             }
-            ReadBackResult result = generator.readBack();
-            assertThat(result.lost()).as(result.text()).isZero();
-            assertThat(result.read()).isGreaterThanOrEqualTo(KEYS);
+            int before = store.commands();
+            generator.verify("The store");
+            assertThat(store.commands() - before).isEqualTo(KEYS);
         }
     }
 
@@ -80,9 +80,9 @@ class LoadGeneratorTest {
         try (LoopbackStore store = LoopbackStore.forgetting("key-000000000042")) {
             LoadGenerator generator = generator(store.address());
             generator.fill();
-            ReadBackResult result = generator.readBack();
-            assertThat(result.lost()).isOne();
-            assertThat(result.text()).startsWith("LOST").contains("key 42").contains("found nothing");
+            assertThatThrownBy(() -> generator.verify("The store"))
+                    .isInstanceOf(LostWriteException.class)
+                    .hasMessageContainingAll("LOST", "of 1 keys", "key 42", "found nothing");
         }
     }
 
