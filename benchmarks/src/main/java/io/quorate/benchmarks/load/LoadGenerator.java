@@ -21,32 +21,33 @@ public final class LoadGenerator {
 
     private static final int DESCRIBED_KEYS = 10;
 
-    private final SocketDriver driver;
+    private final Routing routing;
+    private final CodecFactory codecFactory;
     private final WriteTracker tracker;
     private long seed;
 
-    private LoadGenerator(SocketDriver driver, WriteTracker tracker) {
-        this.driver = driver;
+    private LoadGenerator(Routing routing, CodecFactory codecFactory, WriteTracker tracker) {
+        this.routing = routing;
+        this.codecFactory = codecFactory;
         this.tracker = tracker;
     }
 
     public static LoadGenerator over(Routing routing, CodecFactory codecFactory, int keys) {
-        return new LoadGenerator(
-                new SocketDriver(routing, codecFactory), new WriteTracker(keys, System.currentTimeMillis()));
+        return new LoadGenerator(routing, codecFactory, new WriteTracker(keys, System.currentTimeMillis()));
     }
 
     /** Returns a generator with another routing or protocol that shares this one's keys and acknowledged writes. */
-    public LoadGenerator withRouting(Routing otherRouting, CodecFactory codecFactory) {
-        return new LoadGenerator(new SocketDriver(otherRouting, codecFactory), tracker);
+    public LoadGenerator withRouting(Routing otherRouting, CodecFactory otherCodec) {
+        return new LoadGenerator(otherRouting, otherCodec, tracker);
     }
 
     /** Returns a generator for the same servers that tracks its own writes, such as those to another database. */
-    public LoadGenerator withOwnKeys(CodecFactory codecFactory, int keys) {
-        return over(routing(), codecFactory, keys);
+    public LoadGenerator withOwnKeys(CodecFactory otherCodec, int keys) {
+        return over(routing, otherCodec, keys);
     }
 
     public Routing routing() {
-        return driver.routing();
+        return routing;
     }
 
     /** Writes every key once. */
@@ -57,13 +58,13 @@ public final class LoadGenerator {
     /** Writes every key once, with the given connections and pipeline depth. */
     public void fill(Load concurrency) {
         KeyPass pass = new KeyPass(Action.PUT, IntStream.range(0, tracker.keys()), tracker::started, tracker::acknowledged);
-        driver.run(pass, concurrency, FILL_TIMEOUT.plus(FILL_TIMEOUT_PER_KEY.multipliedBy(tracker.keys())));
+        drive(pass, concurrency, FILL_TIMEOUT.plus(FILL_TIMEOUT_PER_KEY.multipliedBy(tracker.keys())));
     }
 
     /** Puts the load on the store and measures it. */
     public LoadResult run(Load load, Timing timing, MeasurementListener listener) {
-        TimedLoad workload = new TimedLoad(load, routing(), ++seed, tracker, timing, listener);
-        driver.run(workload, load, timing.warmUp().plus(timing.measured()).plus(GRACE));
+        TimedLoad workload = new TimedLoad(load, routing, ++seed, tracker, timing, listener);
+        drive(workload, load, timing.warmUp().plus(timing.measured()).plus(GRACE));
         return workload.result();
     }
 
@@ -74,10 +75,14 @@ public final class LoadGenerator {
                 .filter(key -> tracker.oldest(key) > 0);
         List<String> lost = new ArrayList<>();
         KeyPass pass = new KeyPass(Action.GET, sample, _ -> {}, read -> tracker.loss(read).ifPresent(lost::add));
-        driver.run(pass, Load.READS, FILL_TIMEOUT);
+        drive(pass, Load.READS, FILL_TIMEOUT);
         if (!lost.isEmpty()) {
             throw new LostWriteException("%s has LOST an acknowledged write of %,d keys:%n  %s"
                     .formatted(store, lost.size(), lost.stream().limit(DESCRIBED_KEYS).collect(Collectors.joining("\n  "))));
         }
+    }
+
+    private void drive(Workload workload, Load concurrency, Duration timeout) {
+        new SocketDriver(workload).run(routing, codecFactory, concurrency, timeout);
     }
 }
