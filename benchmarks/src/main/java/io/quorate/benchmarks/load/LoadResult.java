@@ -9,7 +9,6 @@ import org.HdrHistogram.Histogram;
  * @param operations the number of completed operations
  * @param refused the number of rejected requests
  * @param missing the number of reads that found no key
- * @param unsent in an open loop, the requests that were due but never found a free connection
  * @param refusal the first error message, or an empty string
  */
 public record LoadResult(
@@ -19,7 +18,6 @@ public record LoadResult(
         double perSecond,
         long refused,
         long missing,
-        long unsent,
         Latency latency,
         String refusal) {
     /** Latencies in microseconds. */
@@ -55,7 +53,7 @@ public record LoadResult(
         double seconds = (System.nanoTime() - start) / 1e9;
         listener.onEnd();
         long count = nanos.getTotalCount();
-        return new LoadResult(load, seconds, count, count / seconds, 0, 0, 0, Latency.of(nanos), "");
+        return new LoadResult(load, seconds, count, count / seconds, 0, 0, Latency.of(nanos), "");
     }
 
     public String text() {
@@ -69,7 +67,6 @@ public record LoadResult(
                         latency.max() / 1_000);
         return text
                 + (missing == 0 ? "" : "   %,d not found".formatted(missing))
-                + (unsent == 0 ? "" : "   %,d overdue and unsent".formatted(unsent))
                 + (refused == 0 ? "" : "   %,d rejected, first error: %s".formatted(refused, refusal));
     }
 }

@@ -37,11 +37,6 @@ final class RequestSchedule {
         return due;
     }
 
-    /** Returns the number of requests that are overdue. */
-    long overdue(long nowNanos) {
-        return isOpenLoop() ? Math.max(0, (long) ((nowNanos - startNanos) / NANOS_PER_SECOND * perSecond) - sent) : 0;
-    }
-
     private long dueNanos() {
         return startNanos + (long) (sent / perSecond * NANOS_PER_SECOND);
     }

@@ -28,7 +28,6 @@ final class TimedLoad implements Workload {
     private long operations;
     private long failed;
     private long missing;
-    private long unsent;
     private String firstError = "";
 
     TimedLoad(
@@ -47,16 +46,8 @@ final class TimedLoad implements Workload {
 
     LoadResult result() {
         double seconds = Math.max(1, endNanos - measuredFromNanos) / NANOS_PER_SECOND;
-        return new LoadResult(
-                load.toString(),
-                seconds,
-                operations,
-                operations / seconds,
-                failed,
-                missing,
-                unsent,
-                LoadResult.Latency.of(latencies),
-                firstError);
+        LoadResult.Latency latency = LoadResult.Latency.of(latencies);
+        return new LoadResult(load.toString(), seconds, operations, operations / seconds, failed, missing, latency, firstError);
     }
 
     @Override
@@ -85,7 +76,6 @@ final class TimedLoad implements Workload {
         if (!finished && (now - endNanos >= 0 || listener.shouldStop())) {
             finished = true;
             endNanos = Math.min(endNanos, now);
-            unsent = schedule.overdue(endNanos);
             listener.onEnd();
         }
     }

@@ -70,9 +70,7 @@ public final class BullMq implements AutoCloseable {
                     seconds,
                     completed,
                     completed / seconds,
-                    result.errors(),
-                    0,
-                    0,
+                    result.errors(), 0,
                     latency,
                     result.firstError());
         }

@@ -41,6 +41,6 @@ class ResultsTest {
     }
 
     private static LoadResult result(double p99Micros) {
-        return new LoadResult("put:64", 1, 100, 100, 0, 0, 0, new LoadResult.Latency(1, 1, p99Micros, 1, 1), "");
+        return new LoadResult("put:64", 1, 100, 100, 0, 0, new LoadResult.Latency(1, 1, p99Micros, 1, 1), "");
     }
 }

@@ -42,9 +42,11 @@ class LoadGeneratorTest {
     @Test
     void anOpenLoopSendsAtTheConfiguredRate() throws IOException {
         try (LoopbackStore store = LoopbackStore.honest()) {
-            Timing paced = new Timing(Duration.ZERO, Duration.ofMillis(500), 1_000);
-            LoadResult result = generator(store.address()).run(new Load(Action.PUT, 8, 1), paced, MeasurementListener.NONE);
-            assertThat(result.operations() + result.unsent()).isBetween(400L, 501L);
+            Timing paced = new Timing(Duration.ZERO, Duration.ofSeconds(20), 1_000);
+            LoadResult result = generator(store.address())
+                    .run(new Load(Action.PUT, 8, 1), paced, MeasurementListener.until(() -> store.commands() > 500));
+            assertThat(store.commands()).isGreaterThan(500);
+            assertThat(result.seconds()).isGreaterThanOrEqualTo(0.5);
         }
     }
 

@@ -15,7 +15,6 @@ class RequestScheduleTest {
         assertThat(schedule.isDue(4 * MILLI)).isFalse();
         assertThat(schedule.take(9 * MILLI)).isEqualTo(5 * MILLI);
         assertThat(schedule.take(9 * MILLI)).isEqualTo(6 * MILLI);
-        assertThat(schedule.overdue(9 * MILLI)).isEqualTo(2);
         assertThat(schedule.isDue(6 * MILLI)).isFalse();
     }
 
@@ -24,6 +23,5 @@ class RequestScheduleTest {
         RequestSchedule schedule = new RequestSchedule(0, 0);
         assertThat(schedule.isDue(1)).isTrue();
         assertThat(schedule.take(42)).isEqualTo(42);
-        assertThat(schedule.overdue(1_000 * MILLI)).isZero();
     }
 }

@@ -27,6 +27,6 @@ class PeersReportTest {
     private static PeersReport.Sample sample(PeersWorkload workload, String store, int round, int rate, int errors) {
         LoadResult.Latency latency = new LoadResult.Latency(500, 900, 2_000, 3_000, 4_000);
         return new PeersReport.Sample(
-                workload, store, round, new LoadResult("", 1, rate, rate, errors, 0, 0, latency, ""), 7, 0.25, 5 << 20);
+                workload, store, round, new LoadResult("", 1, rate, rate, errors, 0, latency, ""), 7, 0.25, 5 << 20);
     }
 }
