@@ -43,9 +43,7 @@ public final class ScaleBenchmark implements Observer {
     /**
      * @param failoverSeconds until every live worker knows a live leader of each partition
      * @param seconds until all replicas are in place
-     * @param messages including heartbeats
      * @param bytes of messages other than heartbeats
-     * @param controllerCores the controller core's share of one CPU core, in the busiest simulated second
      */
     public record Result(
             int workers,
@@ -53,38 +51,30 @@ public final class ScaleBenchmark implements Observer {
             String event,
             double failoverSeconds,
             double seconds,
-            long messages,
             long bytes,
-            double controllerSeconds,
-            double controllerCores) {
+            double controllerSeconds) {
 
         public static final String HEADINGS =
-                "| Workers | Partitions | Event | Failover (s) | Healed (s) | Messages | MB | Controller CPU (s) | Peak (cores) |\n"
-                        + "|---|---|---|---|---|---|---|---|---|";
+                "| Workers | Partitions | Event | Failover (s) | Healed (s) | MB | Controller CPU (s) |\n"
+                        + "|---|---|---|---|---|---|---|";
 
         public String row() {
             return String.format(
                     Locale.ROOT,
-                    "| %,d | %,d | %s | %s | %.1f | %,d | %.2f | %.2f | %.2f |",
+                    "| %,d | %,d | %s | %s | %.1f | %.2f | %.2f |",
                     workers,
                     partitions,
                     event,
                     failoverSeconds == 0 ? "" : String.format(Locale.ROOT, "%.2f", failoverSeconds),
                     seconds,
-                    messages,
                     bytes / 1e6,
-                    controllerSeconds,
-                    controllerCores);
+                    controllerSeconds);
         }
     }
 
     private final SimulatedCluster cluster;
-    private long messages;
     private long bytes;
     private long controllerNanos;
-    private long second;
-    private long nanosInSecond;
-    private long peakNanos;
 
     /** The controller sends one map to many workers, and encoding it each time would dominate the run. */
     private @Nullable Message lastSent;
@@ -119,11 +109,8 @@ public final class ScaleBenchmark implements Observer {
     }
 
     private Result measure(String event, Runnable cause, boolean failsOver, BooleanSupplier isDone) {
-        messages = 0;
         bytes = 0;
         controllerNanos = 0;
-        nanosInSecond = 0;
-        peakNanos = 0;
         long start = cluster.time.nanos();
         cause.run();
         long failover = failsOver ? await(this::allKnowLiveLeaders, FAILOVER_STEP_MILLIS) - start : 0;
@@ -134,10 +121,8 @@ public final class ScaleBenchmark implements Observer {
                 event,
                 failover / 1e9,
                 healed / 1e9,
-                messages,
                 bytes,
-                controllerNanos / 1e9,
-                peakNanos / 1e9);
+                controllerNanos / 1e9);
     }
 
     /** Returns the simulated time at which the condition holds. */
@@ -196,14 +181,11 @@ public final class ScaleBenchmark implements Observer {
     }
 
     private void count(Event event) {
-        if (event instanceof Event.HeartbeatSent) {
-            messages++;
-        } else if (event instanceof Event.Sent sent) {
+        if (event instanceof Event.Sent sent) {
             if (lastSent == null || !sent.message().equals(lastSent)) {
                 lastSent = sent.message();
                 lastSentBytes = MessageCodecV1.encode(sent.message()).length();
             }
-            messages++;
             bytes += lastSentBytes;
         }
     }
@@ -212,11 +194,6 @@ public final class ScaleBenchmark implements Observer {
     public void runController(Runnable input) {
         long start = THREADS.getCurrentThreadCpuTime();
         input.run();
-        long nanos = THREADS.getCurrentThreadCpuTime() - start;
-        long now = cluster.time.nanos() / (1_000 * Now.NANOS_PER_MILLI);
-        nanosInSecond = nanos + (now == second ? nanosInSecond : 0);
-        second = now;
-        controllerNanos += nanos;
-        peakNanos = Math.max(peakNanos, nanosInSecond);
+        controllerNanos += THREADS.getCurrentThreadCpuTime() - start;
     }
 }
