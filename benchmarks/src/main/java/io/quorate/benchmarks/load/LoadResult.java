@@ -52,6 +52,11 @@ public record LoadResult(
         } while (System.nanoTime() - start < timing.measured().toNanos());
         double seconds = (System.nanoTime() - start) / 1e9;
         listener.onEnd();
+        return of(load, seconds, nanos);
+    }
+
+    /** Returns the result of operations that have all succeeded. */
+    public static LoadResult of(String load, double seconds, Histogram nanos) {
         long count = nanos.getTotalCount();
         return new LoadResult(load, seconds, count, count / seconds, 0, 0, Latency.of(nanos), "");
     }

@@ -44,10 +44,7 @@ public final class BuildBenchmark {
     /** Reports the latency of the clients while a phase runs, and fails if they have had errors. */
     private static void measure(SearchPlan plan, PacedClients clients, String name, Runnable phase) {
         double seconds = Waiting.seconds(phase);
-        LoadResult.Latency micros = LoadResult.Latency.of(clients.takeNanos());
-        plan.report(
-                "%-10s %5.1f s   p50 %5.1f   p99 %6.1f   max %6.1f ms",
-                name, seconds, micros.p50() / 1_000, micros.p99() / 1_000, micros.max() / 1_000);
+        plan.report("%5.1f s   %s", seconds, LoadResult.of(name, seconds, clients.takeNanos()).text());
         List<String> errors = clients.takeErrors();
         if (!errors.isEmpty()) {
             throw new IllegalStateException("%,d errors, the first: %s".formatted(errors.size(), errors.getFirst()));

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.search;
 
+import io.quorate.benchmarks.load.LoadResult;
 import io.quorate.benchmarks.stores.KvrocksStore;
 import io.quorate.benchmarks.stores.ServeStore;
 import io.quorate.benchmarks.stores.Store;
@@ -43,11 +44,10 @@ public final class FilterBenchmark {
     private static void compare(
             SearchPlan plan, String name, Store quorate, Store kvrocks, BiConsumer<Jedis, SplittableRandom> query) {
         for (int connections : SearchPlan.CONNECTIONS) {
-            QueryRate own = QueryRate.measure(connections, plan.round(), quorate::connect, query);
-            QueryRate other = QueryRate.measure(connections, plan.round(), kvrocks::connect, query);
-            plan.report(
-                    "%-5s x%d   Quorate %s   Kvrocks %s   ratio %.2f",
-                    name, connections, own.text(), other.text(), own.perSecond() / other.perSecond());
+            LoadResult own = QueryRate.measure(connections, plan.round(), quorate::connect, query);
+            LoadResult other = QueryRate.measure(connections, plan.round(), kvrocks::connect, query);
+            plan.report("%-5s Quorate %s%n      Kvrocks %s", name, own.text(), other.text());
+            plan.report("      ratio %.2f", own.perSecond() / other.perSecond());
         }
     }
 }

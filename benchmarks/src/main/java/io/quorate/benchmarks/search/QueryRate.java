@@ -8,18 +8,18 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 
-/** The rate and the latency of connections that each wait for a reply before they send their next query. */
-record QueryRate(double perSecond, LoadResult.Latency latency) {
+/** Measures connections that each wait for a reply before they send their next query. */
+final class QueryRate {
+    private QueryRate() {}
+
     /** Measures for one round, after another that warms up. */
-    static <C extends Closeable> QueryRate measure(
+    static <C extends Closeable> LoadResult measure(
             int connections, Duration round, Supplier<C> connect, BiConsumer<C, SplittableRandom> query) {
         Recorder nanos = new Recorder(3);
         long fromNanos = System.nanoTime() + round.toNanos();
@@ -43,16 +43,6 @@ record QueryRate(double perSecond, LoadResult.Latency latency) {
             }));
         }
         clients.forEach(Tasks::join);
-        Histogram all = nanos.getIntervalHistogram();
-        return new QueryRate(all.getTotalCount() * 1e9 / round.toNanos(), LoadResult.Latency.of(all));
-    }
-
-    String text() {
-        return String.format(
-                Locale.ROOT,
-                "%,7.0f/s   p50 %5.2f   p99 %6.2f ms",
-                perSecond,
-                latency.p50() / 1_000,
-                latency.p99() / 1_000);
+        return LoadResult.of("x" + connections, round.toNanos() / 1e9, nanos.getIntervalHistogram());
     }
 }

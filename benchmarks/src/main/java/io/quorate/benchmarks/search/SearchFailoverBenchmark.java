@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.search;
 
+import io.quorate.benchmarks.load.LoadResult;
 import io.quorate.benchmarks.mix.PacedClients;
 import io.quorate.benchmarks.stores.ServeStore;
 import io.quorate.benchmarks.stores.Store;
@@ -46,8 +47,8 @@ public final class SearchFailoverBenchmark {
             plan.report(
                     "%,d documents; a search was answered %.2f s after the kill; %,d writes failed.",
                     documents.count(), seconds, writers.takeErrors().size());
-            QueryRate rate = QueryRate.measure(1, plan.round(), follower::connect, documents::searchTag);
-            plan.report("tag x1, afterwards and beside the writes %s", rate.text());
+            LoadResult rate = QueryRate.measure(1, plan.round(), follower::connect, documents::searchTag);
+            plan.report("tag, afterwards and beside the writes: %s", rate.text());
         }
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.benchmarks.search;
 
 import static io.quorate.benchmarks.search.SearchPlan.MATCHES;
 
+import io.quorate.benchmarks.load.LoadResult;
 import io.quorate.benchmarks.stores.PostgresServer;
 import io.quorate.benchmarks.stores.ServeStore;
 import io.quorate.benchmarks.stores.Store;
@@ -30,8 +31,8 @@ public final class VectorBenchmark {
     public static void run(Workspace workspace, SearchPlan plan) {
         plan.report("%,d vectors of %,d dimensions", plan.vectors(), plan.dimensions());
         VectorBenchmark benchmark = new VectorBenchmark(plan);
-        List<QueryRate> other = benchmark.measurePgvector(workspace);
-        List<QueryRate> own = benchmark.measureQuorate(workspace);
+        List<LoadResult> other = benchmark.measurePgvector(workspace);
+        List<LoadResult> own = benchmark.measureQuorate(workspace);
         for (int load = 0; load < own.size(); load++) {
             plan.report(
                     "KNN x%d   ratio %.2f",
@@ -40,7 +41,7 @@ public final class VectorBenchmark {
         }
     }
 
-    private List<QueryRate> measurePgvector(Workspace workspace) {
+    private List<LoadResult> measurePgvector(Workspace workspace) {
         try (PostgresServer server =
                         new PostgresServer(workspace, (long) plan.vectors() * plan.dimensions() * Float.BYTES);
                 VectorClient.Pgvector client = new VectorClient.Pgvector(server.connect())) {
@@ -53,7 +54,7 @@ public final class VectorBenchmark {
         }
     }
 
-    private List<QueryRate> measureQuorate(Workspace workspace) {
+    private List<LoadResult> measureQuorate(Workspace workspace) {
         try (Store store = ServeStore.start(workspace, 1);
                 VectorClient.Quorate client = new VectorClient.Quorate(store.connect(), VectorClient.EF_CONSTRUCTION)) {
             double loadSeconds = Waiting.seconds(() -> client.load(embeddings.vectors));
@@ -68,13 +69,13 @@ public final class VectorBenchmark {
         }
     }
 
-    private List<QueryRate> measure(String name, IntFunction<VectorClient> connect) {
+    private List<LoadResult> measure(String name, IntFunction<VectorClient> connect) {
         int ef = smallestEf(candidate -> recall(connect.apply(candidate)) >= RECALL);
         double recall = recall(connect.apply(ef));
-        List<QueryRate> rates = new ArrayList<>();
+        List<LoadResult> rates = new ArrayList<>();
         for (int connections : SearchPlan.CONNECTIONS) {
-            QueryRate rate = QueryRate.measure(connections, plan.round(), () -> connect.apply(ef), this::search);
-            plan.report("KNN x%d   %-8s %s   ef %d, recall %.3f", connections, name, rate.text(), ef, recall);
+            LoadResult rate = QueryRate.measure(connections, plan.round(), () -> connect.apply(ef), this::search);
+            plan.report("KNN %-8s %s   ef %d, recall %.3f", name, rate.text(), ef, recall);
             rates.add(rate);
         }
         return rates;
