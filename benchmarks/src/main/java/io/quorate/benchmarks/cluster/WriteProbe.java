@@ -9,7 +9,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -55,7 +54,7 @@ final class WriteProbe implements AutoCloseable {
         Partitioning partitioning = new Partitioning(partitions);
         return IntStream.range(0, Integer.MAX_VALUE)
                 .mapToObj(number -> "probe-" + number)
-                .filter(key -> partitioning.of(Bytes.copyOf(key.getBytes(StandardCharsets.US_ASCII))) == partition)
+                .filter(key -> partitioning.of(Bytes.utf8(key)) == partition)
                 .findFirst()
                 .orElseThrow();
     }
@@ -80,21 +79,17 @@ final class WriteProbe implements AutoCloseable {
     }
 
     /**
-     * Waits for the first acknowledgement of a write sent at or after {@code sinceNanos}.
+     * Returns the time until the first acknowledgement of a write that is sent from now on.
      *
-     * @return the time from {@code sinceNanos} to the acknowledgement
      * @throws IllegalStateException on timeout
      */
-    Duration acknowledgedAfter(long sinceNanos, Duration timeout) {
-        Waiter waiting = new Waiter(sinceNanos, new CompletableFuture<>());
+    Duration timeUntilAcknowledged(Duration timeout) {
+        Waiter waiting = new Waiter(System.nanoTime(), new CompletableFuture<>());
         waiter = waiting;
         try {
             return Duration.ofNanos(
-                    waiting.acknowledgedNanos.get(timeout.toMillis(), TimeUnit.MILLISECONDS) - sinceNanos);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("Interrupted.", e);
-        } catch (ExecutionException | TimeoutException e) {
+                    waiting.acknowledgedNanos.get(timeout.toMillis(), TimeUnit.MILLISECONDS) - waiting.sinceNanos);
+        } catch (InterruptedException | ExecutionException | TimeoutException e) {
             throw new IllegalStateException(
                     "No write to %s was acknowledged for %d s.".formatted(targets.getFirst(), timeout.toSeconds()), e);
         }

@@ -119,13 +119,9 @@ public final class PeersBenchmark {
             case SINGLE -> new Target(reference.title, ours, ours::generator, Wait.NOTHING);
             case SERVE -> fill(reference, ServeStore.start(workspace, SERVE_NODES), Wait.NOTHING);
             case ETCD -> fill(reference, EtcdStore.start(workspace), Wait.NOTHING);
-            case REPLICATED -> startRedis(reference, Wait.DISKS);
-            case ASYNCHRONOUS -> startRedis(reference, Wait.NOTHING);
+            case REPLICATED -> fill(reference, RedisStore.start(workspace, RedisStore.REPLICAS, Wait.DISKS), Wait.DISKS);
+            case ASYNCHRONOUS -> fill(reference, RedisStore.asynchronous(workspace), Wait.NOTHING);
         };
-    }
-
-    private Target startRedis(Reference reference, Wait wait) {
-        return fill(reference, RedisStore.start(workspace, RedisStore.REPLICAS, wait), wait);
     }
 
     private Target fill(Reference reference, Store store, Wait wait) {
@@ -187,8 +183,8 @@ public final class PeersBenchmark {
             case SET, SET_512, SET_64X16 -> runAndVerify(target, filled, workload.load(), timing, usage);
             case GET, GET_64X16 -> filled.run(workload.load(), timing, usage);
             case SET_100KB -> runAndVerify(target, withLargeValues(filled), workload.load(), timing, usage);
-            case MGET, MSET ->
-                generator(target, RedisWrite.valueOf(workload.name())).run(Load.WRITES, timing, usage);
+            case MGET, MSET, LIMITER ->
+                generator(target, RedisWrite.valueOf(workload.name()), workspace.keys()).run(Load.WRITES, timing, usage);
             case TRANSFER -> transfers(target).run(Load.WRITES, timing, usage);
             case HOT_TRANSFER ->
                 generator(target, RedisWrite.TRANSFER, HOT_ACCOUNTS).run(Load.WRITES, timing, usage);
@@ -196,7 +192,6 @@ public final class PeersBenchmark {
             case PUBLISH -> delivery(target, DeliveryLatency.Kind.PUBLISH).run(timing, usage);
             case BLPOP -> delivery(target, DeliveryLatency.Kind.RPUSH).run(timing, usage);
             case BULLMQ -> BullMq.measure(workspace, target.store(), timing, usage);
-            case LIMITER -> generator(target, RedisWrite.LIMITER).run(Load.WRITES, timing, usage);
         };
     }
 
@@ -206,7 +201,7 @@ public final class PeersBenchmark {
             return filled.withOwnKeys(
                     slots -> EtcdCodec.ofTransfers(workspace.content(), slots, workspace.keys()), workspace.keys());
         }
-        return target.title().equals(Reference.SINGLE.title) ? filled : generator(target, RedisWrite.TRANSFER);
+        return target.title().equals(Reference.SINGLE.title) ? filled : generator(target, RedisWrite.TRANSFER, workspace.keys());
     }
 
     private LoadGenerator withLargeValues(LoadGenerator filled) {
@@ -217,10 +212,6 @@ public final class PeersBenchmark {
     private static DeliveryLatency delivery(Target target, DeliveryLatency.Kind kind) {
         return new DeliveryLatency(
                 kind, target.store().address(1), target.store().address(2));
-    }
-
-    private LoadGenerator generator(Target target, RedisWrite write) {
-        return generator(target, write, workspace.keys());
     }
 
     private LoadGenerator generator(Target target, RedisWrite write, int keys) {

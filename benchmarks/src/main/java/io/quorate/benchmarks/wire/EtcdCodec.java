@@ -6,11 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The etcd protocol, gRPC over plaintext HTTP/2: {@code KV/Put} and linearizable {@code KV/Range}. Each request has its
- * own stream, so responses may arrive in any order.
+ * own stream, so responses may arrive in any order. A value must fit into one frame together with its key.
  */
 public final class EtcdCodec implements Codec {
-    /** The longest value that fits into one frame together with its key. */
-    public static final int MAX_VALUE_BYTES = 16_000;
 
     private static final byte[] PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
     private static final int DATA = 0;
@@ -52,9 +50,6 @@ public final class EtcdCodec implements Codec {
 
     private EtcdCodec(Content content, int slots, @Nullable KeyPicker transfers) {
         this.transfers = transfers;
-        if (content.valueBytes() > MAX_VALUE_BYTES) {
-            throw new IllegalStateException("Values for etcd are limited to " + MAX_VALUE_BYTES + " bytes.");
-        }
         this.content = content;
         this.receivedBytes = new int[slots];
         this.reads = new boolean[slots];

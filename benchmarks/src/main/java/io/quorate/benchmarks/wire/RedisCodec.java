@@ -35,11 +35,7 @@ public final class RedisCodec implements Codec {
     private int prefaceReplies;
 
     public RedisCodec(Content content, Wait wait) {
-        this(content, wait, RedisWrite.SET, 0);
-    }
-
-    public RedisCodec(Content content, Wait wait, RedisWrite write, int database) {
-        this(content, wait, write, database, 1);
+        this(content, wait, RedisWrite.SET, 0, 1);
     }
 
     /** @param keys the number of keys, for the commands that use several */

@@ -51,7 +51,7 @@ class RedisCodecTest {
     @Test
     void theLimiterIsLoadedOnceAndCalledByItsDigest() {
         ByteBuffer out = ByteBuffer.allocate(1_000);
-        RedisCodec codec = new RedisCodec(CONTENT, Wait.DISKS, RedisWrite.LIMITER, 1);
+        RedisCodec codec = new RedisCodec(CONTENT, Wait.DISKS, RedisWrite.LIMITER, 1, 1);
 
         codec.writePreface(out);
         int preface = out.position();
@@ -67,7 +67,7 @@ class RedisCodecTest {
 
     @Test
     void aRejectedPrefaceEndsTheRun() {
-        RedisCodec codec = new RedisCodec(CONTENT, Wait.NOTHING, RedisWrite.SET, 1);
+        RedisCodec codec = new RedisCodec(CONTENT, Wait.NOTHING, RedisWrite.SET, 1, 1);
         codec.writePreface(ByteBuffer.allocate(1_000));
 
         assertThatThrownBy(() -> read(codec, "-ERR DB index is out of range\r\n", 99))
@@ -76,7 +76,7 @@ class RedisCodecTest {
 
     @Test
     void aReplyOfAnotherTypeEndsTheRun() {
-        RedisCodec codec = new RedisCodec(CONTENT, Wait.NOTHING, RedisWrite.LIMITER, 0);
+        RedisCodec codec = new RedisCodec(CONTENT, Wait.NOTHING, RedisWrite.LIMITER, 0, 1);
 
         assertThatThrownBy(() -> read(codec, "-NOSCRIPT\r\n$-1\r\n", 99))
                 .hasMessage("Unexpected reply to LIMITER: $-1");
