@@ -22,8 +22,6 @@ import picocli.CommandLine.Option;
             "This takes about 5 minutes, and needs Node.js and npm."
         })
 public final class JobsCommand extends ClusterCommand {
-    private static final int SHORT_JOBS = 1_000;
-    private static final int SHORT_FAULTS = 4;
 
     /** The values of {@code --only}. */
     enum StoreType {
@@ -40,15 +38,8 @@ public final class JobsCommand extends ClusterCommand {
     @Option(names = "--only", paramLabel = "NAME,…", split = ",", description = "The stores to compare.")
     private List<StoreType> only = List.of(StoreType.values());
 
-    @Option(names = "--short", description = "Injects each kind of fault once, with few jobs. Overrides the counts.")
-    private boolean shortRun;
-
     @Override
     public Integer call() {
-        if (shortRun) {
-            jobs = SHORT_JOBS;
-            faults = SHORT_FAULTS;
-        }
         requireAtLeast("--jobs", jobs, 1);
         requireAtLeast("--faults", faults, 1);
         int exitCode = ExitCode.OK;

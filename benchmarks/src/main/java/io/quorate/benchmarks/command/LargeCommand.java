@@ -7,7 +7,6 @@ import io.quorate.benchmarks.stores.LargeBenchmark;
 import io.quorate.benchmarks.stores.Machine;
 import io.quorate.benchmarks.stores.Workspace;
 import io.quorate.platform.failure.ExitCode;
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -52,27 +51,18 @@ public final class LargeCommand extends ClusterCommand {
             description = "How often the commands run on other data after Quorate has started.")
     private int warmUps = 3;
 
-    @Option(
-            names = "--window",
-            paramLabel = "S",
-            description =
-                    "The least number of seconds for which short commands are measured from the start of a removal.")
-    private int windowSeconds = 2;
-
     @Override
     public Integer call() {
         requireAtLeast("--size", size, MIN_SIZE);
         requireAtLeast("--rounds", rounds, 1);
         requireAtLeast("--warm-ups", warmUps, 0);
-        requireAtLeast("--window", windowSeconds, 1);
         LargeBenchmark.Plan plan = new LargeBenchmark.Plan(
                 List.copyOf(EnumSet.copyOf(only)),
                 size,
                 rounds,
                 warmUps,
                 cache != Cache.uncached,
-                cache != Cache.cached,
-                Duration.ofSeconds(windowSeconds));
+                cache != Cache.cached);
         LargeReport report = new LargeReport();
         List<String> failures;
         try (Workspace workspace = workspace(ShortCommands.KEYS, VALUE_BYTES)) {

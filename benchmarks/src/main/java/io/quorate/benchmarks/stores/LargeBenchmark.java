@@ -30,13 +30,16 @@ public final class LargeBenchmark {
 
     private static final Duration SHORT_COMMANDS_WARM_UP = Duration.ofSeconds(3);
     private static final Duration MIN_WINDOW = Duration.ofMillis(100);
+
+    /** Includes the background work after a command that removes data. */
+    private static final Duration REMOVAL_WINDOW = Duration.ofSeconds(2);
+
     private static final Duration REPLY_TIMEOUT = Duration.ofMinutes(10);
 
     /**
      * @param operations in their natural order
      * @param size the number of keys or elements
      * @param warmUps how often the commands run on other data after a start
-     * @param removalWindow the least time for which short commands are measured from the start of a removal
      */
     public record Plan(
             List<LargeOperation> operations,
@@ -44,8 +47,7 @@ public final class LargeBenchmark {
             int rounds,
             int warmUps,
             boolean cached,
-            boolean uncached,
-            Duration removalWindow) {}
+            boolean uncached) {}
 
     private final Workspace workspace;
     private final Plan plan;
@@ -211,7 +213,7 @@ public final class LargeBenchmark {
             long pid = store.processes().getFirst().pid();
             ProcessStats.resetPeak(pid);
             long bytesBefore = ProcessStats.peakBytes(pid);
-            Duration window = operation.removes() && subject != Subject.VALKEY ? plan.removalWindow() : MIN_WINDOW;
+            Duration window = operation.removes() && subject != Subject.VALKEY ? REMOVAL_WINDOW : MIN_WINDOW;
             Run run = run(operation, call, window);
             long peakBytes = ProcessStats.peakBytes(pid);
             call.check(run.timed().reply());
