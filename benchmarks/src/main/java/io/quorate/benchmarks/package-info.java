@@ -1,4 +1,4 @@
-/** Microbenchmarks, cluster benchmarks, and comparisons with other stores. */
+/** Benchmarks of clusters, and comparisons with other stores. */
 @NullMarked
 package io.quorate.benchmarks;
 

@@ -99,9 +99,9 @@ public final class FailoverBenchmark {
         long incarnation = incarnation(before, victim);
         Duration unwritable;
         try (WriteProbe writes = new WriteProbe(others(victim), affected, before.count("partitions"))) {
-            writes.timeUntilAcknowledged( PROBE_TIMEOUT);
+            writes.timeUntilAcknowledged(PROBE_TIMEOUT);
             destroy(victim);
-            unwritable = writes.timeUntilAcknowledged( WRITABLE_TIMEOUT);
+            unwritable = writes.timeUntilAcknowledged(WRITABLE_TIMEOUT);
         }
         long startedNanos = System.nanoTime();
         operator.run(ClusterControl::start, victim);

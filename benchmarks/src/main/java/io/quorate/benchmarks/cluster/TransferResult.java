@@ -24,6 +24,11 @@ public record TransferResult(double mebibytes, double seconds, LoadResult baseli
 
     public String text() {
         return "%.0f MiB copied in %.1f s, at %.0f MB/s; p99 write latency %.1f ms, %.2f times the baseline"
-                .formatted(mebibytes, seconds, megabytesPerSecond(), during.latency().p99() / 1_000, slowdown());
+                .formatted(
+                        mebibytes,
+                        seconds,
+                        megabytesPerSecond(),
+                        during.latency().p99() / 1_000,
+                        slowdown());
     }
 }

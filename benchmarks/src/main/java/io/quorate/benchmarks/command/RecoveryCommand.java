@@ -40,7 +40,8 @@ public final class RecoveryCommand extends ClusterCommand {
         if (kills > 0) {
             progress("Starting and filling three workers…");
             try (Workspace workspace = workspace(KEYS, VALUE_BYTES)) {
-                List<Outage> outages = FailoverBenchmark.kill(workspace, kills, each -> output.print(each.text(), each));
+                List<Outage> outages =
+                        FailoverBenchmark.kill(workspace, kills, each -> output.print(each.text(), each));
                 output.event("report", Outage.summary(outages));
             }
         }

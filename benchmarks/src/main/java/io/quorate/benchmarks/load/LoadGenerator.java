@@ -57,7 +57,8 @@ public final class LoadGenerator {
 
     /** Writes every key once, with the given connections and pipeline depth. */
     public void fill(Load concurrency) {
-        KeyPass pass = new KeyPass(Action.PUT, IntStream.range(0, tracker.keys()), tracker::started, tracker::acknowledged);
+        KeyPass pass =
+                new KeyPass(Action.PUT, IntStream.range(0, tracker.keys()), tracker::started, tracker::acknowledged);
         drive(pass, concurrency, FILL_TIMEOUT.plus(FILL_TIMEOUT_PER_KEY.multipliedBy(tracker.keys())));
     }
 
@@ -74,11 +75,15 @@ public final class LoadGenerator {
         IntStream sample = IntStream.iterate(0, key -> key < tracker.keys(), key -> key + step)
                 .filter(key -> tracker.oldest(key) > 0);
         List<String> lost = new ArrayList<>();
-        KeyPass pass = new KeyPass(Action.GET, sample, _ -> {}, read -> tracker.loss(read).ifPresent(lost::add));
+        KeyPass pass = new KeyPass(
+                Action.GET, sample, _ -> {}, read -> tracker.loss(read).ifPresent(lost::add));
         drive(pass, Load.READS, FILL_TIMEOUT);
         if (!lost.isEmpty()) {
             throw new LostWriteException("%s has LOST an acknowledged write of %,d keys:%n  %s"
-                    .formatted(store, lost.size(), lost.stream().limit(DESCRIBED_KEYS).collect(Collectors.joining("\n  "))));
+                    .formatted(
+                            store,
+                            lost.size(),
+                            lost.stream().limit(DESCRIBED_KEYS).collect(Collectors.joining("\n  "))));
         }
     }
 

@@ -25,8 +25,8 @@ public final class ShortCommands {
 
     /** @param ofStore connects to the servers to use */
     public ShortCommands(LoadGenerator ofStore, Content content, int database) {
-        this.generator =
-                ofStore.withOwnKeys(_ -> new RedisCodec(content, Wait.NOTHING, RedisWrite.SET_OR_GET, database, KEYS), KEYS);
+        this.generator = ofStore.withOwnKeys(
+                _ -> new RedisCodec(content, Wait.NOTHING, RedisWrite.SET_OR_GET, database, KEYS), KEYS);
     }
 
     /** The result of a task, and the latency of the commands that were due in its window. */

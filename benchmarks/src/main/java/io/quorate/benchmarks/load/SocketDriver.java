@@ -15,8 +15,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Drives all connections of one workload from one thread, because the load generator shares the machine with the servers and must use
- * little CPU.
+ * Drives all connections of one workload from one thread, because the load generator shares the machine with the servers
+ * and must use little CPU.
  */
 final class SocketDriver {
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;

@@ -47,7 +47,8 @@ final class TimedLoad implements Workload {
     LoadResult result() {
         double seconds = Math.max(1, endNanos - measuredFromNanos) / NANOS_PER_SECOND;
         LoadResult.Latency latency = LoadResult.Latency.of(latencies);
-        return new LoadResult(load.toString(), seconds, operations, operations / seconds, failed, missing, latency, firstError);
+        return new LoadResult(
+                load.toString(), seconds, operations, operations / seconds, failed, missing, latency, firstError);
     }
 
     @Override

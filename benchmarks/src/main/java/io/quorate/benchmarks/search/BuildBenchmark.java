@@ -44,7 +44,9 @@ public final class BuildBenchmark {
     /** Reports the latency of the clients while a phase runs, and fails if they have had errors. */
     private static void measure(SearchPlan plan, PacedClients clients, String name, Runnable phase) {
         double seconds = Waiting.seconds(phase);
-        plan.report("%5.1f s   %s", seconds, LoadResult.of(name, seconds, clients.takeNanos()).text());
+        plan.report(
+                "%5.1f s   %s",
+                seconds, LoadResult.of(name, seconds, clients.takeNanos()).text());
         List<String> errors = clients.takeErrors();
         if (!errors.isEmpty()) {
             throw new IllegalStateException("%,d errors, the first: %s".formatted(errors.size(), errors.getFirst()));

@@ -70,7 +70,8 @@ public final class BullMq implements AutoCloseable {
                     seconds,
                     completed,
                     completed / seconds,
-                    result.errors(), 0,
+                    result.errors(),
+                    0,
                     latency,
                     result.firstError());
         }

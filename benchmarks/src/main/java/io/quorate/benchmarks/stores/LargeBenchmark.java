@@ -42,12 +42,7 @@ public final class LargeBenchmark {
      * @param warmUps how often the commands run on other data after a start
      */
     public record Plan(
-            List<LargeOperation> operations,
-            int size,
-            int rounds,
-            int warmUps,
-            boolean cached,
-            boolean uncached) {}
+            List<LargeOperation> operations, int size, int rounds, int warmUps, boolean cached, boolean uncached) {}
 
     private final Workspace workspace;
     private final Plan plan;

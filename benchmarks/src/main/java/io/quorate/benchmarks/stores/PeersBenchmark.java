@@ -119,7 +119,8 @@ public final class PeersBenchmark {
             case SINGLE -> new Target(reference.title, ours, ours::generator, Wait.NOTHING);
             case SERVE -> fill(reference, ServeStore.start(workspace, SERVE_NODES), Wait.NOTHING);
             case ETCD -> fill(reference, EtcdStore.start(workspace), Wait.NOTHING);
-            case REPLICATED -> fill(reference, RedisStore.start(workspace, RedisStore.REPLICAS, Wait.DISKS), Wait.DISKS);
+            case REPLICATED ->
+                fill(reference, RedisStore.start(workspace, RedisStore.REPLICAS, Wait.DISKS), Wait.DISKS);
             case ASYNCHRONOUS -> fill(reference, RedisStore.asynchronous(workspace), Wait.NOTHING);
         };
     }
@@ -184,7 +185,8 @@ public final class PeersBenchmark {
             case GET, GET_64X16 -> filled.run(workload.load(), timing, usage);
             case SET_100KB -> runAndVerify(target, withLargeValues(filled), workload.load(), timing, usage);
             case MGET, MSET, LIMITER ->
-                generator(target, RedisWrite.valueOf(workload.name()), workspace.keys()).run(Load.WRITES, timing, usage);
+                generator(target, RedisWrite.valueOf(workload.name()), workspace.keys())
+                        .run(Load.WRITES, timing, usage);
             case TRANSFER -> transfers(target).run(Load.WRITES, timing, usage);
             case HOT_TRANSFER ->
                 generator(target, RedisWrite.TRANSFER, HOT_ACCOUNTS).run(Load.WRITES, timing, usage);
@@ -201,7 +203,9 @@ public final class PeersBenchmark {
             return filled.withOwnKeys(
                     slots -> EtcdCodec.ofTransfers(workspace.content(), slots, workspace.keys()), workspace.keys());
         }
-        return target.title().equals(Reference.SINGLE.title) ? filled : generator(target, RedisWrite.TRANSFER, workspace.keys());
+        return target.title().equals(Reference.SINGLE.title)
+                ? filled
+                : generator(target, RedisWrite.TRANSFER, workspace.keys());
     }
 
     private LoadGenerator withLargeValues(LoadGenerator filled) {

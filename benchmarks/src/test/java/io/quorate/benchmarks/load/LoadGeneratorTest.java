@@ -54,7 +54,8 @@ class LoadGeneratorTest {
     void openLoopLatencyIncludesQueueingTime() throws IOException {
         try (LoopbackStore store = LoopbackStore.honest()) {
             Timing tooFast = new Timing(Duration.ofMillis(50), Duration.ofMillis(200), 10_000_000);
-            LoadResult result = generator(store.address()).run(new Load(Action.PUT, 8, 1), tooFast, MeasurementListener.NONE);
+            LoadResult result =
+                    generator(store.address()).run(new Load(Action.PUT, 8, 1), tooFast, MeasurementListener.NONE);
 
             assertThat(result.latency().p50()).isGreaterThan(10_000);
         }
@@ -106,6 +107,7 @@ class LoadGeneratorTest {
     }
 
     private static LoadGenerator generator(InetSocketAddress address) {
-        return LoadGenerator.over(Routing.local(IntStream.of(address.getPort())), slots -> new RedisCodec(CONTENT, Wait.NOTHING), KEYS);
+        return LoadGenerator.over(
+                Routing.local(IntStream.of(address.getPort())), slots -> new RedisCodec(CONTENT, Wait.NOTHING), KEYS);
     }
 }

@@ -21,7 +21,9 @@ class ShortCommandsTest {
     void commandsAreSentAndMeasuredUntilTheTaskHasEnded() throws IOException {
         try (LoopbackStore store = LoopbackStore.honest()) {
             LoadGenerator generator = LoadGenerator.over(
-                    Routing.local(IntStream.of(store.address().getPort())), _ -> new RedisCodec(CONTENT, Wait.NOTHING), 1);
+                    Routing.local(IntStream.of(store.address().getPort())),
+                    _ -> new RedisCodec(CONTENT, Wait.NOTHING),
+                    1);
             ShortCommands.Observed<Boolean> observed = new ShortCommands(generator, CONTENT, 0)
                     .during(
                             () -> {
