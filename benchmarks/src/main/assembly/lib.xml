@@ -15,6 +15,12 @@
       <includes>
         <include>org.hdrhistogram:*</include>
         <include>org.postgresql:*</include>
+        <!-- Jedis and its dependencies. -->
+        <include>redis.clients:*</include>
+        <include>redis.clients.authentication:*</include>
+        <include>org.apache.commons:commons-pool2</include>
+        <include>org.json:*</include>
+        <include>com.google.code.gson:*</include>
       </includes>
     </dependencySet>
   </dependencySets>
