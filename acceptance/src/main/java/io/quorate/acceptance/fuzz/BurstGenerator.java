@@ -1,9 +1,9 @@
 package io.quorate.acceptance.fuzz;
 
-import io.quorate.acceptance.fuzz.Burst.Ending;
-import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /**
  * Generates bursts deterministically from a seed and a burst number.
@@ -13,20 +13,9 @@ import java.util.SplittableRandom;
 record BurstGenerator(long seed, RequestDictionary dictionary, int targets) {
     private static final int MAX_REQUESTS = 16;
     private static final String CLOSING_REQUEST = "GET /livez HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
-    private static final List<RequestKind> KINDS = List.of(
-            RequestKind.MIXED,
-            RequestKind.MIXED,
-            RequestKind.MIXED,
-            RequestKind.MIXED,
-            RequestKind.JSON,
-            RequestKind.JSON,
-            RequestKind.CODED,
-            RequestKind.CODED,
-            RequestKind.DAMAGED,
-            RequestKind.CUT,
-            RequestKind.CHUNKED,
-            RequestKind.LENGTHS,
-            RequestKind.OVERSIZE);
+    private static final List<RequestKind> KINDS = Stream.of(RequestKind.values())
+            .flatMap(kind -> Collections.nCopies(kind.weight, kind).stream())
+            .toList();
 
     Burst burst(long number) {
         RandomChoices random = new RandomChoices(new SplittableRandom(mix(seed, number)));
@@ -37,17 +26,12 @@ record BurstGenerator(long seed, RequestDictionary dictionary, int targets) {
         for (int i = 0; i < requests; i++) {
             text.append(request(kind, random));
         }
-        Ending ending = switch (kind) {
-            case MIXED, JSON, CODED -> Ending.CONNECTION_CLOSE;
-            case DAMAGED, CHUNKED, LENGTHS, OVERSIZE -> Ending.IDLE_TIMEOUT;
-            case CUT -> Ending.RESET;
-        };
         switch (kind) {
             case DAMAGED -> mutateBytes(text, random);
             case CUT -> text.setLength(1 + random.below(text.length()));
             default -> text.append(CLOSING_REQUEST);
         }
-        return new Burst(number, kind, target, requests, text.toString().getBytes(StandardCharsets.ISO_8859_1), ending);
+        return new Burst(number, kind, target, requests, text.toString());
     }
 
     /** Decorrelates consecutive burst numbers with the MurmurHash3 finalizer. */
@@ -58,7 +42,7 @@ record BurstGenerator(long seed, RequestDictionary dictionary, int targets) {
         return bits ^ (bits >>> 33);
     }
 
-    private RequestText request(RequestKind kind, RandomChoices random) {
+    private String request(RequestKind kind, RandomChoices random) {
         return switch (kind) {
             case MIXED, DAMAGED, CUT -> mixed(dictionary.line(random), random);
             case CODED ->
@@ -77,9 +61,9 @@ record BurstGenerator(long seed, RequestDictionary dictionary, int targets) {
         };
     }
 
-    private static RequestText mixed(String line, RandomChoices random) {
+    private static String mixed(String line, RandomChoices random) {
         RequestText request = new RequestText(line).headers(random);
-        return random.oneIn(3) ? request : request.body(random.any(RequestDictionary.BODIES));
+        return random.oneIn(3) ? request.withoutBody() : request.body(random.any(RequestDictionary.BODIES));
     }
 
     private static void mutateBytes(StringBuilder text, RandomChoices random) {
@@ -89,7 +73,7 @@ record BurstGenerator(long seed, RequestDictionary dictionary, int targets) {
                 case 0 -> text.setCharAt(at, random.anyByte());
                 case 1 -> text.insert(at, random.anyByte());
                 case 2 -> text.deleteCharAt(at).append(' ');
-                default -> text.setLength(Math.max(text.length() / 2, at) + 1 > text.length() ? text.length() : at + 1);
+                default -> text.setLength(at + 1);
             }
         }
     }

@@ -8,86 +8,63 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 
-/** Sends random requests to a cluster, validates every response, and verifies the cluster's data afterwards. */
-final class Fuzz {
+/**
+ * Sends random requests to a cluster, validates every response, and verifies the cluster's data afterwards.
+ *
+ * @param ports of the controller and of the workers
+ * @param events receives progress messages
+ */
+record Fuzz(List<Integer> ports, FuzzReport report, Consumer<String> events) {
     private static final long PROGRESS_INTERVAL = 100_000;
-
-    private final FuzzedCluster cluster;
-    private final long seed;
-    private final int connections;
-    private final Consumer<String> events;
-    private final FuzzStatistics statistics;
-
-    /**
-     * @param connections the number of concurrent connections
-     * @param events receives progress messages
-     */
-    Fuzz(FuzzedCluster cluster, long seed, int connections, FuzzStatistics statistics, Consumer<String> events) {
-        this.cluster = cluster;
-        this.seed = seed;
-        this.connections = connections;
-        this.statistics = statistics;
-        this.events = events;
-    }
 
     /**
      * Sends consecutively numbered bursts until at least {@code requests} requests have been sent.
      *
      * @param first the number of the first burst
+     * @param connections the number of concurrent connections
      */
-    FuzzReport run(long first, long requests) {
-        List<Integer> ports = cluster.ports();
-        long startNanos = System.nanoTime();
+    void run(long first, long requests, int connections) {
         try (Http http = new Http();
                 ControllerView controller = new ControllerView("http://127.0.0.1:" + ports.getFirst())) {
-            CanaryKeys canaries =
-                    new CanaryKeys(http, controller, ports.subList(1, ports.size()), statistics::violation);
+            CanaryKeys canaries = new CanaryKeys(http, controller, ports.subList(1, ports.size()), report::violation);
             canaries.resetAndAwaitHealthy();
             canaries.write("before");
-            sendAll(generator(canaries, ports), ports, new AtomicLong(first), requests);
+            RequestDictionary dictionary = RequestDictionary.of(ports.subList(0, 2).stream()
+                    .map(port -> canaries.get(port, "/openapi.json").json())
+                    .toList());
+            BurstGenerator generator = new BurstGenerator(report.seed, dictionary, ports.size());
+            AtomicLong next = new AtomicLong(first);
+            try (ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor()) {
+                for (int sender = 0; sender < connections; sender++) {
+                    senders.execute(() -> {
+                        while (report.sent() < requests) {
+                            send(generator.burst(next.getAndIncrement()));
+                        }
+                    });
+                }
+            }
             canaries.resetAndAwaitHealthy();
             canaries.check("before");
             canaries.write("after");
             canaries.check("after");
         }
-        return statistics.report(seed, (System.nanoTime() - startNanos) / 1e9);
     }
 
-    private BurstGenerator generator(CanaryKeys canaries, List<Integer> ports) {
-        RequestDictionary dictionary = RequestDictionary.of(ports.subList(0, 2).stream()
-                .map(port -> canaries.get(port, "/openapi.json").json())
-                .toList());
-        return new BurstGenerator(seed, dictionary, ports.size());
-    }
-
-    private void sendAll(BurstGenerator generator, List<Integer> ports, AtomicLong next, long requests) {
-        AtomicLong nextProgress = new AtomicLong(PROGRESS_INTERVAL);
-        try (ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor()) {
-            IntStream.range(0, connections)
-                    .forEach(sender -> senders.execute(() -> {
-                        while (statistics.sent() < requests) {
-                            Burst burst = generator.burst(next.getAndIncrement());
-                            send(burst, ports.get(burst.target()));
-                            long threshold = nextProgress.get();
-                            if (statistics.sent() >= threshold
-                                    && nextProgress.compareAndSet(threshold, threshold + PROGRESS_INTERVAL)) {
-                                events.accept(threshold + " requests sent");
-                            }
-                        }
-                    }));
-        }
-    }
-
-    private void send(Burst burst, int port) {
+    private void send(Burst burst) {
         try {
-            Received received = FuzzConnection.send(burst, port);
-            statistics.add(burst, received, ResponseRules.violations(burst, received));
+            Received received = FuzzConnection.send(burst, ports.get(burst.target()));
+            long sent = report.add(burst, received);
+            if (sent % PROGRESS_INTERVAL < burst.requests()) {
+                events.accept(sent - sent % PROGRESS_INTERVAL + " requests sent");
+            }
+            ResponseRules.violations(burst, received)
+                    .forEach(
+                            each -> report.violation("burst " + burst.number() + ", " + each + "\nto " + burst.text()));
         } catch (IOException refused) {
-            statistics.violation("cannot connect for burst " + burst.number() + ": " + refused);
+            report.violation("cannot connect for burst " + burst.number() + ": " + refused);
         } catch (RuntimeException bug) {
-            statistics.violation("cannot validate burst " + burst.number() + ": " + bug);
+            report.violation("cannot validate burst " + burst.number() + ": " + bug);
         }
     }
 }

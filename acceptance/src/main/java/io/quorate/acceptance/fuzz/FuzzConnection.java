@@ -1,12 +1,12 @@
 package io.quorate.acceptance.fuzz;
 
 import io.quorate.acceptance.harness.Tasks;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 
 /** Sends each burst over a new connection. */
@@ -29,48 +29,43 @@ final class FuzzConnection {
             // Close with a reset to avoid TIME_WAIT.
             socket.setSoLinger(true, 0);
             socket.setTcpNoDelay(true);
-            if (burst.ending() == Burst.Ending.RESET) {
-                write(socket, burst.bytes());
-                return new Received(new byte[0], false);
+            if (burst.kind() == RequestKind.CUT) {
+                write(socket, burst);
+                return Received.parse("", false);
             }
-            ByteArrayOutputStream received = new ByteArrayOutputStream();
-            var isClosed =
-                    CompletableFuture.supplyAsync(() -> read(socket, burst, received), Thread.ofVirtual()::start);
-            write(socket, burst.bytes());
-            boolean closed = Tasks.join(isClosed);
-            return new Received(received.toByteArray(), closed);
+            var received = CompletableFuture.supplyAsync(() -> read(socket, burst), Thread.ofVirtual()::start);
+            write(socket, burst);
+            return Tasks.join(received);
         }
     }
 
     /** Ignores write errors, because the server may respond and close before it has read everything. */
-    private static void write(Socket socket, byte[] bytes) {
+    private static void write(Socket socket, Burst burst) {
         try {
-            socket.getOutputStream().write(bytes);
+            socket.getOutputStream().write(burst.text().getBytes(StandardCharsets.ISO_8859_1));
         } catch (IOException closed) {
             // The response received so far gives the reason.
         }
     }
 
-    /** Reads until the server closes the connection or the read times out. Returns whether the server closed it. */
-    private static boolean read(Socket socket, Burst burst, ByteArrayOutputStream received) {
+    /** Reads until the server closes the connection or the read times out. */
+    private static Received read(Socket socket, Burst burst) {
+        StringBuilder text = new StringBuilder();
         byte[] buffer = new byte[BUFFER_BYTES];
         long startedNanos = System.nanoTime();
         try {
-            socket.setSoTimeout(
-                    burst.ending() == Burst.Ending.CONNECTION_CLOSE ? RESPONSE_TIMEOUT_MILLIS : IDLE_TIMEOUT_MILLIS);
+            socket.setSoTimeout(burst.kind().isWellFramed() ? RESPONSE_TIMEOUT_MILLIS : IDLE_TIMEOUT_MILLIS);
             InputStream in = socket.getInputStream();
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-                received.write(buffer, 0, read);
+                text.append(new String(buffer, 0, read, StandardCharsets.ISO_8859_1));
                 boolean isLong = System.nanoTime() - startedNanos > MAX_WATCH_NANOS;
-                if (isLong && RawResponse.parse(received.toByteArray()).isOpenWatch()) {
-                    return false;
+                if (isLong && Received.parse(text.toString(), false).isOpenWatch()) {
+                    return Received.parse(text.toString(), false);
                 }
             }
-            return true;
-        } catch (SocketTimeoutException timedOut) {
-            return false;
-        } catch (IOException reset) {
-            return true;
+            return Received.parse(text.toString(), true);
+        } catch (IOException timeoutOrReset) {
+            return Received.parse(text.toString(), !(timeoutOrReset instanceof SocketTimeoutException));
         }
     }
 }

@@ -1,11 +1,24 @@
 package io.quorate.acceptance.fuzz;
 
 import io.quorate.acceptance.harness.ToolCommand;
+import io.quorate.acceptance.torture.machine.RunCleanup;
+import io.quorate.node.cluster.ClusterDirectory;
+import io.quorate.node.cluster.ClusterRequest;
+import io.quorate.node.cluster.RunningCluster;
+import io.quorate.node.config.PropertiesFile;
+import io.quorate.node.config.Role;
+import io.quorate.node.config.Settings;
 import io.quorate.node.logging.LogSetup;
+import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -13,10 +26,12 @@ import picocli.CommandLine.Option;
 @Command(
         name = "quorate fuzz",
         description = {
-            "Starts a cluster, sends it random HTTP requests, and verifies the responses and the stored" + " data.",
+            "Starts a cluster, sends it random HTTP requests, and verifies the responses and the stored data.",
             "Exit codes: 0 no violations, 1 could not run, 2 usage error, 3 violations found."
         })
 public final class FuzzMain extends ToolCommand {
+    private static final int WORKERS = 4;
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
 
     @Option(names = "--requests", paramLabel = "N", description = "The minimum number of requests.")
     private long requests = 100_000;
@@ -58,11 +73,7 @@ public final class FuzzMain extends ToolCommand {
     }
 
     public static void main(String[] arguments) {
-        System.exit(commandLine(true).execute(arguments));
-    }
-
-    static CommandLine commandLine(boolean ownsJvm) {
-        return commandLine(new FuzzMain(ownsJvm));
+        System.exit(commandLine(new FuzzMain(true)).execute(arguments));
     }
 
     @Override
@@ -74,22 +85,49 @@ public final class FuzzMain extends ToolCommand {
             LogSetup.selectWithFile("text", "warn", directory.resolve("log.txt"));
         }
 
-        FuzzReport report = run(directory, orRandom(seed));
-        output.print(report.text(), report);
-        return report.isClean() ? ExitCode.OK : ExitCode.VIOLATION;
-    }
-
-    private FuzzReport run(Path directory, long runSeed) {
-        FuzzStatistics statistics = new FuzzStatistics();
-        try (FuzzedCluster cluster = new FuzzedCluster(directory, port, statistics::violation)) {
-            Long only = burst;
-            Fuzz fuzz = new Fuzz(cluster, runSeed, only == null ? connections : 1, statistics, this::event);
-            event("seed " + runSeed + ", the cluster is ready");
-            return only == null ? fuzz.run(0, requests) : fuzz.run(only, 1);
+        FuzzReport report = new FuzzReport(orRandom(seed));
+        RunningCluster cluster = start(directory, report);
+        try {
+            List<String> missing = cluster.awaitReady(READY_TIMEOUT);
+            if (!missing.isEmpty()) {
+                throw new IllegalStateException("The cluster is not ready: " + String.join("; ", missing));
+            }
+            output.event("fuzz", "seed " + report.seed + ", the cluster is ready");
+            long startNanos = System.nanoTime();
+            List<Integer> ports =
+                    IntStream.rangeClosed(port, port + WORKERS).boxed().toList();
+            Fuzz fuzz = new Fuzz(ports, report, line -> output.event("fuzz", line));
+            if (burst == null) {
+                fuzz.run(0, requests, connections);
+            } else {
+                fuzz.run(burst, 1, 1);
+            }
+            output.print(report.finish(System.nanoTime() - startNanos), report);
+            return report.isClean() ? ExitCode.OK : ExitCode.VIOLATION;
+        } finally {
+            cluster.stopAll();
         }
     }
 
-    private void event(String line) {
-        output.event("fuzz", line);
+    /** Starts a controller and the workers in this process, in place of an earlier cluster in the directory. */
+    private RunningCluster start(Path directory, FuzzReport report) {
+        if (Files.exists(directory.resolve("cluster.json"))) {
+            RunCleanup.deleteAllIn(directory);
+        }
+        try {
+            Settings settings = Settings.of(Role.CLUSTER, Map.of(), Map.of("PARTITIONS", "16"), PropertiesFile.NONE);
+            var request = new ClusterRequest(Optional.of(1), Optional.of(WORKERS), Optional.of(port), settings);
+            var cluster = RunningCluster.prepare(
+                    new ClusterDirectory(directory), request, false, new RunningCluster.Events() {
+                        @Override
+                        public void nodeExited(String id, String line) {
+                            report.violation(id + " exited unexpectedly: " + line);
+                        }
+                    });
+            cluster.start();
+            return cluster;
+        } catch (CommandFailedException refused) {
+            throw new IllegalStateException("The cluster cannot start: " + refused.getMessage(), refused);
+        }
     }
 }

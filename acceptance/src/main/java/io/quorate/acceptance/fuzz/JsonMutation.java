@@ -1,16 +1,15 @@
 package io.quorate.acceptance.fuzz;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.util.RawValue;
 
 /** Applies random mutations to a JSON document. */
 final class JsonMutation {
-    private static final JsonMapper MAPPER = new JsonMapper();
     /**
      * Always set to a foreign cluster ID. Otherwise a request could register a phantom worker, which would stay until
      * it timed out.
@@ -18,7 +17,6 @@ final class JsonMutation {
     private static final String CLUSTER = "cluster";
 
     private static final String ANOTHER_CLUSTER = "11111111-1111-4111-8111-111111111111";
-    private static final String PLACEHOLDER = "\"replaced here\"";
     private static final int NESTING_DEPTH = 600;
     /** None of these numbers is a valid value of a cluster setting. */
     private static final List<String> VALUES = List.of(
@@ -52,52 +50,31 @@ final class JsonMutation {
         if (changed instanceof ObjectNode object && object.has(CLUSTER)) {
             object.put(CLUSTER, ANOTHER_CLUSTER);
         }
-        List<String> values = new ArrayList<>();
-        for (int i = 1 + random.below(3); i > 0; i--) {
-            change(changed, random, values);
+        for (int i = 1 + random.below(3); i > 0 && changed.isContainer(); i--) {
+            change(changed, random);
         }
-        String text = changed.toString();
-        for (String value : values) {
-            int placeholder = text.indexOf(PLACEHOLDER);
-            text = placeholder < 0
-                    ? text
-                    : text.substring(0, placeholder) + value + text.substring(placeholder + PLACEHOLDER.length());
-        }
-        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+        return new String(changed.toString().getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 
-    private static void change(JsonNode document, RandomChoices random, List<String> values) {
-        List<JsonNode> containers = new ArrayList<>();
-        collect(document, containers);
-        if (containers.isEmpty()) {
-            return;
-        }
-        JsonNode placeholder = MAPPER.readTree(PLACEHOLDER);
-        switch (random.any(containers)) {
-            case ObjectNode object -> {
-                List<String> names = object.propertyNames().stream()
-                        .filter(name -> !name.equals(CLUSTER))
-                        .toList();
-                String name = names.isEmpty() || random.oneIn(6) ? "further" : random.any(names);
-                if (random.oneIn(4)) {
-                    object.remove(name);
-                } else {
-                    object.set(name, placeholder);
-                    values.add(random.any(VALUES));
-                }
+    private static void change(JsonNode document, RandomChoices random) {
+        JsonNode container = random.any(containers(document).toList());
+        if (container instanceof ObjectNode object) {
+            List<String> names = object.propertyNames().stream()
+                    .filter(name -> !name.equals(CLUSTER))
+                    .toList();
+            String name = names.isEmpty() || random.oneIn(6) ? "further" : random.any(names);
+            if (random.oneIn(4)) {
+                object.remove(name);
+            } else {
+                object.putRawValue(name, new RawValue(random.any(VALUES)));
             }
-            case ArrayNode array -> {
-                array.add(placeholder);
-                values.add(random.any(VALUES));
-            }
-            default -> throw new IllegalStateException("no container");
+        } else if (container instanceof ArrayNode array) {
+            array.addRawValue(new RawValue(random.any(VALUES)));
         }
     }
 
-    private static void collect(JsonNode node, List<JsonNode> containers) {
-        if (node.isContainer()) {
-            containers.add(node);
-        }
-        node.forEach(child -> collect(child, containers));
+    private static Stream<JsonNode> containers(JsonNode node) {
+        return Stream.concat(Stream.of(node), node.valueStream().flatMap(JsonMutation::containers))
+                .filter(JsonNode::isContainer);
     }
 }

@@ -107,31 +107,38 @@ final class MalformedRequests {
         return mutated.toString();
     }
 
-    static RequestText chunked(String line, RandomChoices random) {
+    static String chunked(String line, RandomChoices random) {
         RequestText request = new RequestText(line)
                 .headers(random)
                 .header(random.oneIn(5) ? "Transfer-Encoding: gzip, chunked" : "Transfer-Encoding: chunked");
         if (random.oneIn(5)) {
             request.header("Content-Length: " + random.any(LENGTHS));
         }
-        return request.bodyWithoutLength(random.any(CHUNKS));
+        return request.withoutBody() + random.any(CHUNKS);
     }
 
-    static RequestText lengths(String line, RandomChoices random) {
+    static String lengths(String line, RandomChoices random) {
         RequestText request = new RequestText(line).headers(random).header("Content-Length: " + random.any(LENGTHS));
         if (random.oneIn(3)) {
             request.header("Content-Length: " + random.any(LENGTHS));
         }
-        return request.bodyWithoutLength(random.any(RequestDictionary.BODIES));
+        return request.withoutBody() + random.any(RequestDictionary.BODIES);
     }
 
-    static RequestText oversize(String line, RandomChoices random) {
+    static String oversize(String line, RandomChoices random) {
         return switch (random.below(6)) {
-            case 0 -> new RequestText(line + "k".repeat(LINE_BYTES));
-            case 1 -> new RequestText("GET /kv/" + "k".repeat(4_090 + random.below(10)));
-            case 2 -> new RequestText(line).header("X-Long: " + "h".repeat(HEADER_BYTES));
-            case 3 -> new RequestText(line).header("X: y\r\n".repeat(HEADER_BYTES / 4) + "X: y");
-            case 4 -> new RequestText(line).header("h".repeat(HEADER_BYTES) + ": x");
+            case 0 -> new RequestText(line + "k".repeat(LINE_BYTES)).withoutBody();
+            case 1 -> new RequestText("GET /kv/" + "k".repeat(4_090 + random.below(10))).withoutBody();
+            case 2 ->
+                new RequestText(line)
+                        .header("X-Long: " + "h".repeat(HEADER_BYTES))
+                        .withoutBody();
+            case 3 ->
+                new RequestText(line)
+                        .header("X: y\r\n".repeat(HEADER_BYTES / 4) + "X: y")
+                        .withoutBody();
+            case 4 ->
+                new RequestText(line).header("h".repeat(HEADER_BYTES) + ": x").withoutBody();
             // Large bodies are rare because they are slow to send.
             default ->
                 random.oneIn(10)

@@ -3,7 +3,6 @@ package io.quorate.acceptance.fuzz;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -136,19 +135,22 @@ record RequestDictionary(List<Operation> operations, List<JsonNode> bodies) {
     /** @param documents the OpenAPI documents of all roles */
     static RequestDictionary of(List<JsonNode> documents) {
         List<Operation> operations = new ArrayList<>();
+        List<JsonNode> bodies = new ArrayList<>();
         for (JsonNode document : documents) {
             document.path("paths")
-                    .properties()
-                    .forEach(path -> path.getValue().properties().stream()
-                            .filter(method -> method.getValue().has("operationId"))
-                            .forEach(method -> operations.add(new Operation(
-                                    method.getKey().toUpperCase(Locale.ROOT),
-                                    path.getKey(),
-                                    parameters(document, method.getValue())))));
+                    .forEachEntry((path, methods) -> methods.forEachEntry((method, operation) -> {
+                        if (operation.has("operationId")) {
+                            operations.add(new Operation(
+                                    method.toUpperCase(Locale.ROOT), path, parameters(document, operation)));
+                            JsonNode content = operation.at("/requestBody/content/application~1json");
+                            content.optional("example").ifPresent(bodies::add);
+                            content.path("examples")
+                                    .forEach(
+                                            example -> example.optional("value").ifPresent(bodies::add));
+                        }
+                    }));
         }
-        return new RequestDictionary(
-                List.copyOf(operations),
-                documents.stream().flatMap(RequestDictionary::bodies).toList());
+        return new RequestDictionary(operations, bodies);
     }
 
     private static List<String> parameters(JsonNode document, JsonNode operation) {
@@ -162,18 +164,6 @@ record RequestDictionary(List<Operation> operations, List<JsonNode> bodies) {
                 .map(parameter -> parameter.path("name").asString("") + "="
                         + parameter.path("example").asString(""))
                 .toList();
-    }
-
-    private static Stream<JsonNode> bodies(JsonNode document) {
-        return document.path("paths")
-                .valueStream()
-                .flatMap(path -> path.valueStream()
-                        .map(operation ->
-                                operation.path("requestBody").path("content").path("application/json"))
-                        .flatMap(content -> Stream.concat(
-                                Stream.of(content.path("example")),
-                                content.path("examples").valueStream().map(example -> example.path("value"))))
-                        .filter(example -> !example.isMissingNode()));
     }
 
     /** Returns the method and target of a random API request. */
@@ -210,12 +200,10 @@ record RequestDictionary(List<Operation> operations, List<JsonNode> bodies) {
         boolean singleKey = random.oneIn(2);
         boolean pulls = random.oneIn(50);
         List<Operation> candidates = operations.stream()
-                .filter(operation -> singleKey ? operation.path().contains("{key}") : pulls || !isPull(operation))
+                .filter(operation -> singleKey
+                        ? operation.path().contains("{key}")
+                        : pulls || !operation.path().equals("/pull"))
                 .toList();
         return random.any(candidates.isEmpty() ? operations : candidates);
-    }
-
-    private static boolean isPull(Operation operation) {
-        return operation.path().equals("/pull");
     }
 }

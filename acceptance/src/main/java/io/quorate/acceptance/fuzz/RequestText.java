@@ -3,7 +3,6 @@ package io.quorate.acceptance.fuzz;
 /** Builds the text of one request, with one character per byte (Latin-1). */
 final class RequestText {
     private final StringBuilder head = new StringBuilder();
-    private String body = "";
 
     /** @param line method and target */
     RequestText(String line) {
@@ -23,20 +22,12 @@ final class RequestText {
         return this;
     }
 
-    /** Sets the body and its Content-Length. */
-    RequestText body(String latin1) {
-        body = latin1;
-        return header("Content-Length: " + latin1.length());
+    /** Returns the request with this body and its Content-Length. */
+    String body(String latin1) {
+        return header("Content-Length: " + latin1.length()).withoutBody() + latin1;
     }
 
-    /** Sets the body without adding a Content-Length. */
-    RequestText bodyWithoutLength(String latin1) {
-        body = latin1;
-        return this;
-    }
-
-    @Override
-    public String toString() {
-        return head + "\r\n" + body;
+    String withoutBody() {
+        return head + "\r\n";
     }
 }

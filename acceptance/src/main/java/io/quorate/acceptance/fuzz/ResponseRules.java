@@ -16,7 +16,6 @@ final class ResponseRules {
     private static final Set<Integer> DOCUMENTED_SERVER_ERRORS = Set.of(503, 504, 507);
     private static final Pattern INTERNALS = Pattern.compile(
             "\\bat [\\w.$/]+\\([\\w ]+(\\.java:\\d+)?\\)|\\b\\w*(Exception|Error)\\b|\\bio\\.(quorate|vertx|netty)\\.");
-    private static final JsonMapper MAPPER = new JsonMapper();
 
     private ResponseRules() {}
 
@@ -39,21 +38,15 @@ final class ResponseRules {
     }
 
     private static Optional<String> problem(RawResponse response) {
-        if (!response.headers().getOrDefault("Content-Type", "").equals("application/problem+json")) {
+        if (!response.header("Content-Type").equals("application/problem+json")) {
             return Optional.of("the error response is not application/problem+json");
         }
         // A response to HEAD has a Content-Length but no body.
-        return response.body().isEmpty()
-                        && !response.headers()
-                                .getOrDefault("Content-Length", "0")
-                                .equals("0")
-                ? Optional.empty()
-                : malformed(response);
-    }
-
-    private static Optional<String> malformed(RawResponse response) {
+        if (response.body().isEmpty() && !response.header("Content-Length").matches("0?")) {
+            return Optional.empty();
+        }
         try {
-            JsonNode body = MAPPER.readTree(response.body().getBytes(StandardCharsets.ISO_8859_1));
+            JsonNode body = JsonMapper.shared().readTree(response.body().getBytes(StandardCharsets.ISO_8859_1));
             boolean complete = body.path("type").asString("").startsWith("urn:quorate:problem:")
                     && body.path("status").asInt(0) == response.status()
                     && !body.path("title").asString("").isEmpty()
@@ -68,33 +61,29 @@ final class ResponseRules {
 
     /** Returns the violations in everything received on a connection. */
     static List<String> violations(Burst burst, Received received) {
-        RawResponse.Stream stream = RawResponse.parse(received.bytes());
         List<String> violations = new ArrayList<>();
-        stream.responses()
-                .forEach(response -> violations(response)
-                        .forEach(violation ->
-                                violations.add(violation + ": " + response.head() + "\n" + response.body())));
-        if (!stream.isValidPrefix()) {
-            violations.add("received bytes that are not an HTTP response: " + stream.rest());
+        for (RawResponse response : received.responses()) {
+            violations(response)
+                    .forEach(each -> violations.add(each + ": " + response.head() + "\n" + response.body()));
         }
-        if (burst.ending() == Burst.Ending.CONNECTION_CLOSE) {
-            checkResponseCount(burst, received, stream).ifPresent(violations::add);
+        if (!received.isValidPrefix()) {
+            violations.add("received bytes that are not an HTTP response: " + received.rest());
+        }
+        if (burst.kind().isWellFramed() && !received.isOpenWatch()) {
+            checkResponseCount(burst, received).ifPresent(violations::add);
         }
         return violations;
     }
 
-    private static Optional<String> checkResponseCount(Burst burst, Received received, RawResponse.Stream stream) {
-        if (stream.isOpenWatch()) {
-            return Optional.empty();
-        }
+    private static Optional<String> checkResponseCount(Burst burst, Received received) {
         if (!received.closed()) {
             return Optional.of("the server neither responded nor closed the connection");
         }
-        long finalResponses = stream.responses().stream()
+        long finalResponses = received.responses().stream()
                 .filter(response -> response.status() >= 200)
                 .count();
-        boolean closedEarly =
-                !stream.responses().isEmpty() && stream.responses().getLast().closes();
+        boolean closedEarly = !received.responses().isEmpty()
+                && received.responses().getLast().header("Connection").equalsIgnoreCase("close");
         return finalResponses == burst.requests() + 1 || closedEarly
                 ? Optional.empty()
                 : Optional.of(burst.requests() + 1 + " requests received " + finalResponses + " responses");

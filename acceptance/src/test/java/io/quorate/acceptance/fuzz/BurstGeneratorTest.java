@@ -2,7 +2,6 @@ package io.quorate.acceptance.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -29,11 +28,13 @@ class BurstGeneratorTest {
     void burstsAreDeterminedBySeedAndNumber() {
         BurstGenerator again = new BurstGenerator(5, dictionary, 3);
         for (long number = 0; number < 100; number++) {
-            assertThat(text(again.burst(number))).isEqualTo(text(generator.burst(number)));
+            assertThat(again.burst(number).text())
+                    .isEqualTo(generator.burst(number).text());
         }
-        Set<String> texts = bursts().map(BurstGeneratorTest::text).collect(Collectors.toSet());
+        Set<String> texts = bursts().map(Burst::text).collect(Collectors.toSet());
         assertThat(texts).hasSizeGreaterThan(1_500);
-        assertThat(text(new BurstGenerator(6, dictionary, 3).burst(0))).isNotEqualTo(text(generator.burst(0)));
+        assertThat(new BurstGenerator(6, dictionary, 3).burst(0).text())
+                .isNotEqualTo(generator.burst(0).text());
     }
 
     @Test
@@ -45,14 +46,14 @@ class BurstGeneratorTest {
 
     @Test
     void rangeDeletesAreNeverConfirmed() {
-        assertThat(bursts().filter(burst -> burst.kind() == RequestKind.MIXED).map(BurstGeneratorTest::text))
+        assertThat(bursts().filter(burst -> burst.kind() == RequestKind.MIXED).map(Burst::text))
                 .noneMatch(text -> text.contains("DELETE /keys?confirm="))
                 .anyMatch(text -> text.contains("GET /keys?confirm="));
     }
 
     @Test
     void heartbeatsNeverRegisterAPhantomWorker() {
-        assertThat(bursts().filter(burst -> burst.kind() == RequestKind.JSON).map(BurstGeneratorTest::text))
+        assertThat(bursts().filter(burst -> burst.kind() == RequestKind.JSON).map(Burst::text))
                 .noneMatch(text -> text.contains("\"cluster\":null"))
                 .anyMatch(text -> text.contains("\"cluster\":\"11111111-"));
     }
@@ -63,9 +64,5 @@ class BurstGeneratorTest {
 
     private static JsonNode document() {
         return new JsonMapper().readTree(DOCUMENT);
-    }
-
-    private static String text(Burst burst) {
-        return new String(burst.bytes(), StandardCharsets.ISO_8859_1);
     }
 }

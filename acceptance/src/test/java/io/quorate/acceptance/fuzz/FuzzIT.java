@@ -3,6 +3,7 @@ package io.quorate.acceptance.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.cluster.PortBlock;
+import io.quorate.acceptance.harness.ToolCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -22,7 +23,7 @@ class FuzzIT {
                 .resolve("fuzz");
         StringWriter printed = new StringWriter();
 
-        int exitCode = FuzzMain.commandLine(false)
+        int exitCode = ToolCommand.commandLine(new FuzzMain(false))
                 .setOut(new PrintWriter(printed))
                 .setErr(new PrintWriter(printed))
                 .execute("--requests=10000", "--seed=20", "--data=" + directory, "--port=" + PortBlock.free());

@@ -2,7 +2,6 @@ package io.quorate.acceptance.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,7 +96,7 @@ class ResponseRulesTest {
         assertThat(violations(2, OK + OK)).hasSize(1).first().asString().contains("3 requests received 2 responses");
         String closing = OK.replace("Content-Length", "Connection: close\r\nContent-Length");
         assertThat(violations(2, OK + closing)).isEmpty();
-        assertThat(ResponseRules.violations(burst(0), new Received(new byte[0], false)))
+        assertThat(ResponseRules.violations(burst(0), Received.parse("", false)))
                 .hasSize(1);
     }
 
@@ -107,11 +106,10 @@ class ResponseRulesTest {
     }
 
     private static List<String> violations(int requests, String responses) {
-        return ResponseRules.violations(
-                burst(requests), new Received(responses.getBytes(StandardCharsets.ISO_8859_1), true));
+        return ResponseRules.violations(burst(requests), Received.parse(responses, true));
     }
 
     private static Burst burst(int requests) {
-        return new Burst(0, RequestKind.MIXED, 0, requests, new byte[0], Burst.Ending.CONNECTION_CLOSE);
+        return new Burst(0, RequestKind.MIXED, 0, requests, "");
     }
 }
