@@ -12,12 +12,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The file format of a history, version 1: one JSON object per line and operation.
@@ -36,6 +38,7 @@ public final class HistoryCodec {
     /** Escapes everything beyond ASCII, because UTF-8 cannot encode an unpaired surrogate. */
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
+            .enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .enable(DeserializationFeature.USE_LONG_FOR_INTS, DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
@@ -43,18 +46,22 @@ public final class HistoryCodec {
     private HistoryCodec() {}
 
     public static String line(Operation operation) {
-        Map<String, Object> fields = new TreeMap<>();
-        fields.put("v", VERSION);
-        fields.put("id", operation.id());
-        fields.put("client", operation.client());
-        fields.put("key", operation.key());
-        fields.put("start", operation.startNanos());
+        return MAPPER.writeValueAsString(members(operation));
+    }
+
+    private static ObjectNode members(Operation operation) {
+        ObjectNode line = MAPPER.createObjectNode()
+                .put("v", VERSION)
+                .put("id", operation.id())
+                .put("client", operation.client())
+                .put("key", operation.key())
+                .put("start", operation.startNanos());
         if (operation.endNanos() != Operation.NEVER) {
-            fields.put("end", operation.endNanos());
+            line.put("end", operation.endNanos());
         }
-        putCall(fields, operation.call());
-        putResult(fields, operation.result());
-        return MAPPER.writeValueAsString(fields);
+        putCall(line, operation.call());
+        putResult(line, operation.result());
+        return line;
     }
 
     /**
@@ -82,138 +89,105 @@ public final class HistoryCodec {
         return List.copyOf(operations.values());
     }
 
-    private static Operation operation(String line) {
-        if (line.length() > MAX_LINE_CHARS) {
+    /** Converts the members leniently, and then requires that the operation is written with the same ones. */
+    private static Operation operation(String text) {
+        if (text.length() > MAX_LINE_CHARS) {
             throw new IllegalArgumentException("longer than %d characters".formatted(MAX_LINE_CHARS));
         }
-        if (!(MAPPER.readValue(line, Object.class) instanceof Map<?, ?> members)) {
-            throw new IllegalArgumentException("not a JSON object");
-        }
-        Fields fields = new Fields(members);
-        long version = fields.number("v");
+        JsonNode line = MAPPER.readTree(text);
+        long version = line.required("v").asLong();
         if (version != VERSION) {
             throw new IllegalArgumentException("unsupported version %d; expected %d".formatted(version, VERSION));
         }
         Operation operation = new Operation(
-                fields.number("id"),
-                fields.string("client"),
-                fields.string("key"),
-                call(fields),
-                fields.number("start"),
-                fields.optional("end", Long.class).orElse(Operation.NEVER),
-                result(fields));
-        if (!members.isEmpty()) {
-            throw new IllegalArgumentException("unexpected members: " + members.keySet());
+                line.required("id").asLong(),
+                line.required("client").asString(),
+                line.required("key").asString(),
+                call(line),
+                line.required("start").asLong(),
+                line.path("end").asLong(Operation.NEVER),
+                result(line));
+        ObjectNode written = members(operation);
+        List<String> wrong = line.propertyNames().stream()
+                .filter(name -> !line.path(name).equals(written.path(name)))
+                .toList();
+        if (!wrong.isEmpty()) {
+            throw new IllegalArgumentException("unexpected or invalid members: " + wrong);
         }
         return operation;
     }
 
-    /** The members of a line. Reading a member removes it. */
-    private record Fields(Map<?, ?> remaining) {
-        String string(String name) {
-            return required(name, String.class);
-        }
-
-        long number(String name) {
-            return required(name, Long.class);
-        }
-
-        <T> Optional<T> optional(String name, Class<T> type) {
-            if (remaining.containsKey(name) && !type.isInstance(remaining.get(name))) {
-                throw new IllegalArgumentException("'%s' is not a %s".formatted(name, type.getSimpleName()));
-            }
-            return Optional.ofNullable(remaining.remove(name)).map(type::cast);
-        }
-
-        private <T> T required(String name, Class<T> type) {
-            return optional(name, type).orElseThrow(() -> new IllegalArgumentException("'" + name + "' is missing"));
-        }
-    }
-
-    private static void putCall(Map<String, Object> fields, Call call) {
+    private static void putCall(ObjectNode line, Call call) {
         switch (call) {
-            case Call.Read _ -> fields.put("call", "read");
-            case Call.Delete _ -> fields.put("call", "delete");
-            case Call.Put(String value) -> {
-                fields.put("call", "put");
-                fields.put("value", value);
-            }
-            case Call.PutIf(Version expected, String value) -> {
-                fields.put("call", "putIf");
-                fields.put("expected", expected.toString());
-                fields.put("value", value);
-            }
-            case Call.DeleteIf(Version expected) -> {
-                fields.put("call", "deleteIf");
-                fields.put("expected", expected.toString());
-            }
-            case Call.Add(long amount) -> {
-                fields.put("call", "add");
-                fields.put("amount", amount);
-            }
+            case Call.Read _ -> line.put("call", "read");
+            case Call.Delete _ -> line.put("call", "delete");
+            case Call.Put(String value) -> line.put("call", "put").put("value", value);
+            case Call.PutIf(Version expected, String value) ->
+                line.put("call", "putIf").put("expected", expected.toString()).put("value", value);
+            case Call.DeleteIf(Version expected) -> line.put("call", "deleteIf").put("expected", expected.toString());
+            case Call.Add(long amount) -> line.put("call", "add").put("amount", amount);
         }
     }
 
-    private static Call call(Fields fields) {
-        String call = fields.string("call");
+    private static Call call(JsonNode line) {
+        String call = line.required("call").asString();
         return switch (call) {
             case "read" -> new Call.Read();
             case "delete" -> new Call.Delete();
-            case "put" -> new Call.Put(fields.string("value"));
-            case "putIf" -> new Call.PutIf(version(fields.string("expected")), fields.string("value"));
-            case "deleteIf" -> new Call.DeleteIf(version(fields.string("expected")));
-            case "add" -> new Call.Add(fields.number("amount"));
+            case "put" -> new Call.Put(line.required("value").asString());
+            case "putIf" ->
+                new Call.PutIf(
+                        version(line.required("expected")),
+                        line.required("value").asString());
+            case "deleteIf" -> new Call.DeleteIf(version(line.required("expected")));
+            case "add" -> new Call.Add(line.required("amount").asLong());
             default -> throw new IllegalArgumentException("unknown call '" + call + "'");
         };
     }
 
-    private static void putResult(Map<String, Object> fields, Result result) {
+    private static void putResult(ObjectNode line, Result result) {
         switch (result) {
             case Result.ReadValue read -> {
-                fields.put("result", "read");
-                read.value().ifPresent(value -> fields.put("found", value));
-                read.revision().ifPresent(revision -> fields.put("revision", revision.toString()));
+                line.put("result", "read");
+                read.value().ifPresent(value -> line.put("found", value));
+                read.revision().ifPresent(revision -> line.put("revision", revision.toString()));
             }
             case Result.Applied applied -> {
-                fields.put("result", "applied");
-                applied.revision().ifPresent(revision -> fields.put("revision", revision.toString()));
-                applied.existed().ifPresent(existed -> fields.put("existed", existed));
-                applied.total().ifPresent(total -> fields.put("total", total));
+                line.put("result", "applied");
+                applied.revision().ifPresent(revision -> line.put("revision", revision.toString()));
+                applied.existed().ifPresent(existed -> line.put("existed", existed));
+                applied.total().ifPresent(total -> line.put("total", total));
             }
-            case Result.ConditionFailed(Version current) -> {
-                fields.put("result", "conditionFailed");
-                fields.put("current", current.toString());
-            }
-            case Result.NotApplied _ -> fields.put("result", "notApplied");
-            case Result.Unknown _ -> fields.put("result", "unknown");
+            case Result.ConditionFailed(Version current) ->
+                line.put("result", "conditionFailed").put("current", current.toString());
+            case Result.NotApplied _ -> line.put("result", "notApplied");
+            case Result.Unknown _ -> line.put("result", "unknown");
         }
     }
 
-    private static Result result(Fields fields) {
-        String result = fields.string("result");
+    private static Result result(JsonNode line) {
+        String result = line.required("result").asString();
+        Optional<Revision> revision = line.optional("revision").map(HistoryCodec::revision);
         return switch (result) {
-            case "read" ->
-                new Result.ReadValue(
-                        fields.optional("found", String.class),
-                        fields.optional("revision", String.class).map(HistoryCodec::revision));
+            case "read" -> new Result.ReadValue(line.optional("found").map(JsonNode::asString), revision);
             case "applied" ->
                 new Result.Applied(
-                        fields.optional("revision", String.class).map(HistoryCodec::revision),
-                        fields.optional("existed", Boolean.class),
-                        fields.optional("total", Long.class));
-            case "conditionFailed" -> new Result.ConditionFailed(version(fields.string("current")));
+                        revision,
+                        line.optional("existed").map(JsonNode::asBoolean),
+                        line.optional("total").map(JsonNode::asLong));
+            case "conditionFailed" -> new Result.ConditionFailed(version(line.required("current")));
             case "notApplied" -> new Result.NotApplied();
             case "unknown" -> new Result.Unknown();
             default -> throw new IllegalArgumentException("unknown result '" + result + "'");
         };
     }
 
-    private static Version version(String text) {
-        return text.equals("absent") ? new Version.Absent() : new Version.At(revision(text));
+    private static Version version(JsonNode text) {
+        return text.asString().equals("absent") ? new Version.Absent() : new Version.At(revision(text));
     }
 
-    private static Revision revision(String text) {
-        return Revision.parse(text)
-                .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is not a revision <term>-<index>"));
+    private static Revision revision(JsonNode text) {
+        return Revision.parse(text.asString())
+                .orElseThrow(() -> new IllegalArgumentException(text + " is not a revision <term>-<index>"));
     }
 }
