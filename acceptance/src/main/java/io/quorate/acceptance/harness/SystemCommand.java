@@ -52,10 +52,15 @@ public final class SystemCommand {
         }
     }
 
-    /** Throws {@link IllegalStateException} if the program is not on the PATH. */
-    public static void requireProgram(String name) {
-        if (find(name).isEmpty()) {
-            throw new IllegalStateException("the program '" + name + "' is not on the PATH");
+    /** Throws {@link IllegalStateException} unless this process is root and the programs are on the PATH. */
+    public static void requireRoot(String purpose, String... programs) {
+        if (!isRoot()) {
+            throw new IllegalStateException(purpose + " needs root");
+        }
+        for (String name : programs) {
+            if (find(name).isEmpty()) {
+                throw new IllegalStateException("the program '" + name + "' is not on the PATH");
+            }
         }
     }
 

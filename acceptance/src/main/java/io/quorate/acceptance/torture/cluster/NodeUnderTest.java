@@ -9,10 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A controller, worker or client process. This class signals only the process that it started. */
@@ -29,8 +27,7 @@ public final class NodeUnderTest {
     private final Path data;
     private final List<String> command;
     private final Consumer<String> onUnexpectedExit;
-    private @Nullable ChildProcess process;
-    private boolean exitRequested;
+    private volatile Optional<ChildProcess> process = Optional.empty();
     private boolean exitAllowed;
     private long exitAllowedUntilNanos;
     private boolean closed;
@@ -55,13 +52,12 @@ public final class NodeUnderTest {
 
     /** Starts the process unless it is running. */
     public synchronized void start() {
-        if (closed || isRunning()) {
+        if (closed || process.filter(last -> last.process().isAlive()).isPresent()) {
             return;
         }
         Unchecked.io(() -> Files.createDirectories(directory));
-        ChildProcess started = new ChildProcess(id, new ProcessBuilder(command), log());
-        process = started;
-        exitRequested = false;
+        ChildProcess started = new ChildProcess(id, new ProcessBuilder(command), directory.resolve("log.txt"));
+        process = Optional.of(started);
         exitAllowed = false;
         exitAllowedUntilNanos = System.nanoTime();
         JsonMapper.shared().writeValue(directory.resolve("process.json"), started.identity());
@@ -70,32 +66,22 @@ public final class NodeUnderTest {
 
     private void onExit(ChildProcess exited) {
         synchronized (this) {
-            if (exitRequested || exitAllowed || !exited.equals(process)) {
+            if (exitAllowed || !process.equals(Optional.of(exited))) {
                 return;
             }
             if (System.nanoTime() - exitAllowedUntilNanos < 0) {
                 start();
                 return;
             }
-            // Report the exit only once.
-            exitRequested = true;
         }
         onUnexpectedExit.accept(id + " exited unexpectedly with code "
                 + exited.process().exitValue() + "; last log line: " + exited.lastLine());
     }
 
-    synchronized boolean isRunning() {
-        ChildProcess current = process;
-        return current != null && current.process().isAlive();
-    }
-
     /** Sends SIGKILL without waiting for the exit. */
     synchronized void beginKill() {
-        ChildProcess current = process;
-        if (current != null) {
-            exitRequested = true;
-            current.process().destroyForcibly();
-        }
+        allowExit();
+        process.ifPresent(last -> last.process().destroyForcibly());
     }
 
     /** Sends SIGKILL and prevents restarts. */
@@ -112,9 +98,7 @@ public final class NodeUnderTest {
 
     /** Shuts the process down gracefully and returns whether it exited in time. */
     public boolean stop() {
-        synchronized (this) {
-            exitRequested = true;
-        }
+        allowExit();
         signal(Signals.Signal.TERM);
         boolean inTime = awaitExit(STOP_TIMEOUT);
         kill();
@@ -122,7 +106,7 @@ public final class NodeUnderTest {
     }
 
     public SlowSyncs delaySyncs(Duration delay) {
-        return new SlowSyncs(Objects.requireNonNull(current()).process().pid(), delay);
+        return new SlowSyncs(process.orElseThrow().process().pid(), delay);
     }
 
     public void pause() {
@@ -146,16 +130,11 @@ public final class NodeUnderTest {
     }
 
     private void signal(Signals.Signal signal) {
-        Optional.ofNullable(current()).ifPresent(running -> running.signal(signal));
+        process.ifPresent(running -> running.signal(signal));
     }
 
     private boolean awaitExit(Duration timeout) {
-        ChildProcess current = current();
-        return current == null || current.awaitExit(timeout);
-    }
-
-    private synchronized @Nullable ChildProcess current() {
-        return process;
+        return process.map(last -> last.awaitExit(timeout)).orElse(true);
     }
 
     /** Deletes the data directory's contents. The process must be stopped. */
@@ -178,9 +157,5 @@ public final class NodeUnderTest {
         loseDisk();
         RunCleanup.copyAllIn(directory.resolve(SNAPSHOT), data);
         RunCleanup.deleteAllIn(directory.resolve(SNAPSHOT));
-    }
-
-    Path log() {
-        return directory.resolve("log.txt");
     }
 }

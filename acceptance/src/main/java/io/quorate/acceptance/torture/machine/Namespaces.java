@@ -1,15 +1,14 @@
 package io.quorate.acceptance.torture.machine;
 
 import io.quorate.acceptance.harness.SystemCommand;
+import io.quorate.acceptance.harness.Unchecked;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.Socket;
-import java.net.SocketException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,11 +48,7 @@ public final class Namespaces implements Network {
 
     /** Creates the namespaces. On failure, cleans up and throws {@link IllegalStateException}. */
     public static Namespaces create(RunTag tag, List<String> ids) {
-        if (!SystemCommand.isRoot()) {
-            throw new IllegalStateException("network namespaces need root");
-        }
-        SystemCommand.requireProgram("ip");
-        SystemCommand.requireProgram("nsenter");
+        SystemCommand.requireRoot("creating network namespaces", "ip", "nsenter");
         Namespaces namespaces = new Namespaces(tag, freePrefix(), ids);
         try {
             namespaces.build();
@@ -95,24 +90,19 @@ public final class Namespaces implements Network {
     private static void requireReachable(String host) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(host, CLOSED_PORT), CONNECT_TIMEOUT_MILLIS);
-        } catch (ConnectException refused) {
-            if (!String.valueOf(refused.getMessage()).contains("refused")) {
-                throw new IllegalStateException("a namespace is unreachable: " + refused.getMessage(), refused);
-            }
         } catch (IOException e) {
-            throw new IllegalStateException("a namespace is unreachable: " + e.getMessage(), e);
+            if (!(e instanceof ConnectException
+                    && String.valueOf(e.getMessage()).contains("refused"))) {
+                throw new IllegalStateException("a namespace is unreachable: " + e.getMessage(), e);
+            }
         }
     }
 
     private static String freePrefix() {
-        List<String> taken = new ArrayList<>();
-        try {
-            for (NetworkInterface each : Collections.list(NetworkInterface.getNetworkInterfaces())) {
-                each.inetAddresses().map(InetAddress::getHostAddress).forEach(taken::add);
-            }
-        } catch (SocketException e) {
-            throw new IllegalStateException("the machine's addresses cannot be listed: " + e.getMessage(), e);
-        }
+        List<String> taken = Unchecked.io(NetworkInterface::networkInterfaces)
+                .flatMap(NetworkInterface::inetAddresses)
+                .map(InetAddress::getHostAddress)
+                .toList();
         for (int i = 1; i < 255; i++) {
             String candidate = NETWORK + i + ".";
             if (taken.stream().noneMatch(address -> address.startsWith(candidate))) {

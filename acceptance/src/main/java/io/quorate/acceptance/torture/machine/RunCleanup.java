@@ -5,6 +5,7 @@ import io.quorate.acceptance.harness.Unchecked;
 import io.quorate.node.cluster.ClusterDirectory;
 import io.quorate.node.cluster.Signals;
 import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.files.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -27,17 +28,20 @@ public final class RunCleanup {
     /** Cleans up after earlier runs and claims the directory for this run. */
     public static void remove(Path directory) {
         try {
+            Files.createDirectories(directory);
             if (Files.exists(directory.resolve(MARKER_FILE))) {
                 refuseIfInUse(directory);
                 killProcesses(directory);
+            } else if (!DurableFiles.list(directory).isEmpty()) {
+                throw new IllegalStateException(directory
+                        + " contains files that are not from a torture run. Choose another directory with --data.");
             }
             if (SystemCommand.isRoot()) {
                 removeNamespaces();
                 leftovers(INTERFACES).forEach(name -> SystemCommand.run("ip", "link", "del", name));
                 unmount();
             }
-            emptyIfOwned(directory);
-            Files.createDirectories(directory);
+            deleteAllIn(directory);
             Files.writeString(
                     directory.resolve(MARKER_FILE), ProcessHandle.current().pid() + "\n");
         } catch (IOException e) {
@@ -60,8 +64,8 @@ public final class RunCleanup {
 
     private static void killProcesses(Path directory) throws IOException {
         ClusterDirectory cluster = new ClusterDirectory(directory);
-        for (Path node : children(directory)) {
-            cluster.node(String.valueOf(node.getFileName())).liveProcess().ifPresent(process -> {
+        for (String node : DurableFiles.names(directory)) {
+            cluster.node(node).liveProcess().ifPresent(process -> {
                 try {
                     Signals.send(process, Signals.Signal.KILL);
                 } catch (CommandFailedException ended) {
@@ -85,13 +89,11 @@ public final class RunCleanup {
 
     /** Returns the names in the directory that belong to runs that have exited. */
     private static List<String> leftovers(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
-        return children(directory).stream()
-                .map(each -> String.valueOf(each.getFileName()))
-                .filter(RunCleanup::isLeftover)
-                .toList();
+        return Files.isDirectory(directory)
+                ? DurableFiles.names(directory).stream()
+                        .filter(RunCleanup::isLeftover)
+                        .toList()
+                : List.of();
     }
 
     private static boolean isLeftover(String name) {
@@ -107,18 +109,6 @@ public final class RunCleanup {
         }
     }
 
-    /** Empties the directory, but only if a torture run created it. */
-    private static void emptyIfOwned(Path directory) throws IOException {
-        if (!Files.isDirectory(directory) || children(directory).isEmpty()) {
-            return;
-        }
-        if (!Files.exists(directory.resolve(MARKER_FILE))) {
-            throw new IllegalStateException(directory
-                    + " contains files that are not from a torture run. Choose another directory with --data.");
-        }
-        deleteAllIn(directory);
-    }
-
     /** Deletes the contents of a directory. */
     public static void deleteAllIn(Path directory) {
         if (Files.isDirectory(directory)) {
@@ -132,12 +122,6 @@ public final class RunCleanup {
             return files.skip(1).toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    private static List<Path> children(Path directory) throws IOException {
-        try (Stream<Path> children = Files.list(directory)) {
-            return children.sorted().toList();
         }
     }
 

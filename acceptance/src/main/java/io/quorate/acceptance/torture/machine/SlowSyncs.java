@@ -1,6 +1,5 @@
 package io.quorate.acceptance.torture.machine;
 
-import io.quorate.acceptance.harness.SystemCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -42,14 +41,6 @@ public final class SlowSyncs implements AutoCloseable {
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    /** Throws {@link IllegalStateException} if this machine cannot do it. */
-    public static void requireSupport() {
-        SystemCommand.requireProgram("strace");
-        if (!SystemCommand.isRoot()) {
-            throw new IllegalStateException("tracing a process needs root");
         }
     }
 

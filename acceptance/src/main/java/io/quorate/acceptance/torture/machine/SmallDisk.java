@@ -10,22 +10,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /** A small tmpfs that holds one worker's data and can be filled up. */
-public final class SmallDisk implements AutoCloseable {
+public record SmallDisk(Path directory) implements AutoCloseable {
     private static final int SIZE_MIB = 384;
     private static final int CHUNK_BYTES = 1 << 20;
 
-    private final Path directory;
-
-    private SmallDisk(Path directory) {
-        this.directory = directory;
-    }
-
     /** Mounts the file system, or throws {@link IllegalStateException}. */
     public static SmallDisk mount(RunTag tag, Path directory) {
-        if (!SystemCommand.isRoot()) {
-            throw new IllegalStateException("mounting a small file system needs root");
-        }
-        SystemCommand.requireProgram("mount");
+        SystemCommand.requireRoot("mounting a small file system", "mount");
         Unchecked.io(() -> Files.createDirectories(directory));
         SystemCommand.runOrThrow(
                 "mount", "-t", "tmpfs", "-o", "mode=700,size=" + SIZE_MIB + "m", tag.text(), directory.toString());
