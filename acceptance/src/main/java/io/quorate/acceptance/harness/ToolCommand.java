@@ -50,7 +50,7 @@ public abstract class ToolCommand implements Callable<Integer> {
         }
     }
 
-    protected static long orRandom(@Nullable Long seed) {
+    public static long orRandom(@Nullable Long seed) {
         return seed == null ? System.nanoTime() & Integer.MAX_VALUE : seed;
     }
 }

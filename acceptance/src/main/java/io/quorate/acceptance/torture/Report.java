@@ -49,15 +49,13 @@ record Report(
     /** Returns the unavailability of partitions by fault type. */
     @JsonProperty
     Map<String, Percentiles> unavailability() {
-        Map<String, List<Long>> samples = strikes.stream()
+        return strikes.stream()
                 .collect(Collectors.groupingBy(
                         FaultReport::kind,
                         TreeMap::new,
                         Collectors.flatMapping(
-                                fault -> fault.unavailableMillis().values().stream(), Collectors.toList())));
-        Map<String, Percentiles> percentiles = new TreeMap<>();
-        samples.forEach((kind, millis) -> percentiles.put(kind, Percentiles.of(millis)));
-        return percentiles;
+                                fault -> fault.unavailableMillis().values().stream(),
+                                Collectors.collectingAndThen(Collectors.toList(), Percentiles::of))));
     }
 
     @JsonProperty("faults")

@@ -7,11 +7,13 @@ import io.quorate.acceptance.torture.client.CheckedWorkloads;
 import io.quorate.acceptance.torture.client.HistoryRecorder;
 import io.quorate.acceptance.torture.client.RestoredState;
 import io.quorate.acceptance.torture.cluster.RunPlan;
+import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.acceptance.torture.fault.FaultScheduler;
 import io.quorate.api.Bytes;
 import io.quorate.cli.command.backup.RestoreDrill;
 import io.quorate.client.ListOptions;
+import io.quorate.client.ListedKey;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.logging.LogSetup;
 import io.quorate.platform.failure.CommandFailedException;
@@ -46,7 +48,6 @@ final class RunBackup {
     private final RunPlan plan;
     private final String target;
     private final ControllerView view;
-    private final CheckedWorkloads workloads;
     private final Violations violations;
     private final Queue<Long> lagsMillis = new ConcurrentLinkedQueue<>();
 
@@ -61,20 +62,15 @@ final class RunBackup {
 
     private volatile Instant newest = Instant.EPOCH;
     private final ClientThreads samplers = new ClientThreads(Thread.ofVirtual());
-    private long fromMillis;
+    private final long fromMillis;
     private long toMillis;
-    private long collectionsChecked;
-
-    RunBackup(RunPlan plan, ControllerView view, CheckedWorkloads workloads, Violations violations) {
-        this.plan = plan;
-        this.target = plan.backupTarget().toString();
-        this.view = view;
-        this.workloads = workloads;
-        this.violations = violations;
-    }
 
     /** Starts the backup and waits for its first restore point. */
-    void start() {
+    RunBackup(TorturedCluster cluster) {
+        this.plan = cluster.plan;
+        this.target = plan.backupTarget().toString();
+        this.view = cluster.view();
+        this.violations = cluster.violations;
         Map<String, Object> request = Map.of("target", target, "everySeconds", FULL_BACKUP_SECONDS);
         if (!Polling.until(
                         FaultScheduler.HEALTHY_TIMEOUT,
@@ -111,7 +107,8 @@ final class RunBackup {
     }
 
     /** Restores random restore points, each into a new cluster, and adds the restored keys to the history as reads. */
-    BackupReport restore(HistoryRecorder recorder, List<String> keys, Consumer<String> events) {
+    BackupReport restore(
+            HistoryRecorder recorder, List<String> keys, CheckedWorkloads workloads, Consumer<String> events) {
         LogSetup.select("text", "error");
         Catalog catalog = new Catalog(Archive.at(target, BackupSecrets.NONE), Catalog.Check.CHECKSUMS);
         RestorePoints points = new RestorePoints(catalog);
@@ -119,20 +116,21 @@ final class RunBackup {
         List<RestorePoints.Span> spans = points.spans();
         List<Instant> times = restorableTimes(spans);
         long percent = Math.min(100, 100L * times.size() * SAMPLE_MILLIS / Math.max(1, toMillis - fromMillis));
-        if (percent < MIN_RESTORABLE_PERCENT) {
-            violations.violation("only " + percent + "% of the run's time can be restored");
-        }
-        Collections.shuffle(times, new SplittableRandom(plan.seed()));
+        violations.require(percent >= MIN_RESTORABLE_PERCENT, "only %d%% of the run's time can be restored", percent);
+        Collections.shuffle(times, new SplittableRandom(plan.seed));
         List<RestorePoints.Restorable> chosen = times.stream()
                 .map(time -> points.at(Optional.of(time), OptionalInt.empty()))
                 .distinct()
-                .limit(plan.restores())
+                .limit(plan.restores)
                 .toList();
         List<String> restored = new ArrayList<>();
         long checked = 0;
+        long collections = 0;
         for (RestorePoints.Restorable point : chosen) {
-            try {
-                RestoredState state = restore(point);
+            try (RestoreDrill drill = new RestoreDrill(target, BackupSecrets.NONE, point);
+                    QuorateClient client = drill.client()) {
+                RestoredState state = read(point, client);
+                collections += workloads.checkRestore(state.name(), client, state.startNanos(), state.endNanos());
                 events.accept(state.name() + ": " + state.keys().size() + " keys");
                 checked += recorder.restored(state, keys);
                 restored.add(point.time().toString());
@@ -140,8 +138,7 @@ final class RunBackup {
                 violations.violation(point.time() + " cannot be restored: " + e.getMessage());
             }
         }
-        return new BackupReport(
-                Percentiles.of(lagsMillis), percent, gapsMillis(spans), restored, checked, collectionsChecked);
+        return new BackupReport(Percentiles.of(lagsMillis), percent, gapsMillis(spans), restored, checked, collections);
     }
 
     /** Samples the write period evenly and returns the times that can be restored. */
@@ -166,21 +163,15 @@ final class RunBackup {
                 .toList();
     }
 
-    private RestoredState restore(RestorePoints.Restorable point) throws CommandFailedException {
+    private RestoredState read(RestorePoints.Restorable point, QuorateClient client) {
         Map<String, Result.ReadValue> served = new TreeMap<>();
-        String name = "restore to " + point.time();
+        for (ListedKey each : client.list(ListOptions.of(Bytes.EMPTY).withValues())) {
+            Optional<String> value = each.value().orElseThrow().bytes().asUtf8();
+            served.put(each.key().asUtf8().orElseThrow(), new Result.ReadValue(value, Optional.of(each.revision())));
+        }
         long startNanos = beforeOriginNanos + nanosSinceOrigin(point.point().startedMillis());
         long endNanos = afterOriginNanos + nanosSinceOrigin(point.point().endedMillis());
-        try (RestoreDrill drill = new RestoreDrill(target, BackupSecrets.NONE, point);
-                QuorateClient client = drill.client()) {
-            client.list(ListOptions.of(Bytes.EMPTY).withValues())
-                    .forEach(each -> served.put(
-                            each.key().asUtf8().orElseThrow(),
-                            new Result.ReadValue(
-                                    each.value().orElseThrow().bytes().asUtf8(), Optional.of(each.revision()))));
-            collectionsChecked += workloads.checkRestore(name, client, startNanos, endNanos);
-        }
-        return new RestoredState(name, startNanos, endNanos, served);
+        return new RestoredState("restore to " + point.time(), startNanos, endNanos, served);
     }
 
     private long nanosSinceOrigin(long wallMillis) {

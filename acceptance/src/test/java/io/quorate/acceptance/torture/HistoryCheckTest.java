@@ -2,6 +2,7 @@ package io.quorate.acceptance.torture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.acceptance.harness.ToolCommand;
 import io.quorate.acceptance.torture.client.HistoryCheck;
 import io.quorate.acceptance.torture.client.HistoryCodec;
 import io.quorate.platform.failure.ExitCode;
@@ -48,7 +49,7 @@ class HistoryCheckTest {
     }
 
     private int checked(List<Operation> history) throws IOException {
-        CommandLine torture = TortureMain.commandLine();
+        CommandLine torture = ToolCommand.commandLine(new TortureMain());
         StringWriter printed = new StringWriter();
         torture.setOut(new PrintWriter(printed));
         return torture.execute("--check", cliName(history).toString());

@@ -9,7 +9,6 @@ import io.quorate.acceptance.cluster.Prerequisites;
 import io.quorate.acceptance.cluster.Quorate;
 import io.quorate.acceptance.harness.ControllerView;
 import io.quorate.acceptance.torture.client.MastersCheck;
-import io.quorate.acceptance.torture.cluster.FaultType;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TortureEnvironment;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
@@ -24,7 +23,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -33,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import picocli.CommandLine;
 
 /** Faults that last while heartbeats continue. The log has the time until writes are prompt again. */
 @Tag("alone")
@@ -49,19 +48,9 @@ class SickMachinesIT {
     private final Violations violations = new Violations(LOG::warn);
     private final NetworkLock lock = NetworkLock.toChangeInterfaces();
     private final TortureEnvironment environment = new TortureEnvironment(
-            new RunPlan(
-                    0,
-                    Duration.ZERO,
-                    0,
-                    directory,
-                    directory,
-                    Set.of(FaultType.SLOW_DISK, FaultType.PACKET_LOSS),
-                    port,
-                    false,
-                    false,
-                    0,
-                    1),
-            violations::violation);
+            CommandLine.populateCommand(
+                    new RunPlan(), "--faults=slow-disk,packet-loss", "--data=" + directory, "--port=" + port),
+            violations);
     private final TorturedCluster cluster = environment.cluster();
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -154,7 +143,7 @@ class SickMachinesIT {
             assertThat(get(each, "/trafficz").statusCode()).isEqualTo(each.equals(worker) ? 503 : 200);
         }
         assertThat(get(worker, "/rolloutz").statusCode()).isEqualTo(200);
-        new MastersCheck(cluster, violations).run();
+        new MastersCheck(cluster).run();
     }
 
     private static void assertRecoveredInTime(long startNanos, String fault) {

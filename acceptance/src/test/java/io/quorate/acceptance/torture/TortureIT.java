@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.cluster.NetworkLock;
 import io.quorate.acceptance.cluster.PortBlock;
 import io.quorate.acceptance.cluster.Prerequisites;
+import io.quorate.acceptance.harness.ToolCommand;
 import io.quorate.platform.failure.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -53,7 +54,7 @@ class TortureIT {
                 .contains("restores: 2,")
                 .doesNotContain("before its turn")
                 .containsPattern("transfer +[1-9]\\d* applied, [1-9]\\d* atomic reads.* 2 restores")
-                .containsPattern("job +[1-9]\\d* delivered.* [1-9]\\d* long requests")
+                .containsPattern("job .* [1-9]\\d* delivered.* [1-9]\\d* long requests")
                 .containsPattern("lock +[1-9]\\d* acquired")
                 .containsPattern("search +[1-9]\\d* applied.* [1-9]\\d* results compared")
                 .containsPattern("script +[1-9]\\d* applied")
@@ -107,8 +108,9 @@ class TortureIT {
 
     private static Ended torture(String... words) {
         StringWriter printed = new StringWriter();
-        CommandLine command =
-                TortureMain.commandLine().setOut(new PrintWriter(printed)).setErr(new PrintWriter(printed));
+        CommandLine command = ToolCommand.commandLine(new TortureMain())
+                .setOut(new PrintWriter(printed))
+                .setErr(new PrintWriter(printed));
         return new Ended(command.execute(words), printed.toString());
     }
 }

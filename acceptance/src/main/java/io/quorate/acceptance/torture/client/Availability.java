@@ -2,41 +2,34 @@ package io.quorate.acceptance.torture.client;
 
 import io.quorate.simulation.history.Operation;
 import io.quorate.simulation.history.Result;
-import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.stream.Stream;
 
 /** Records when writes to each partition succeeded. Thread-safe. */
 public final class Availability {
-    private final List<List<Operation>> successes = new ArrayList<>();
+    private final List<Deque<Operation>> successes;
 
-    public Availability(int partitions) {
-        for (int i = 0; i < partitions; i++) {
-            successes.add(new ArrayList<>());
-        }
+    Availability(int partitions) {
+        successes = Stream.<Deque<Operation>>generate(ConcurrentLinkedDeque::new)
+                .limit(partitions)
+                .toList();
     }
 
     /** Records the operation if it is a successful write. */
     void add(int partition, Operation operation) {
         if (operation.result() instanceof Result.Applied) {
-            List<Operation> writes = successes.get(partition);
-            synchronized (writes) {
-                writes.add(operation);
-            }
+            successes.get(partition).addFirst(operation);
         }
     }
 
     /** Whether a write that started after {@code nanos} has succeeded. */
     public boolean writtenSince(int partition, long nanos) {
-        List<Operation> writes = successes.get(partition);
-        synchronized (writes) {
-            // Operations are appended roughly in order of completion, so only the newest need to be examined.
-            for (int i = writes.size() - 1; i >= 0 && writes.get(i).endNanos() - nanos > 0; i--) {
-                if (writes.get(i).startNanos() - nanos > 0) {
-                    return true;
-                }
-            }
-            return false;
-        }
+        // Operations are added roughly in order of completion, so only the newest need to be examined.
+        return successes.get(partition).stream()
+                .takeWhile(write -> write.endNanos() - nanos > 0)
+                .anyMatch(write -> write.startNanos() - nanos > 0);
     }
 
     /**
@@ -44,15 +37,11 @@ public final class Availability {
      * count.
      */
     public long longestGapNanos(int partition, long fromNanos, long toNanos) {
-        long[] ends;
-        List<Operation> writes = successes.get(partition);
-        synchronized (writes) {
-            ends = writes.stream()
-                    .filter(operation -> operation.startNanos() - fromNanos > 0 && toNanos - operation.endNanos() > 0)
-                    .mapToLong(Operation::endNanos)
-                    .sorted()
-                    .toArray();
-        }
+        long[] ends = successes.get(partition).stream()
+                .filter(operation -> operation.startNanos() - fromNanos > 0 && toNanos - operation.endNanos() > 0)
+                .mapToLong(Operation::endNanos)
+                .sorted()
+                .toArray();
         long longest = 0;
         long last = fromNanos;
         for (long end : ends) {

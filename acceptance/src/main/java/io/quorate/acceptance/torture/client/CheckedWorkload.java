@@ -6,18 +6,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/** Clients whose calls are not in the history, because they check their own. Closing stops them. */
+/** Clients whose calls are not in the history, because they check their own. The constructor starts them. */
 abstract class CheckedWorkload implements AutoCloseable {
     final TorturedCluster cluster;
     final Violations violations;
     private final Map<String, Long> counts = new ConcurrentSkipListMap<>();
 
-    CheckedWorkload(TorturedCluster cluster, Violations violations) {
+    CheckedWorkload(TorturedCluster cluster) {
         this.cluster = cluster;
-        this.violations = violations;
+        this.violations = cluster.violations;
     }
-
-    abstract void start(long seed);
 
     /** Checks the final state. The clients must be stopped and the cluster healthy. */
     abstract void check();
@@ -30,11 +28,16 @@ abstract class CheckedWorkload implements AutoCloseable {
         counts.merge(event, times, Long::sum);
     }
 
-    /** Returns the number of calls by outcome, or of other events. */
+    long counted(String event) {
+        return counts.getOrDefault(event, 0L);
+    }
+
+    /** Returns the number of calls by outcome, and of other events. */
     Map<String, Long> counts() {
         return new TreeMap<>(counts);
     }
 
+    /** Stops the clients, and waits for their calls in flight. */
     @Override
     public abstract void close();
 }

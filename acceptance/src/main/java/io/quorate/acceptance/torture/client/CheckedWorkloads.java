@@ -1,9 +1,7 @@
 package io.quorate.acceptance.torture.client;
 
 import io.quorate.acceptance.harness.Polling;
-import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
-import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.api.Bytes;
 import io.quorate.client.QuorateClient;
 import io.quorate.core.redis.Databases;
@@ -11,7 +9,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
-import java.util.stream.Collectors;
 
 /** All workloads that check their own calls. */
 public final class CheckedWorkloads implements AutoCloseable {
@@ -22,23 +19,24 @@ public final class CheckedWorkloads implements AutoCloseable {
 
     private final CollectionClients collections;
     private final Transfers transfers;
-    private final LockHolders holders;
 
-    public CheckedWorkloads(RunPlan plan, TorturedCluster cluster, Violations violations) {
-        collections = new CollectionClients(cluster, violations);
-        transfers = new Transfers(cluster, violations);
-        holders = new LockHolders(plan, cluster, violations);
-        all.put("script", new ScriptCounters(cluster, violations));
+    /** Starts them, and waits for the first lease and transfer, which {@link #check} requires and an early fault could prevent. */
+    public CheckedWorkloads(TorturedCluster cluster) {
+        all.put("script", new ScriptCounters(cluster));
+        collections = new CollectionClients(cluster);
         all.put("collection", collections);
-        all.put("document", new DocumentClients(cluster, violations));
-        all.put("search", new SearchClients(cluster, violations));
-        all.put("pop", new SharedQueue(cluster, violations));
-        all.put("job", new ReliableQueue(cluster, violations));
+        all.put("document", new DocumentClients(cluster));
+        all.put("search", new SearchClients(cluster));
+        all.put("pop", new SharedQueue(cluster));
+        all.put("job", new ReliableQueue(cluster));
+        transfers = new Transfers(cluster);
         all.put("transfer", transfers);
+        LockHolders holders = new LockHolders(cluster);
         all.put("lock", holders);
-        if (plan.longRequests()) {
-            all.put("long", new LongRequestClients(cluster, violations));
+        if (cluster.plan.longRequests) {
+            all.put("long", new LongRequestClients(cluster));
         }
+        Polling.until(START_TIMEOUT, () -> holders.wasAcquired() && transfers.counted("applied") > 0);
     }
 
     /** Whether a stored key was written by one of these workloads. */
@@ -49,13 +47,6 @@ public final class CheckedWorkloads implements AutoCloseable {
                 || key.startsWith(DocumentClients.KEY_PREFIX)
                 || key.startsWith(Transfers.KEY_PREFIX)
                 || key.startsWith(LockHolder.KEY_PREFIX);
-    }
-
-    /** Waits for the first lease and transfer, which {@link #check} requires and an early fault could prevent. */
-    public void start(long seed) {
-        all.values().forEach(workload -> workload.start(seed));
-        Polling.until(
-                START_TIMEOUT, () -> holders.wasAcquired() && transfers.counts().containsKey("applied"));
     }
 
     /** The clients must be stopped and the cluster healthy. */
@@ -69,11 +60,9 @@ public final class CheckedWorkloads implements AutoCloseable {
         return collections.check(name, client, startNanos, endNanos);
     }
 
-    /** Returns the number of calls by workload and outcome. */
-    public Map<String, Map<String, Long>> counts() {
-        return all.entrySet().stream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, each -> each.getValue().counts()));
+    /** Adds the number of calls by workload and outcome. */
+    public void addCounts(Map<String, Map<String, Long>> counts) {
+        all.forEach((name, workload) -> counts.put(name, workload.counts()));
     }
 
     @Override

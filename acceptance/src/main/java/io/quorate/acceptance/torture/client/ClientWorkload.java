@@ -7,13 +7,12 @@ import io.quorate.simulation.history.Call;
 import io.quorate.simulation.history.Operation;
 import io.quorate.simulation.history.Result;
 import io.quorate.simulation.history.Version;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 
 /**
  * The clients of a run, each on its own thread with one operation in flight. Regular clients send random operations. In
@@ -31,21 +30,17 @@ public final class ClientWorkload implements AutoCloseable {
 
     private final KvClient kv;
     private final HistoryRecorder recorder;
-    private final Availability availability;
+    public final Availability availability = new Availability(RunPlan.PARTITIONS);
     private final KeySpace keys = new KeySpace();
     private final Set<String> probeKeys = ConcurrentHashMap.newKeySet();
     private final AtomicLong values = new AtomicLong();
     private final ClientThreads threads = new ClientThreads(Thread.ofVirtual());
-    private volatile Set<String> avoided = Set.of();
-
-    public ClientWorkload(KvClient kv, HistoryRecorder recorder, Availability availability) {
-        this.kv = kv;
-        this.recorder = recorder;
-        this.availability = availability;
-    }
+    private volatile List<String> probed = RunPlan.WORKERS;
 
     /** Starts the clients. The seed determines their operations, but not the timing. */
-    public void start(long seed, int clients) {
+    public ClientWorkload(KvClient kv, HistoryRecorder recorder, long seed, int clients) {
+        this.kv = kv;
+        this.recorder = recorder;
         SplittableRandom seeds = new SplittableRandom(seed);
         for (int client = 0; client < clients; client++) {
             int number = client;
@@ -61,7 +56,8 @@ public final class ClientWorkload implements AutoCloseable {
     private void runClient(int client, SplittableRandom random) {
         while (!threads.isStopped()) {
             KeySpace.ActiveKey activeKey = keys.pick(random);
-            Operation operation = call(client, random, activeKey.key(), next(random, activeKey));
+            Call call = next(random, activeKey);
+            Operation operation = call(client, workers(random, call), activeKey.key(), call);
             keys.onCompleted(activeKey, operation.result());
             activeKey.observe(operation);
             long pauseMillis = random.nextLong(MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS);
@@ -70,22 +66,13 @@ public final class ClientWorkload implements AutoCloseable {
         }
     }
 
-    /**
-     * Executes an operation. Some writes are idempotent and are retried on the next worker if their outcome is unknown.
-     */
-    private Operation call(int client, SplittableRandom random, String key, Call call) {
+    /** Some writes are idempotent and are retried on the next workers if their outcome is unknown. */
+    private static List<String> workers(SplittableRandom random, Call call) {
         int first = random.nextInt(RunPlan.WORKERS.size());
         boolean idempotent = !(call instanceof Call.Read) && random.nextInt(100) < IDEMPOTENT_PERCENT;
-        if (!idempotent) {
-            return call(client, RunPlan.WORKERS.get(first), key, call);
-        }
-        List<String> workers = new ArrayList<>();
-        for (int i = 0; i < Math.min(RunPlan.WORKERS.size(), MAX_ATTEMPTS); i++) {
-            workers.add(RunPlan.WORKERS.get((first + i) % RunPlan.WORKERS.size()));
-        }
-        Operation operation = recorder.record(client, key, call, () -> kv.callIdempotent(workers, key, call));
-        availability.add(RunPlan.partitionOf(key), operation);
-        return operation;
+        return IntStream.range(first, first + (idempotent ? MAX_ATTEMPTS : 1))
+                .mapToObj(index -> RunPlan.WORKERS.get(index % RunPlan.WORKERS.size()))
+                .toList();
     }
 
     private Call next(SplittableRandom random, KeySpace.ActiveKey activeKey) {
@@ -107,8 +94,8 @@ public final class ClientWorkload implements AutoCloseable {
         return "v" + values.incrementAndGet();
     }
 
-    private Operation call(int client, String worker, String key, Call call) {
-        Operation operation = recorder.record(client, key, call, () -> kv.call(worker, key, call));
+    private Operation call(int client, List<String> workers, String key, Call call) {
+        Operation operation = recorder.record("client-" + client, key, call, () -> kv.call(workers, key, call));
         availability.add(RunPlan.partitionOf(key), operation);
         return operation;
     }
@@ -121,21 +108,16 @@ public final class ClientWorkload implements AutoCloseable {
             probeKeys.add(key);
             int unknown = 0;
             for (int i = 0; i < WRITES_PER_PROBE_KEY && unknown < UNKNOWN_PER_PROBE_KEY && !threads.isStopped(); i++) {
-                List<String> workers = probeTargets();
-                Operation operation =
-                        call(client, workers.get(Math.floorMod(turn++, workers.size())), key, new Call.Put(value()));
+                Operation operation = call(client, List.of(probeTarget(turn++)), key, new Call.Put(value()));
                 unknown += operation.result() instanceof Result.Unknown ? 1 : 0;
                 Pause.millis(operation.isCompleted() ? PROBE_PAUSE_MILLIS : PROBE_PAUSE_MILLIS * 2);
             }
         }
     }
 
-    private List<String> probeTargets() {
-        Set<String> without = avoided;
-        List<String> others = RunPlan.WORKERS.stream()
-                .filter(worker -> !without.contains(worker))
-                .toList();
-        return others.isEmpty() ? RunPlan.WORKERS : others;
+    private String probeTarget(int turn) {
+        List<String> workers = probed;
+        return workers.get(Math.floorMod(turn, workers.size()));
     }
 
     private String tagOf(int partition) {
@@ -149,12 +131,15 @@ public final class ClientWorkload implements AutoCloseable {
 
     /** Makes the probes avoid these workers, as a real client would avoid an unresponsive worker. */
     public void avoid(Set<String> affected) {
-        avoided = Set.copyOf(affected);
+        List<String> others = RunPlan.WORKERS.stream()
+                .filter(worker -> !affected.contains(worker))
+                .toList();
+        probed = others.isEmpty() ? RunPlan.WORKERS : others;
     }
 
     /** Returns every key that was used. */
     public List<String> allKeys() {
-        Set<String> all = new TreeSet<>(keys.all());
+        Set<String> all = keys.all();
         all.addAll(probeKeys);
         return List.copyOf(all);
     }

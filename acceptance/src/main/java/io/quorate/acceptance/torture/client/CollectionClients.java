@@ -4,7 +4,6 @@ import io.quorate.acceptance.harness.RedisConnection;
 import io.quorate.acceptance.torture.client.CollectionSteps.KeyState;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
-import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.api.Bytes;
 import io.quorate.api.Element;
 import io.quorate.api.Record;
@@ -12,6 +11,7 @@ import io.quorate.client.ElementsResult;
 import io.quorate.client.ListOptions;
 import io.quorate.client.ListedKey;
 import io.quorate.client.QuorateClient;
+import io.quorate.client.QuorateClientBuilder;
 import io.quorate.core.redis.Databases;
 import io.quorate.platform.threads.Pause;
 import java.io.IOException;
@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * <p>Each step is a script that also increments a counter, so the counter in a cluster or a restore determines which
  * state of the model its collections must have.
  */
-public final class CollectionClients extends RedisWorkload {
+final class CollectionClients extends RedisWorkload {
     static final String KEY_PREFIX = "{collections/";
 
     private static final String COUNTER = "steps";
@@ -58,18 +58,14 @@ public final class CollectionClients extends RedisWorkload {
             System.currentTimeMillis() + Duration.ofDays(365).toMillis();
     private final Queue<Sequence> sequences = new ConcurrentLinkedQueue<>();
 
-    CollectionClients(TorturedCluster cluster, Violations violations) {
-        super(cluster, violations);
-    }
-
-    @Override
-    public void start(long seed) {
+    CollectionClients(TorturedCluster cluster) {
+        super(cluster);
         for (String worker : RunPlan.WORKERS) {
             int database = RunPlan.WORKERS.indexOf(worker) % 2;
             startClient(worker, database, (connection, generation) -> {
                 String prefix = KEY_PREFIX + worker + "/" + generation + "}";
-                var sequence =
-                        new Sequence(seed + prefix.hashCode(), database, prefix, new ArrayList<>(), new ArrayList<>());
+                var sequence = new Sequence(
+                        cluster.plan.seed + prefix.hashCode(), database, prefix, new ArrayList<>(), new ArrayList<>());
                 sequences.add(sequence);
                 run(connection, sequence);
             });
@@ -98,16 +94,17 @@ public final class CollectionClients extends RedisWorkload {
     }
 
     @Override
-    public void check() {
-        try (QuorateClient client = cluster.client()) {
-            if (check("the cluster", client, System.nanoTime(), System.nanoTime()) == 0) {
-                violations.violation("no collection was written");
-            }
+    void check() {
+        try (QuorateClient client = cluster.builder(RunPlan.WORKERS)
+                .deadline(QuorateClientBuilder.MAX_DEADLINE)
+                .build()) {
+            int checked = check("the cluster", client, System.nanoTime(), System.nanoTime());
+            violations.require(checked > 0, "no collection was written");
         }
     }
 
     /** Checks that the keys are exactly as they were at some time in an interval; returns the number of keys. */
-    public int check(String name, QuorateClient client, long startNanos, long endNanos) {
+    int check(String name, QuorateClient client, long startNanos, long endNanos) {
         int checked = 0;
         for (Sequence sequence : sequences) {
             Map<String, KeyState> found = keys(client, sequence);
@@ -131,9 +128,12 @@ public final class CollectionClients extends RedisWorkload {
     }
 
     private void compare(String where, Map<String, KeyState> found, Map<String, KeyState> expected) {
-        if (!found.keySet().equals(expected.keySet())) {
-            violations.violation(where + " has the keys " + found.keySet() + " instead of " + expected.keySet());
-        }
+        violations.require(
+                found.keySet().equals(expected.keySet()),
+                "%s has the keys %s instead of %s",
+                where,
+                found.keySet(),
+                expected.keySet());
         expected.forEach((key, state) -> Optional.ofNullable(found.get(key))
                 .flatMap(actual -> actual.differenceFrom(state))
                 .ifPresent(difference -> violations.violation(where + " has a " + key + " that " + difference)));
@@ -148,13 +148,9 @@ public final class CollectionClients extends RedisWorkload {
         Map<String, KeyState> state = new TreeMap<>();
         client.list(ListOptions.of(prefix).withValues()).forEach(key -> {
             String name = text(key.key()).substring(prefix.length());
+            long expiresMillis = key.expiresMillis().orElse(Record.NEVER);
             if (!name.startsWith(CollectionSteps.EXPIRING)) {
-                state.put(
-                        name,
-                        KeyState.of(
-                                name,
-                                elements(client, key).stream(),
-                                key.expiresMillis().orElse(Record.NEVER)));
+                state.put(name, KeyState.of(name, elements(client, key).stream(), expiresMillis));
             }
         });
         return state;

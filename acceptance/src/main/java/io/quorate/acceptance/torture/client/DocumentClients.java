@@ -3,7 +3,6 @@ package io.quorate.acceptance.torture.client;
 import io.quorate.acceptance.harness.RedisConnection;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
-import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.platform.threads.Pause;
 import java.io.IOException;
 import java.util.HashSet;
@@ -11,12 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 
 /**
  * Redis clients at every worker that append tokens to an array of a shared JSON document. Each acknowledged token must end
  * up at the position that its reply has named, and no token twice.
  */
-public final class DocumentClients extends RedisWorkload {
+final class DocumentClients extends RedisWorkload {
     static final String KEY_PREFIX = "document/";
 
     private static final int DATABASES = 2;
@@ -32,17 +32,12 @@ public final class DocumentClients extends RedisWorkload {
     /** The position of each acknowledged token, from 1. */
     private final Map<Document, Map<String, Integer>> positions = new ConcurrentHashMap<>();
 
-    DocumentClients(TorturedCluster cluster, Violations violations) {
-        super(cluster, violations);
-    }
-
-    @Override
-    public void start(long seed) {
+    DocumentClients(TorturedCluster cluster) {
+        super(cluster);
         for (String worker : RunPlan.WORKERS) {
-            for (int each = 0; each < DATABASES; each++) {
-                int database = each;
-                startClient(worker, database, (connection, _) -> append(connection, database));
-            }
+            IntStream.range(0, DATABASES)
+                    .forEach(
+                            database -> startClient(worker, database, (connection, _) -> append(connection, database)));
         }
     }
 
@@ -65,7 +60,7 @@ public final class DocumentClients extends RedisWorkload {
     }
 
     @Override
-    public void check() {
+    void check() {
         positions.forEach((document, acknowledged) -> read(document.toString(), document.database(), connection -> {
             String array = connection.call("JSON.GET", document.key(), ".tokens");
             List<String> tokens = List.of(array.replaceAll("[\\[\\]]", "").split(",", -1));
@@ -75,8 +70,6 @@ public final class DocumentClients extends RedisWorkload {
                 violations.violation("%s has %s, but acknowledged %s".formatted(document, array, acknowledged));
             }
         }));
-        if (positions.isEmpty()) {
-            violations.violation("no change of a document was acknowledged");
-        }
+        violations.require(!positions.isEmpty(), "no change of a document was acknowledged");
     }
 }

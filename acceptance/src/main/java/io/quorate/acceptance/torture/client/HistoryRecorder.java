@@ -4,16 +4,15 @@ import io.quorate.acceptance.harness.Unchecked;
 import io.quorate.simulation.history.Call;
 import io.quorate.simulation.history.Operation;
 import io.quorate.simulation.history.Result;
-import java.io.BufferedWriter;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,14 +25,14 @@ import java.util.function.Supplier;
  */
 public final class HistoryRecorder implements AutoCloseable {
     private final Path file;
-    private final BufferedWriter lines;
+    private final PrintWriter lines;
     private final AtomicLong ids = new AtomicLong();
     private final Map<String, Map<String, Long>> counts = new ConcurrentSkipListMap<>();
 
     public HistoryRecorder(Path file) {
         this.file = file;
         Unchecked.io(() -> Files.createDirectories(file.toAbsolutePath().getParent()));
-        this.lines = Unchecked.io(() -> Files.newBufferedWriter(file));
+        this.lines = new PrintWriter(Unchecked.io(() -> Files.newBufferedWriter(file)));
     }
 
     /** Records a restore as one read of every key that was used or restored, and returns the number of reads. */
@@ -43,91 +42,48 @@ public final class HistoryRecorder implements AutoCloseable {
         keys.removeIf(CheckedWorkloads::owns);
         for (String key : keys) {
             Result found = state.keys().getOrDefault(key, new Result.ReadValue(Optional.empty(), Optional.empty()));
-            write(new Operation(
-                    ids.incrementAndGet(),
-                    state.name(),
-                    key,
-                    new Call.Read(),
-                    state.startNanos(),
-                    state.endNanos(),
-                    found));
+            long id = ids.incrementAndGet();
+            write(new Operation(id, state.name(), key, new Call.Read(), state.startNanos(), state.endNanos(), found));
         }
         return keys.size();
     }
 
-    /** Executes an operation synchronously. Each client has at most one in flight. */
-    Operation record(int client, String key, Call call, Supplier<Result> action) {
+    /** Executes an operation synchronously. */
+    Operation record(String client, String key, Call call, Supplier<Result> action) {
         long startNanos = System.nanoTime();
         Result result = action.get();
         long endNanos = result instanceof Result.Unknown ? Operation.NEVER : System.nanoTime();
-        Operation operation =
-                new Operation(ids.incrementAndGet(), "client-" + client, key, call, startNanos, endNanos, result);
-        count(operation);
-        if (!isFailedRead(operation)) {
+        Operation operation = new Operation(ids.incrementAndGet(), client, key, call, startNanos, endNanos, result);
+        boolean isRead = call instanceof Call.Read;
+        boolean isAnswered = result instanceof Result.ReadValue;
+        String outcome = isAnswered ? "answered" : isRead ? "unanswered" : name(result);
+        counts.computeIfAbsent(name(call), _ -> new ConcurrentSkipListMap<>()).merge(outcome, 1L, Long::sum);
+        if (!isRead || isAnswered) {
             write(operation);
         }
         return operation;
     }
 
-    private static boolean isFailedRead(Operation operation) {
-        return operation.call() instanceof Call.Read && !(operation.result() instanceof Result.ReadValue);
-    }
-
     private void write(Operation operation) {
-        String line = HistoryCodec.line(operation);
-        try {
-            synchronized (lines) {
-                lines.write(line);
-                lines.write('\n');
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("The history cannot be written to " + file, e);
-        }
+        lines.print(HistoryCodec.line(operation) + "\n");
     }
 
-    private void count(Operation operation) {
-        counts.computeIfAbsent(name(operation.call()), _ -> new ConcurrentSkipListMap<>())
-                .merge(name(operation), 1L, Long::sum);
-    }
-
-    private static String name(Call call) {
-        return switch (call) {
-            case Call.Read() -> "read";
-            case Call.Put _ -> "put";
-            case Call.Delete() -> "delete";
-            case Call.PutIf _ -> "put if";
-            case Call.DeleteIf _ -> "delete if";
-            case Call.Add _ -> "add";
-        };
-    }
-
-    private static String name(Operation operation) {
-        if (isFailedRead(operation)) {
-            return "unanswered";
-        }
-        return switch (operation.result()) {
-            case Result.ReadValue _ -> "answered";
-            case Result.Applied _ -> "applied";
-            case Result.ConditionFailed _ -> "condition failed";
-            case Result.NotApplied() -> "not applied";
-            case Result.Unknown() -> "unknown";
-        };
+    /** Returns the type of a call or result in words, such as "put if". */
+    private static String name(Object value) {
+        return value.getClass().getSimpleName().replaceAll("\\B(?=[A-Z])", " ").toLowerCase(Locale.ROOT);
     }
 
     /** Returns the operation counts by type and outcome. */
     public Map<String, Map<String, Long>> counts() {
-        return Collections.unmodifiableMap(counts);
+        return new TreeMap<>(counts);
     }
 
     /** Flushes and closes the history file. */
     @Override
     public void close() {
-        try {
-            synchronized (lines) {
-                lines.close();
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("The history cannot be written to " + file, e);
+        lines.close();
+        if (lines.checkError()) {
+            throw new IllegalStateException("The history cannot be written to " + file + ".");
         }
     }
 }

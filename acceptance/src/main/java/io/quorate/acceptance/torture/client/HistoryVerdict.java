@@ -11,10 +11,6 @@ import java.util.List;
  * @param undecided the keys for which the checker reached its step limit
  */
 public record HistoryVerdict(int keys, long calls, List<String> violations, List<String> undecided) {
-    public HistoryVerdict {
-        violations = List.copyOf(violations);
-        undecided = List.copyOf(undecided);
-    }
 
     public String summary() {
         return "%d calls, %d keys, %d not linearizable, %d undecided"

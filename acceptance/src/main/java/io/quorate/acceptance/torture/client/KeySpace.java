@@ -9,9 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
  * The keys that clients use, with a small set of hot keys.
@@ -26,32 +23,30 @@ final class KeySpace {
     private static final int MAX_UNKNOWN = 8;
     private static final int COUNTER_EVERY = 8;
 
-    private final AtomicReferenceArray<ActiveKey> slots = new AtomicReferenceArray<>(SLOTS);
-    private final Set<String> all = ConcurrentHashMap.newKeySet();
+    private final ActiveKey[] slots = new ActiveKey[SLOTS];
+    private final Set<String> all = new TreeSet<>();
 
     KeySpace() {
         for (int slot = 0; slot < SLOTS; slot++) {
-            slots.set(slot, activate(slot, 0));
+            activate(slot, 0);
         }
     }
 
     /** One key in use. */
     static final class ActiveKey {
-        private final String key;
         private final int slot;
         private final int generation;
-        private final AtomicInteger calls = new AtomicInteger();
-        private final AtomicInteger unknown = new AtomicInteger();
+        private int calls;
+        private int unknown;
         private volatile Version lastSeen = new Version.Absent();
 
-        private ActiveKey(String key, int slot, int generation) {
-            this.key = key;
+        private ActiveKey(int slot, int generation) {
             this.slot = slot;
             this.generation = generation;
         }
 
         String key() {
-            return key;
+            return "t/" + slot + "/" + generation;
         }
 
         /** Whether the key is a counter, which is only read and incremented. */
@@ -82,28 +77,26 @@ final class KeySpace {
         }
     }
 
-    private ActiveKey activate(int slot, int generation) {
-        String key = "t/" + slot + "/" + generation;
-        all.add(key);
-        return new ActiveKey(key, slot, generation);
+    private void activate(int slot, int generation) {
+        slots[slot] = new ActiveKey(slot, generation);
+        all.add(slots[slot].key());
     }
 
     /** Picks the key for the next operation: a hot key half of the time. */
-    ActiveKey pick(SplittableRandom random) {
-        return slots.get(random.nextInt(random.nextBoolean() ? HOT_SLOTS : SLOTS));
+    synchronized ActiveKey pick(SplittableRandom random) {
+        return slots[random.nextInt(random.nextBoolean() ? HOT_SLOTS : SLOTS)];
     }
 
     /** Counts a completed operation, and retires the key when it reaches a limit. */
-    void onCompleted(ActiveKey activeKey, Result result) {
-        int unknown = result instanceof Result.Unknown ? activeKey.unknown.incrementAndGet() : activeKey.unknown.get();
-        if (activeKey.calls.incrementAndGet() >= MAX_CALLS || unknown >= MAX_UNKNOWN) {
-            if (slots.get(activeKey.slot) == activeKey) {
-                slots.compareAndSet(activeKey.slot, activeKey, activate(activeKey.slot, activeKey.generation + 1));
-            }
+    synchronized void onCompleted(ActiveKey used, Result result) {
+        used.calls++;
+        used.unknown += result instanceof Result.Unknown ? 1 : 0;
+        if ((used.calls >= MAX_CALLS || used.unknown >= MAX_UNKNOWN) && slots[used.slot].equals(used)) {
+            activate(used.slot, used.generation + 1);
         }
     }
 
-    Set<String> all() {
+    synchronized Set<String> all() {
         return new TreeSet<>(all);
     }
 }

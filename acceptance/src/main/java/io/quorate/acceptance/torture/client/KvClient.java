@@ -4,6 +4,7 @@ import io.quorate.api.Revision;
 import io.quorate.simulation.history.Call;
 import io.quorate.simulation.history.Result;
 import io.quorate.simulation.history.Version;
+import io.quorate.transfer.admin.Http;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -22,10 +23,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.UnaryOperator;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.JsonNode;
 
 /** Sends operations to workers over HTTP and maps each response to the outcome that it guarantees. Thread-safe. */
 public final class KvClient {
@@ -33,11 +32,10 @@ public final class KvClient {
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(4);
 
     private static final Set<Integer> EXPECTED_STATUSES = Set.of(200, 201, 204, 404, 412, 421, 503, 504, 507);
-    private static final JsonMapper MAPPER = new JsonMapper();
 
     private final UnaryOperator<String> addresses;
     private final HttpClient http;
-    private final Map<String, LongAdder> unexpectedResponses = new ConcurrentHashMap<>();
+    private final Map<String, Long> unexpectedResponses = new ConcurrentHashMap<>();
 
     /** @param addresses the HTTP address of each worker */
     public KvClient(UnaryOperator<String> addresses, HttpClient http) {
@@ -45,36 +43,37 @@ public final class KvClient {
         this.http = http;
     }
 
-    /** Executes an operation synchronously. A read without a response has an unknown outcome, like a write. */
-    Result call(String worker, String key, Call call) {
-        return call(worker, key, call, Optional.empty());
-    }
-
     /**
-     * Sends a write with one idempotency key to each worker in turn, until its outcome is known or all workers have
-     * been tried.
+     * Executes an operation synchronously. A read without a response has an unknown outcome, like a write.
+     *
+     * @param workers if there are several, the write has an idempotency key and is sent to each in turn, until its
+     *     outcome is known
      */
-    Result callIdempotent(List<String> workers, String key, Call call) {
-        Optional<String> idempotencyKey = Optional.of(UUID.randomUUID().toString());
-        Result result = call(workers.getFirst(), key, call, idempotencyKey);
-        for (int next = 1; next < workers.size() && result instanceof Result.Unknown; next++) {
-            Result retried = call(workers.get(next), key, call, idempotencyKey);
-            result = retried instanceof Result.NotApplied ? result : retried;
+    Result call(List<String> workers, String key, Call call) {
+        String idempotencyKey = UUID.randomUUID().toString();
+        Result result = new Result.Unknown();
+        for (int attempt = 0; attempt < workers.size() && result instanceof Result.Unknown; attempt++) {
+            HttpRequest.Builder request = builderFor(
+                    workers.get(attempt), key, call instanceof Call.Add(long amount) ? "?add=" + amount : "");
+            Result latest =
+                    send(workers.size() > 1 ? request.header("Idempotency-Key", idempotencyKey) : request, call);
+            result = attempt > 0 && latest instanceof Result.NotApplied ? result : latest;
         }
         return result;
     }
 
-    private Result call(String worker, String key, Call call, Optional<String> idempotencyKey) {
-        HttpRequest.Builder builder =
-                builderFor(worker, key, call instanceof Call.Add(long amount) ? "?add=" + amount : "");
-        idempotencyKey.ifPresent(text -> builder.header("Idempotency-Key", text));
-        return send(request(builder, call), call);
+    /** Reads the key from the worker's local replica. */
+    Result readLocal(String worker, String key) {
+        return send(builderFor(worker, key, "?consistency=local"), new Call.Read());
     }
 
-    private Result send(HttpRequest request, Call call) {
+    private Result send(HttpRequest.Builder builder, Call call) {
         try {
-            HttpResponse<String> response = http.send(request, BodyHandlers.ofString());
-            recordIfUnexpected(response);
+            HttpResponse<String> response = http.send(request(builder, call).build(), BodyHandlers.ofString());
+            if (!EXPECTED_STATUSES.contains(response.statusCode())) {
+                String text = response.request().method() + " " + response.statusCode() + " " + response.body();
+                unexpectedResponses.merge(text, 1L, Long::sum);
+            }
             return call instanceof Call.Read ? ofRead(response) : ofWrite(response, call);
         } catch (ConnectException | HttpConnectTimeoutException neverSent) {
             return new Result.NotApplied();
@@ -86,23 +85,21 @@ public final class KvClient {
         }
     }
 
-    private static HttpRequest request(HttpRequest.Builder builder, Call call) {
+    private static HttpRequest.Builder request(HttpRequest.Builder builder, Call call) {
         return switch (call) {
             case Call.Read() ->
-                builder.header("Accept", "application/octet-stream").GET().build();
+                builder.header("Accept", "application/octet-stream").GET();
             case Call.Put(String value) -> put(builder, value);
-            case Call.Delete() -> builder.DELETE().build();
+            case Call.Delete() -> builder.DELETE();
             case Call.PutIf(Version expected, String value) -> put(conditional(builder, expected), value);
             case Call.DeleteIf(Version expected) ->
-                conditional(builder, expected).DELETE().build();
-            case Call.Add _ -> builder.POST(BodyPublishers.noBody()).build();
+                conditional(builder, expected).DELETE();
+            case Call.Add _ -> builder.POST(BodyPublishers.noBody());
         };
     }
 
-    private static HttpRequest put(HttpRequest.Builder builder, String value) {
-        return builder.header("Content-Type", "text/plain")
-                .PUT(BodyPublishers.ofString(value))
-                .build();
+    private static HttpRequest.Builder put(HttpRequest.Builder builder, String value) {
+        return builder.header("Content-Type", "text/plain").PUT(BodyPublishers.ofString(value));
     }
 
     private static HttpRequest.Builder conditional(HttpRequest.Builder builder, Version expected) {
@@ -118,15 +115,8 @@ public final class KvClient {
                 .timeout(RESPONSE_TIMEOUT);
     }
 
-    private void recordIfUnexpected(HttpResponse<String> response) {
-        if (!EXPECTED_STATUSES.contains(response.statusCode())) {
-            String text = response.request().method() + " " + response.statusCode() + " " + response.body();
-            unexpectedResponses.computeIfAbsent(text, _ -> new LongAdder()).increment();
-        }
-    }
-
     /** Returns the counts of responses that a well-formed request must never receive. */
-    public Map<String, LongAdder> unexpectedResponses() {
+    public Map<String, Long> unexpectedResponses() {
         return Map.copyOf(unexpectedResponses);
     }
 
@@ -139,51 +129,32 @@ public final class KvClient {
     }
 
     private static Result ofWrite(HttpResponse<String> response, Call call) {
+        Optional<Revision> revision = revision(response, "Quorate-Revision");
+        JsonNode body = new Http.Reply.Response(response.statusCode(), response.body()).json();
         return switch (response.statusCode()) {
-            case 200 -> applied(response, Optional.of(true), total(response, call));
-            case 201 -> applied(response, Optional.of(false), total(response, call));
+            case 200, 201 ->
+                new Result.Applied(
+                        revision,
+                        Optional.of(response.statusCode() == 200),
+                        call instanceof Call.Add
+                                ? Optional.of(body.required("value").asLong())
+                                : Optional.empty());
             case 204 ->
-                applied(
-                        response,
+                new Result.Applied(
+                        revision,
                         response.headers().firstValue("Quorate-Existed").map(Boolean::parseBoolean),
                         Optional.empty());
             case 412 ->
                 new Result.ConditionFailed(
                         revision(response, "ETag").<Version>map(Version.At::new).orElseGet(Version.Absent::new));
             default ->
-                member(response.body(), "outcome").equals("not_applied")
+                body.path("outcome").asString("").equals("not_applied")
                         ? new Result.NotApplied()
                         : new Result.Unknown();
         };
     }
 
-    private static Result applied(HttpResponse<String> response, Optional<Boolean> existed, Optional<Long> total) {
-        return new Result.Applied(revision(response, "Quorate-Revision"), existed, total);
-    }
-
-    private static Optional<Long> total(HttpResponse<String> response, Call call) {
-        return call instanceof Call.Add
-                ? Optional.of(Long.parseLong(member(response.body(), "value")))
-                : Optional.empty();
-    }
-
     private static Optional<Revision> revision(HttpResponse<String> response, String header) {
         return response.headers().firstValue(header).flatMap(text -> Revision.parse(text.replace("\"", "")));
-    }
-
-    private static String member(String body, String name) {
-        try {
-            return MAPPER.readTree(body).path(name).asString("");
-        } catch (JacksonException noJson) {
-            return "";
-        }
-    }
-
-    /** Reads the key from the worker's local replica. Returns empty if the worker does not serve the read. */
-    Optional<Result.ReadValue> readLocal(String worker, String key) {
-        Call call = new Call.Read();
-        return send(request(builderFor(worker, key, "?consistency=local"), call), call) instanceof Result.ReadValue read
-                ? Optional.of(read)
-                : Optional.empty();
     }
 }

@@ -5,7 +5,6 @@ import io.quorate.acceptance.harness.Unchecked;
 import io.quorate.acceptance.torture.cluster.NodeUnderTest;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
-import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.api.Revision;
 import io.quorate.platform.threads.Pause;
 import java.nio.file.Files;
@@ -14,29 +13,28 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Runs {@link LockHolder} processes, pauses and kills the one that holds the lock, and checks what they recorded. */
-public final class LockHolders extends CheckedWorkload {
+final class LockHolders extends CheckedWorkload {
     private static final List<String> HOLDERS = List.of("h1", "h2", "h3");
     private static final long MAX_FAULT_INTERVAL_MILLIS = 8_000;
 
     /** A time at which a process considered its lease valid. */
     record Sample(long nanos, Revision token, String holder) {}
 
-    private final Map<String, NodeUnderTest> processes = new TreeMap<>();
-    private final Path directory;
+    private final List<NodeUnderTest> processes;
     private final ClientThreads faults = new ClientThreads(Thread.ofVirtual());
 
-    public LockHolders(RunPlan plan, TorturedCluster cluster, Violations violations) {
-        super(cluster, violations);
-        this.directory = plan.directory();
-
-        HOLDERS.forEach(id -> processes.put(id, cluster.clientProcess(id, command(id))));
+    LockHolders(TorturedCluster cluster) {
+        super(cluster);
+        processes = HOLDERS.stream()
+                .map(id -> cluster.clientProcess(id, command(id)))
+                .toList();
+        processes.forEach(NodeUnderTest::start);
+        faults.start(() -> injectFaults(new SplittableRandom(cluster.plan.seed)));
     }
 
     private List<String> command(String id) {
@@ -55,13 +53,7 @@ public final class LockHolders extends CheckedWorkload {
     }
 
     private Path file(String id) {
-        return directory.resolve(id).resolve("held.txt");
-    }
-
-    @Override
-    public void start(long seed) {
-        processes.values().forEach(NodeUnderTest::start);
-        faults.start(() -> injectFaults(new SplittableRandom(seed)));
+        return cluster.plan.directory().resolve(id).resolve("held.txt");
     }
 
     boolean wasAcquired() {
@@ -72,7 +64,7 @@ public final class LockHolders extends CheckedWorkload {
     private void injectFaults(SplittableRandom random) {
         while (Pause.millis(random.nextLong(LockHolder.TTL.toMillis(), MAX_FAULT_INTERVAL_MILLIS))) {
             NodeUnderTest holder = Collections.max(
-                    processes.values(),
+                    processes,
                     Comparator.comparingLong(each -> file(each.id()).toFile().lastModified()));
             if (random.nextInt(3) == 0) {
                 count("holders killed");
@@ -93,13 +85,11 @@ public final class LockHolders extends CheckedWorkload {
     }
 
     @Override
-    public void check() {
+    void check() {
         List<Sample> samples = HOLDERS.stream().flatMap(this::samples).toList();
         count("acquired", samples.stream().map(Sample::token).distinct().count());
         overlap(samples).ifPresent(violations::violation);
-        if (samples.isEmpty()) {
-            violations.violation("the lock was never acquired");
-        }
+        violations.require(!samples.isEmpty(), "the lock was never acquired");
     }
 
     /** In the order of time, each sample must continue the previous lease or have a greater token. */
@@ -119,18 +109,16 @@ public final class LockHolders extends CheckedWorkload {
     }
 
     private Stream<Sample> samples(String id) {
-        return Unchecked.io(() -> (Files.exists(file(id)) ? Files.readAllLines(file(id)) : List.<String>of())
-                .stream()
-                        .map(line -> line.split(" ", 2))
-                        .map(parts -> new Sample(
-                                Long.parseLong(parts[0]),
-                                Revision.parse(parts[1]).orElseThrow(),
-                                id)));
+        List<String> lines = Files.exists(file(id)) ? Unchecked.io(() -> Files.readAllLines(file(id))) : List.of();
+        return lines.stream()
+                .map(line -> line.split(" ", 2))
+                .map(parts -> new Sample(
+                        Long.parseLong(parts[0]), Revision.parse(parts[1]).orElseThrow(), id));
     }
 
     @Override
     public void close() {
         faults.interrupt();
-        processes.values().forEach(NodeUnderTest::kill);
+        processes.forEach(NodeUnderTest::kill);
     }
 }

@@ -8,7 +8,6 @@ import io.quorate.acceptance.harness.Polling;
 import io.quorate.acceptance.harness.RedisConnection;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
-import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.platform.threads.Pause;
 import java.io.IOException;
 import java.time.Duration;
@@ -18,9 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -32,7 +29,7 @@ import java.util.stream.Stream;
  * <p>The invariants hold whether or not a call with an unknown outcome is applied. In a serial order, tickets only grow,
  * so a write skew between the two sides or a lost write repeats a ticket.
  */
-public final class LongRequestClients extends RedisWorkload {
+final class LongRequestClients extends RedisWorkload {
     private static final int DATABASE = 3;
 
     private static final long ROUND_MILLIS = 4_000;
@@ -42,7 +39,6 @@ public final class LongRequestClients extends RedisWorkload {
     /** DBSIZE may count expired keys until they are removed. */
     private static final Duration EXPIRY_TIMEOUT = Duration.ofSeconds(30);
 
-    private final Map<String, Long> counts = new ConcurrentSkipListMap<>();
     private final Set<Long> tickets = ConcurrentHashMap.newKeySet();
 
     // The highest numbers that have been acknowledged.
@@ -50,13 +46,9 @@ public final class LongRequestClients extends RedisWorkload {
     private final AtomicLong lastLogged = new AtomicLong();
     private final Map<String, Long> partTickets = new ConcurrentHashMap<>();
 
-    LongRequestClients(TorturedCluster cluster, Violations violations) {
-        super(cluster, violations);
-    }
-
-    @Override
-    public void start(long seed) {
-        SplittableRandom seeds = new SplittableRandom(seed);
+    LongRequestClients(TorturedCluster cluster) {
+        super(cluster);
+        SplittableRandom seeds = new SplittableRandom(cluster.plan.seed);
         for (String worker : RunPlan.WORKERS) {
             SplittableRandom ofLong = seeds.split();
             SplittableRandom ofShort = seeds.split();
@@ -84,7 +76,7 @@ public final class LongRequestClients extends RedisWorkload {
                         append(LongRequestScripts.APPENDED);
                         expect("trims", Set.of("+OK"), "LTRIM", "log", "-" + KEPT, "-1");
                     }
-                    case 3, 4 -> audit("long reads", LongRequestScripts.LONG_SPIN);
+                    case 3, 4 -> expect("long reads", Set.of("ok"), auditCommand(LongRequestScripts.LONG_SPIN));
                     default -> takeTicket(LongRequestScripts.PARTS);
                 }
             }
@@ -97,7 +89,7 @@ public final class LongRequestClients extends RedisWorkload {
                 boolean conflicts = System.currentTimeMillis() / ROUND_MILLIS % 2 == 0;
                 String other = "other:" + random.nextInt(OTHER_KEYS);
                 switch (random.nextInt(conflicts ? 8 : 5)) {
-                    case 0 -> audit("short", 0);
+                    case 0 -> expect("short", Set.of("ok"), auditCommand(0));
                     case 1 -> expect("short", Set.of("+OK"), "SET", other, "v");
                     case 2 -> expect("short", Set.of("+OK"), "SET", other, "v", "PX", "500");
                     case 3 -> expect("short", Set.of("v", "$-1"), "GET", other);
@@ -124,9 +116,8 @@ public final class LongRequestClients extends RedisWorkload {
             String side = SIDES.get(random.nextInt(SIDES.size()));
             String[] command = eval(LongRequestScripts.TAKE_TICKET, LongRequestScripts.ticketKeys(side), side, parts);
             next(parts > 0, "ticket", lastTicket, command).ifPresent(ticket -> {
-                if (!tickets.add(ticket)) {
-                    violations.violation("two scripts took the ticket " + ticket + ": a write skew or a lost write");
-                }
+                violations.require(
+                        tickets.add(ticket), "two scripts took the ticket %d: a write skew or a lost write", ticket);
                 partTickets.merge(side, parts > 0 ? ticket : 0, Math::max);
             });
         }
@@ -143,16 +134,10 @@ public final class LongRequestClients extends RedisWorkload {
                     call(isLong ? "long writes" : "short", command).map(reply -> Long.parseLong(reply.substring(1)));
             number.ifPresent(found -> {
                 last.accumulateAndGet(found, Math::max);
-                if (found <= before) {
-                    violations.violation(
-                            "a script took the %s %d after %d: a lost write".formatted(name, found, before));
-                }
+                violations.require(
+                        found > before, "a script took the %s %d after %d: a lost write", name, found, before);
             });
             return number;
-        }
-
-        private void audit(String kind, int spins) throws IOException {
-            expect(kind, Set.of("ok"), auditCommand(spins));
         }
 
         String[] auditCommand(int spins) {
@@ -176,30 +161,25 @@ public final class LongRequestClients extends RedisWorkload {
         /** Returns whether the command was acknowledged. */
         private boolean expect(String kind, Set<String> replies, String... command) throws IOException {
             Optional<String> reply = call(kind, command);
-            reply.filter(found -> !replies.contains(found))
-                    .ifPresent(found ->
-                            violations.violation("among long requests, %s returned '%s'".formatted(command[0], found)));
+            reply.ifPresent(found -> violations.require(
+                    replies.contains(found), "among long requests, %s returned '%s'", command[0], found));
             return reply.isPresent();
         }
 
         private Optional<String> call(String kind, String... command) throws IOException {
             Optional<String> reply = LongRequestClients.this.call(connection, command);
-            reply.ifPresent(_ -> counts.merge(kind, 1L, Long::sum));
+            reply.ifPresent(_ -> count(kind));
             return reply;
         }
     }
 
     @Override
-    public void check() {
+    void check() {
         read("the keys of the long requests", DATABASE, connection -> {
             String reply = connection.call(new Client(connection, new SplittableRandom(0)).auditCommand(1));
-            if (!reply.equals("ok")) {
-                violations.violation("after the long requests, " + reply);
-            }
+            violations.require(reply.equals("ok"), "after the long requests, %s", reply);
         });
-        if (!counts.containsKey("long writes")) {
-            violations.violation("no long write was acknowledged");
-        }
+        violations.require(counted("long writes") > 0, "no long write was acknowledged");
         IntStream.rangeClosed(0, DATABASE)
                 .forEach(database -> read(
                         "database " + database,
@@ -220,13 +200,5 @@ public final class LongRequestClients extends RedisWorkload {
         } catch (IOException e) {
             return Optional.of("the keys cannot be counted: " + e);
         }
-    }
-
-    /** Returns the number of acknowledged calls by kind, and of those with an unknown outcome. */
-    @Override
-    public Map<String, Long> counts() {
-        Map<String, Long> all = new TreeMap<>(counts);
-        all.put("unknown", super.counts().getOrDefault("unknown", 0L));
-        return all;
     }
 }

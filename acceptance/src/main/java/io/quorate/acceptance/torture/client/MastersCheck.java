@@ -5,7 +5,6 @@ import io.quorate.acceptance.harness.Polling;
 import io.quorate.acceptance.harness.RedisConnection;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
-import io.quorate.acceptance.torture.cluster.Violations;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -15,13 +14,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Checks that within ten seconds every worker that is not degraded sends Sentinel and cluster clients only to the leaders. */
-public record MastersCheck(TorturedCluster cluster, Violations violations) implements Runnable {
+public record MastersCheck(TorturedCluster cluster) {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final String NAME = "mymaster";
 
-    @Override
     public void run() {
-        Polling.untilSolved(TIMEOUT, this::problem).ifPresent(violations::violation);
+        Polling.untilSolved(TIMEOUT, this::problem).ifPresent(cluster.violations::violation);
     }
 
     private Optional<String> problem() {

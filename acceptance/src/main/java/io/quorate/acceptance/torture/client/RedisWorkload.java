@@ -4,7 +4,6 @@ import io.quorate.acceptance.harness.ClientThreads;
 import io.quorate.acceptance.harness.RedisConnection;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
-import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.platform.threads.Pause;
 import java.io.IOException;
 import java.time.Duration;
@@ -37,8 +36,8 @@ abstract class RedisWorkload extends CheckedWorkload {
 
     private final ClientThreads threads = new ClientThreads(Thread.ofVirtual());
 
-    RedisWorkload(TorturedCluster cluster, Violations violations) {
-        super(cluster, violations);
+    RedisWorkload(TorturedCluster cluster) {
+        super(cluster);
     }
 
     void startClient(String worker, int database, Session session) {
@@ -111,9 +110,12 @@ abstract class RedisWorkload extends CheckedWorkload {
     /** Reports a violation unless the reply is an unknown outcome after all retries. */
     void checkUnknown(String command, String reply, long sentNanos) {
         Duration waited = Duration.ofNanos(System.nanoTime() - sentNanos);
-        if (!reply.startsWith("-UNKNOWN") || waited.compareTo(MIN_RETRY_TIME) < 0) {
-            violations.violation("%s returned '%s' after %d ms".formatted(command, reply, waited.toMillis()));
-        }
+        violations.require(
+                reply.startsWith("-UNKNOWN") && waited.compareTo(MIN_RETRY_TIME) >= 0,
+                "%s returned '%s' after %d ms",
+                command,
+                reply,
+                waited.toMillis());
     }
 
     @Override

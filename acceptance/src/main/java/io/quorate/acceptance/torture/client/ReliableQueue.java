@@ -3,14 +3,11 @@ package io.quorate.acceptance.torture.client;
 import io.quorate.acceptance.harness.RedisConnection;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
-import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.platform.threads.Pause;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
@@ -19,7 +16,7 @@ import java.util.regex.Pattern;
  * A list with redelivery, from which no acknowledged job may be lost. Some pushes are long requests, which change one
  * counter in their first entry and another in their last.
  */
-public final class ReliableQueue extends RedisWorkload {
+final class ReliableQueue extends RedisWorkload {
 
     private static final String PUSH = """
             local first = redis.call('INCR', 'first')
@@ -33,17 +30,11 @@ public final class ReliableQueue extends RedisWorkload {
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(60);
 
     private final AtomicLong jobs = new AtomicLong();
-    private final AtomicLong longRequests = new AtomicLong();
-    private final AtomicLong duplicates = new AtomicLong();
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
     private final Set<String> received = ConcurrentHashMap.newKeySet();
 
-    ReliableQueue(TorturedCluster cluster, Violations violations) {
-        super(cluster, violations);
-    }
-
-    @Override
-    public void start(long seed) {
+    ReliableQueue(TorturedCluster cluster) {
+        super(cluster);
         for (String worker : RunPlan.WORKERS) {
             startClient(worker, TorturedCluster.REDELIVERED_DATABASE, (connection, _) -> produce(connection));
             startClient(worker, TorturedCluster.REDELIVERED_DATABASE, (connection, _) -> {
@@ -61,22 +52,22 @@ public final class ReliableQueue extends RedisWorkload {
             call(connection, "EVAL", PUSH, "0", "job-" + number, isLong ? "6" : "0")
                     .ifPresent(difference -> {
                         acknowledged.add("job-" + number);
-                        longRequests.addAndGet(isLong ? 1 : 0);
-                        if (!difference.equals(":0")) {
-                            violations.violation(
-                                    "a script saw part of a long request: its counters differ by " + difference);
-                        }
+                        count("long requests", isLong ? 1 : 0);
+                        violations.require(
+                                difference.equals(":0"),
+                                "a script saw part of a long request: its counters differ by %s",
+                                difference);
                     });
         }
     }
 
     private void receive(String reply) {
-        JOB.matcher(reply).results().forEach(job -> duplicates.addAndGet(received.add(job.group()) ? 0 : 1));
+        JOB.matcher(reply).results().forEach(job -> count(received.add(job.group()) ? "delivered" : "duplicates"));
     }
 
     /** Takes the remaining jobs. */
     @Override
-    public void check() {
+    void check() {
         long endNanos = System.nanoTime() + DRAIN_TIMEOUT.toNanos();
         read("the queue with redelivery", TorturedCluster.REDELIVERED_DATABASE, connection -> {
             while (!received.containsAll(acknowledged) && System.nanoTime() - endNanos < 0) {
@@ -85,19 +76,6 @@ public final class ReliableQueue extends RedisWorkload {
         });
         List<String> lost =
                 acknowledged.stream().filter(job -> !received.contains(job)).toList();
-        if (!lost.isEmpty()) {
-            violations.violation("the queue with redelivery lost " + lost);
-        }
-    }
-
-    @Override
-    public Map<String, Long> counts() {
-        return new TreeMap<>(Map.of(
-                "delivered",
-                (long) received.size(),
-                "duplicates",
-                duplicates.get(),
-                "long requests",
-                longRequests.get()));
+        violations.require(lost.isEmpty(), "the queue with redelivery lost %s", lost);
     }
 }

@@ -3,12 +3,9 @@ package io.quorate.acceptance.torture.client;
 import io.quorate.acceptance.harness.RedisConnection;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
-import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.platform.threads.Pause;
 import java.io.IOException;
-import java.util.Map;
 import java.util.Queue;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -19,7 +16,7 @@ import java.util.stream.LongStream;
  * <p>A counter belongs to one client, which starts a new one after a call with an unknown outcome. Every reply must
  * therefore be exactly one more than the previous one.
  */
-public final class ScriptCounters extends RedisWorkload {
+final class ScriptCounters extends RedisWorkload {
     static final String KEY_PREFIX = "script/";
     private static final String INCREMENT = "return redis.call('INCR', KEYS[1])";
     private static final String READ = "return tonumber(redis.call('GET', KEYS[1]) or 0)";
@@ -32,7 +29,6 @@ public final class ScriptCounters extends RedisWorkload {
         final int database;
         final String key;
         long acknowledged;
-        long rejected;
 
         /** Includes the calls in flight. */
         long unknown;
@@ -45,12 +41,8 @@ public final class ScriptCounters extends RedisWorkload {
 
     private final Queue<Counter> counters = new ConcurrentLinkedQueue<>();
 
-    ScriptCounters(TorturedCluster cluster, Violations violations) {
-        super(cluster, violations);
-    }
-
-    @Override
-    public void start(long seed) {
+    ScriptCounters(TorturedCluster cluster) {
+        super(cluster);
         for (String worker : RunPlan.WORKERS) {
             IntStream.range(0, DATABASES)
                     .forEach(database -> startClient(worker, database, (connection, generation) -> {
@@ -71,8 +63,9 @@ public final class ScriptCounters extends RedisWorkload {
                 String reply = connection.read();
                 if (reply.equals(":" + (counter.acknowledged + 1))) {
                     counter.acknowledged++;
+                    count("applied");
                 } else if (isRejection(reply)) {
-                    counter.rejected++;
+                    count("not applied");
                 } else {
                     checkUnknown(
                             "a script that increments " + counter.key + " from " + counter.acknowledged,
@@ -87,7 +80,7 @@ public final class ScriptCounters extends RedisWorkload {
 
     /** Checks the final value of every counter. */
     @Override
-    public void check() {
+    void check() {
         IntStream.range(0, DATABASES)
                 .forEach(database -> read("the counters of database " + database, database, connection -> {
                     for (Counter counter : counters) {
@@ -96,28 +89,15 @@ public final class ScriptCounters extends RedisWorkload {
                         }
                     }
                 }));
-        if (counters.stream().allMatch(counter -> counter.acknowledged == 0)) {
-            violations.violation("no script was acknowledged");
-        }
+        violations.require(counted("applied") > 0, "no script was acknowledged");
     }
 
     private void check(Counter counter, String reply) {
+        count("unknown", counter.unknown);
         if (LongStream.rangeClosed(0, counter.unknown)
                 .noneMatch(applied -> reply.equals(":" + (counter.acknowledged + applied)))) {
             violations.violation("the counter %s of database %d is '%s' after %d acknowledged and %d unknown scripts"
                     .formatted(counter.key, counter.database, reply, counter.acknowledged, counter.unknown));
         }
-    }
-
-    /** Returns the number of calls by outcome. */
-    @Override
-    public Map<String, Long> counts() {
-        Map<String, Long> counts = new TreeMap<>();
-        for (Counter counter : counters) {
-            counts.merge("applied", counter.acknowledged, Long::sum);
-            counts.merge("not applied", counter.rejected, Long::sum);
-            counts.merge("unknown", counter.unknown, Long::sum);
-        }
-        return counts;
     }
 }

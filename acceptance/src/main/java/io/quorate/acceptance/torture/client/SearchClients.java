@@ -5,12 +5,10 @@ import io.quorate.acceptance.torture.client.SearchModel.KeyType;
 import io.quorate.acceptance.torture.client.SearchModel.Query;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
-import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.platform.threads.Pause;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
@@ -20,7 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * predecessor, whoever sends it and however late it arrives. So a search is linearizable exactly if its whole reply is that
  * after some number of steps: at least as many as any earlier reply has shown, and at most as many as have been sent.
  */
-public final class SearchClients extends RedisWorkload {
+final class SearchClients extends RedisWorkload {
     private static final int DATABASE = 1;
     private static final long PAUSE_MILLIS = 100;
     private static final double WRITES = 0.4;
@@ -40,17 +38,12 @@ public final class SearchClients extends RedisWorkload {
 
     private final AtomicLong shownSteps = new AtomicLong();
     private final AtomicLong sentSteps = new AtomicLong();
-    private final AtomicLong results = new AtomicLong();
     private volatile boolean hasIndexes;
 
-    SearchClients(TorturedCluster cluster, Violations violations) {
-        super(cluster, violations);
-    }
-
-    @Override
-    public void start(long seed) {
+    SearchClients(TorturedCluster cluster) {
+        super(cluster);
         for (String worker : RunPlan.WORKERS) {
-            SplittableRandom random = new SplittableRandom(seed + worker.hashCode());
+            SplittableRandom random = new SplittableRandom(cluster.plan.seed + worker.hashCode());
             startClient(worker, DATABASE, (connection, _) -> operate(connection, random));
         }
     }
@@ -95,7 +88,7 @@ public final class SearchClients extends RedisWorkload {
 
     private void compare(Query query, String reply, long minSteps) {
         long maxSteps = sentSteps.get();
-        results.incrementAndGet();
+        count("results compared");
         query.explain(reply, minSteps, maxSteps)
                 .ifPresentOrElse(
                         steps -> shownSteps.accumulateAndGet(steps, Math::max),
@@ -104,8 +97,8 @@ public final class SearchClients extends RedisWorkload {
     }
 
     @Override
-    public void check() {
-        if (results.get() == 0 || shownSteps.get() == 0) {
+    void check() {
+        if (counted("results compared") == 0 || shownSteps.get() == 0) {
             violations.violation("no search was answered, or no change of its keys was acknowledged");
         }
         read("the indexes", DATABASE, connection -> {
@@ -114,13 +107,5 @@ public final class SearchClients extends RedisWorkload {
                 compare(all, connection.call(all.command().toArray(String[]::new)), shownSteps.get());
             }
         });
-    }
-
-    /** Returns the number of calls by outcome, and of the checked results. */
-    @Override
-    public Map<String, Long> counts() {
-        Map<String, Long> counts = super.counts();
-        counts.put("results compared", results.get());
-        return counts;
     }
 }

@@ -3,7 +3,6 @@ package io.quorate.acceptance.torture.client;
 import io.quorate.acceptance.harness.RedisConnection;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
-import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.platform.threads.Pause;
 import java.io.IOException;
 import java.util.List;
@@ -11,14 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
  * A list with a producer and a blocking consumer at each worker. No job may be popped twice, and an acknowledged one may be
  * missing only for each pop with an unknown outcome.
  */
-public final class SharedQueue extends RedisWorkload {
+final class SharedQueue extends RedisWorkload {
     private static final String KEY = CollectionClients.KEY_PREFIX + "queue}";
     private static final Pattern JOB = Pattern.compile("job-\\d+");
     private static final String PADDING = "-" + "x".repeat(200);
@@ -33,12 +31,8 @@ public final class SharedQueue extends RedisWorkload {
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
     private final Set<String> popped = ConcurrentHashMap.newKeySet();
 
-    SharedQueue(TorturedCluster cluster, Violations violations) {
-        super(cluster, violations);
-    }
-
-    @Override
-    public void start(long seed) {
+    SharedQueue(TorturedCluster cluster) {
+        super(cluster);
         for (String worker : RunPlan.WORKERS) {
             startClient(worker, 0, (connection, _) -> produce(connection));
             startClient(worker, 0, (connection, _) -> consume(connection));
@@ -68,20 +62,19 @@ public final class SharedQueue extends RedisWorkload {
     }
 
     private void received(String reply) {
-        JOB.matcher(reply).results().map(MatchResult::group).forEach(job -> {
-            if (!popped.add(job)) {
-                violations.violation("the queue delivered " + job + " twice");
-            }
-        });
+        JOB.matcher(reply)
+                .results()
+                .forEach(job ->
+                        violations.require(popped.add(job.group()), "the queue delivered %s twice", job.group()));
     }
 
     /** Accounts for every job. */
     @Override
-    public void check() {
+    void check() {
         read("the queue", 0, connection -> received(connection.call("LRANGE", KEY, "0", "-1")));
         List<String> lost =
                 acknowledged.stream().filter(job -> !popped.contains(job)).toList();
-        long unknown = counts().getOrDefault("unknown", 0L);
+        long unknown = counted("unknown");
         if (lost.size() > unknown || popped.isEmpty()) {
             violations.violation("the queue delivered %d jobs and lost %s, with %d pops of unknown outcome"
                     .formatted(popped.size(), lost, unknown));

@@ -4,7 +4,6 @@ import io.quorate.acceptance.harness.ClientThreads;
 import io.quorate.acceptance.harness.Polling;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
-import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.client.Codec;
@@ -32,7 +31,7 @@ import java.util.stream.IntStream;
  * Clients that move amounts between accounts in different partitions, and check that no read shows a part of a transfer.
  * A missing account counts as 0, so the balances always total 0.
  */
-public final class Transfers extends CheckedWorkload {
+final class Transfers extends CheckedWorkload {
     static final String KEY_PREFIX = "account/";
 
     private static final List<String> ACCOUNTS =
@@ -45,12 +44,22 @@ public final class Transfers extends CheckedWorkload {
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
     private final ClientThreads threads;
 
-    public Transfers(TorturedCluster cluster, Violations violations) {
-        super(cluster, violations);
+    Transfers(TorturedCluster cluster) {
+        super(cluster);
         this.client = cluster.builder(RunPlan.WORKERS).build();
         this.threads = new ClientThreads(Thread.ofVirtual()
                 .uncaughtExceptionHandler(
                         (_, failure) -> violations.violation("a transfer client failed: " + failure)));
+        if (!Polling.until(TIMEOUT, () -> RunPlan.WORKERS.stream().allMatch(this::isSupportedBy))) {
+            violations.violation("the new cluster does not serve transactions across partitions");
+        }
+        SplittableRandom seeds = new SplittableRandom(cluster.plan.seed);
+        for (boolean interactive : List.of(false, false, true, true)) {
+            SplittableRandom random = seeds.split();
+            threads.repeat(PAUSE_MILLIS, () -> transfer(random, interactive));
+        }
+        threads.repeat(PAUSE_MILLIS, () -> read(client));
+        threads.repeat(PAUSE_MILLIS, this::list);
     }
 
     /** A new cluster can be healthy before its workers know the feature level that transactions require. */
@@ -63,20 +72,6 @@ public final class Transfers extends CheckedWorkload {
 
     private static List<Command> forAllAccounts(Function<Bytes, Command> command) {
         return ACCOUNTS.stream().map(Bytes::utf8).map(command).toList();
-    }
-
-    @Override
-    public void start(long seed) {
-        if (!Polling.until(TIMEOUT, () -> RunPlan.WORKERS.stream().allMatch(this::isSupportedBy))) {
-            violations.violation("the new cluster does not serve transactions across partitions");
-        }
-        SplittableRandom seeds = new SplittableRandom(seed);
-        for (boolean interactive : List.of(false, false, true, true)) {
-            SplittableRandom random = seeds.split();
-            threads.repeat(PAUSE_MILLIS, () -> transfer(random, interactive));
-        }
-        threads.repeat(PAUSE_MILLIS, () -> read(client));
-        threads.repeat(PAUSE_MILLIS, this::list);
     }
 
     private void transfer(SplittableRandom random, boolean interactive) {
@@ -138,7 +133,7 @@ public final class Transfers extends CheckedWorkload {
     }
 
     /** Checks the accounts of a restored cluster. */
-    public void check(String name, QuorateClient restored) {
+    void check(String name, QuorateClient restored) {
         check(
                 "restores",
                 name,
@@ -147,20 +142,17 @@ public final class Transfers extends CheckedWorkload {
 
     /** Checks that the accounts are readable and none is still locked. */
     @Override
-    public void check() {
+    void check() {
         try (QuorateClient last =
                 cluster.builder(RunPlan.WORKERS).deadline(TIMEOUT).build()) {
-            if (!read(last)) {
-                violations.violation("the accounts cannot be read although the cluster is healthy");
-            }
+            violations.require(read(last), "the accounts cannot be read although the cluster is healthy");
             CommitResult result = last.commit(forAllAccounts(key -> new Command.Add(key, 0)));
-            if (!(result instanceof CommitResult.Applied)) {
-                violations.violation("the accounts cannot be written although the cluster is healthy: " + result);
-            }
+            violations.require(
+                    result instanceof CommitResult.Applied,
+                    "the accounts cannot be written although the cluster is healthy: %s",
+                    result);
         }
-        if (!counts().containsKey("applied")) {
-            violations.violation("no transfer was acknowledged");
-        }
+        violations.require(counted("applied") > 0, "no transfer was acknowledged");
     }
 
     private void check(String kind, String name, List<ListedKey> accounts) {
@@ -189,7 +181,6 @@ public final class Transfers extends CheckedWorkload {
         }
     }
 
-    /** Stops the clients and waits for their calls in flight. */
     @Override
     public void close() {
         threads.close();

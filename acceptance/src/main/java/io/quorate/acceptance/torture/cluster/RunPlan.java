@@ -1,40 +1,19 @@
 package io.quorate.acceptance.torture.cluster;
 
+import io.quorate.acceptance.harness.ToolCommand;
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Help.Visibility;
+import picocli.CommandLine.Option;
 
-/**
- * The parameters of a torture run.
- *
- * @param seed determines the faults, their targets, order and duration, and the client operations
- * @param faultDuration the duration of fault injection, excluding startup, healing and verification
- * @param clients the number of concurrent clients
- * @param directory the cluster directory; data of an earlier run is deleted
- * @param history the history file
- * @param faults the enabled fault types
- * @param port the HTTP port of the first controller
- * @param secure whether clients authenticate over TLS while the security mode is switched on and off
- * @param longRequests whether clients also send several long requests at a time
- * @param restores the number of restore points to test at the end; 0 disables the backup
- * @param loops of each worker
- */
-public record RunPlan(
-        long seed,
-        Duration faultDuration,
-        int clients,
-        Path directory,
-        Path history,
-        Set<FaultType> faults,
-        int port,
-        boolean secure,
-        boolean longRequests,
-        int restores,
-        int loops) {
+/** The options of a torture run. They do not change after they have been parsed. */
+public final class RunPlan {
     public static final int PARTITIONS = 16;
 
     /** One more than the number of replicas, so that a replica can be replaced. */
@@ -47,15 +26,110 @@ public record RunPlan(
     /** The worker whose data is on the small disk, if the run has one. */
     public static final String SMALL_DISK_WORKER = WORKERS.getLast();
 
-    public RunPlan {
-        faults = Set.copyOf(faults);
-    }
+    @Option(
+            names = "--minutes",
+            paramLabel = "M",
+            description = "How long faults are injected, at least until each has had its turn.")
+    public double minutes = 3;
+
+    @Option(
+            names = "--seed",
+            showDefaultValue = Visibility.NEVER,
+            paramLabel = "N",
+            description =
+                    "The random seed, which determines the faults, their targets and their timing. Default: random.")
+    public long seed = ToolCommand.orRandom(null);
+
+    @Option(names = "--clients", paramLabel = "C", description = "The number of clients, 1 to 500.")
+    public int clients = 24;
+
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description = "The cluster directory. Data of an earlier run is deleted.")
+    private Path data = Path.of("quorate-data/torture");
+
+    @Option(
+            names = "--faults",
+            paramLabel = "KIND,…",
+            split = ",",
+            showDefaultValue = Visibility.NEVER,
+            description = "Some of ${COMPLETION-CANDIDATES}. Default: all, but target-away only with --backup.")
+    private List<FaultType> faults = List.of();
+
+    @Option(
+            names = "--history",
+            paramLabel = "FILE",
+            description = "The file for the operation history, one JSON object per line. Default: DIR/history.jsonl.")
+    private @Nullable Path history;
+
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description = "The HTTP port of the first controller. Workers use the following ports; peer ports are 1000"
+                    + " higher, and Redis ports 1000 lower.")
+    public int port = 18_000;
+
+    @Option(
+            names = "--secure",
+            description = "Clients authenticate over TLS while the security mode is switched on and off.")
+    public boolean secure;
+
+    @Option(
+            names = "--long-requests",
+            description = "Clients also send several long requests at a time to one database.")
+    public boolean longRequests;
+
+    @Option(
+            names = "--backup",
+            paramLabel = "N",
+            arity = "0..1",
+            fallbackValue = "20",
+            showDefaultValue = Visibility.NEVER,
+            description = "Runs a continuous backup, then restores and verifies N random restore points. N"
+                    + " defaults to 20.")
+    public int restores;
+
+    @Option(names = "--loops", paramLabel = "N", description = "The event loops of each worker, 1 to 4.")
+    public int loops = 1;
 
     public static int partitionOf(String key) {
         return new Partitioning(PARTITIONS).of(Bytes.utf8(key));
     }
 
+    /** The duration of fault injection, excluding startup, healing and verification. */
+    public Duration faultDuration() {
+        return Duration.ofMillis((long) (minutes * 60_000));
+    }
+
+    /** Returns the enabled fault types, in the order of their declaration. */
+    public List<FaultType> faults() {
+        return Stream.of(FaultType.values())
+                .filter(type ->
+                        faults.isEmpty() ? type != FaultType.TARGET_AWAY || restores > 0 : faults.contains(type))
+                .toList();
+    }
+
+    public Path directory() {
+        return data.toAbsolutePath().normalize();
+    }
+
+    public Path history() {
+        return history == null ? directory().resolve("history.jsonl") : history.toAbsolutePath();
+    }
+
     public Path backupTarget() {
-        return directory.resolve("backup");
+        return directory().resolve("backup");
+    }
+
+    /** Returns the command that repeats the run. */
+    public String command() {
+        String types = faults().stream().map(FaultType::toString).collect(Collectors.joining(","));
+        return "./quorate torture --minutes %s --seed %d --clients %d --faults %s"
+                        .formatted(minutes, seed, clients, types)
+                + (loops > 1 ? " --loops " + loops : "")
+                + (secure ? " --secure" : "")
+                + (longRequests ? " --long-requests" : "")
+                + (restores > 0 ? " --backup " + restores : "");
     }
 }

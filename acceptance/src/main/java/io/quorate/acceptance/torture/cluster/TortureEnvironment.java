@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /** The machine resources of a run: the network, the small disk and the processes. {@link #close} releases them all. */
 public final class TortureEnvironment implements AutoCloseable {
@@ -20,7 +19,7 @@ public final class TortureEnvironment implements AutoCloseable {
     private Optional<SmallDisk> smallDisk = Optional.empty();
     private boolean closed;
 
-    public TortureEnvironment(RunPlan plan, Consumer<String> onUnexpectedExit) {
+    public TortureEnvironment(RunPlan plan, Violations violations) {
         RunTag tag = RunTag.ofThisProcess();
         setUp(plan, FaultType.CUT, () -> network = Namespaces.create(tag, RunPlan.NODES));
         setUp(plan, FaultType.PACKET_LOSS, () -> {
@@ -33,7 +32,7 @@ public final class TortureEnvironment implements AutoCloseable {
                 plan,
                 FaultType.FILL_DISK,
                 () -> smallDisk = Optional.of(SmallDisk.mount(tag, TorturedCluster.smallDisk(plan))));
-        this.cluster = new TorturedCluster(plan, network, smallDisk.isPresent(), onUnexpectedExit);
+        this.cluster = new TorturedCluster(plan, network, smallDisk.isPresent(), violations);
     }
 
     /** Prepares what a fault type needs, unless the type is disabled or this machine does not support it. */

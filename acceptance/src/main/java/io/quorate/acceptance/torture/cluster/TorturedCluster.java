@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** The node processes of a run. */
@@ -50,30 +49,31 @@ public final class TorturedCluster implements AutoCloseable {
     public static final int CLUSTER_PORT_OFFSET = 200;
     private static final int CONTROLLER_STEP = 100;
 
-    private final RunPlan plan;
+    public final RunPlan plan;
+    public final Violations violations;
     private final Network network;
     private final boolean hasSmallDisk;
     private final Optional<SecureRun> secure;
     private final Map<String, NodeUnderTest> nodes = new LinkedHashMap<>();
     private final List<NodeUnderTest> clientProcesses = new CopyOnWriteArrayList<>();
-    private final Consumer<String> onUnexpectedExit;
     private final ControllerView view;
 
     /**
      * @param hasSmallDisk whether a file system is mounted at {@link #smallDisk}
-     * @param onUnexpectedExit called when a process exits unexpectedly
+     * @param violations receives the unexpected exits of processes
      */
-    TorturedCluster(RunPlan plan, Network network, boolean hasSmallDisk, Consumer<String> onUnexpectedExit) {
+    TorturedCluster(RunPlan plan, Network network, boolean hasSmallDisk, Violations violations) {
         this.plan = plan;
         this.network = network;
-        this.onUnexpectedExit = onUnexpectedExit;
+        this.violations = violations;
         this.hasSmallDisk = hasSmallDisk;
-        this.secure = plan.secure() ? Optional.of(new SecureRun(plan.directory().resolve("tls"))) : Optional.empty();
+        this.secure = plan.secure ? Optional.of(new SecureRun(plan.directory().resolve("tls"))) : Optional.empty();
         RunPlan.NODES.forEach(id -> {
             List<String> command = network.inside(
                     id,
                     ChildCommand.of(isWorker(id) ? Role.WORKER : Role.CONTROLLER, flags(id), RunPlan.WORKERS.size()));
-            nodes.put(id, new NodeUnderTest(id, plan.directory().resolve(id), data(id), command, onUnexpectedExit));
+            nodes.put(
+                    id, new NodeUnderTest(id, plan.directory().resolve(id), data(id), command, violations::violation));
         });
         Optional<Credentials> credentials = secure.map(_ -> Credentials.of(SecureRun.USER, SecureRun.PASSWORD));
         this.view = new ControllerView(
@@ -115,15 +115,14 @@ public final class TorturedCluster implements AutoCloseable {
     }
 
     private int httpPort(String id) {
-        return plan.port() + (isWorker(id) ? number(id) : (number(id) - 1) * CONTROLLER_STEP);
+        return plan.port + (isWorker(id) ? number(id) : (number(id) - 1) * CONTROLLER_STEP);
     }
 
     private int peerPort(String id) {
-        return httpPort(id) + PEER_PORT_OFFSET + (isWorker(id) ? (number(id) - 1) * (plan.loops() - 1) : 0);
+        return httpPort(id) + PEER_PORT_OFFSET + (isWorker(id) ? (number(id) - 1) * (plan.loops - 1) : 0);
     }
 
     private Map<Setting, String> flags(String id) {
-
         EnumMap<Setting, String> flags = new EnumMap<>(Setting.class);
         flags.put(Setting.ID, id);
         flags.put(Setting.HOST, network.host(id));
@@ -138,7 +137,7 @@ public final class TorturedCluster implements AutoCloseable {
                     Setting.CONTROLLER_ADDRESSES,
                     RunPlan.CONTROLLERS.stream().map(this::advertised).collect(Collectors.joining(",")));
             flags.put(Setting.DISK_RESERVE, Long.toString(DISK_RESERVE_BYTES));
-            flags.put(Setting.LOOPS, Integer.toString(plan.loops()));
+            flags.put(Setting.LOOPS, Integer.toString(plan.loops));
             flags.put(Setting.SENTINEL_PORT, Integer.toString(redisAddress(id).getPort() + SENTINEL_PORT_OFFSET));
             flags.put(Setting.CLUSTER_PORT, Integer.toString(redisAddress(id).getPort() + CLUSTER_PORT_OFFSET));
             flags.put(Setting.LOG_MAX_BYTES, "64MiB");
@@ -165,13 +164,6 @@ public final class TorturedCluster implements AutoCloseable {
         return secure.isPresent() ? advertised(id).replace("http:", "https:") : advertised(id);
     }
 
-    /** Returns a new client with an administrator's rights. */
-    public QuorateClient client() {
-        return builder(RunPlan.WORKERS)
-                .deadline(QuorateClientBuilder.MAX_DEADLINE)
-                .build();
-    }
-
     /** Returns a builder for a client with an administrator's rights and the default deadline. */
     public QuorateClientBuilder builder(List<String> addressed) {
         QuorateClientBuilder builder = QuorateClient.builder();
@@ -184,7 +176,7 @@ public final class TorturedCluster implements AutoCloseable {
     /** Returns a process that is not started yet, and is killed with the cluster. */
     public NodeUnderTest clientProcess(String id, List<String> command) {
         Path directory = plan.directory().resolve(id);
-        NodeUnderTest process = new NodeUnderTest(id, directory, directory, command, onUnexpectedExit);
+        NodeUnderTest process = new NodeUnderTest(id, directory, directory, command, violations::violation);
         clientProcesses.add(process);
         return process;
     }
@@ -226,10 +218,6 @@ public final class TorturedCluster implements AutoCloseable {
 
     public Collection<NodeUnderTest> nodes() {
         return nodes.values();
-    }
-
-    public Path backupTarget() {
-        return plan.backupTarget();
     }
 
     /** Starts every node that is not running. */

@@ -20,6 +20,14 @@ public final class Violations {
         events.accept("VIOLATION: " + what);
     }
 
+    /** Records a violation unless the guarantee holds. */
+    @SuppressWarnings("AnnotateFormatMethod")
+    public void require(boolean holds, String format, Object... arguments) {
+        if (!holds) {
+            violation(format.formatted(arguments));
+        }
+    }
+
     public List<String> violations() {
         return List.copyOf(violations);
     }

@@ -6,9 +6,8 @@ import io.quorate.acceptance.harness.Unchecked;
 import io.quorate.acceptance.torture.cluster.FaultType;
 import io.quorate.acceptance.torture.cluster.NodeUnderTest;
 import io.quorate.acceptance.torture.cluster.RunPlan;
+import io.quorate.acceptance.torture.cluster.TortureEnvironment;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
-import io.quorate.acceptance.torture.cluster.Violations;
-import io.quorate.acceptance.torture.machine.Network;
 import io.quorate.acceptance.torture.machine.SlowSyncs;
 import io.quorate.acceptance.torture.machine.SmallDisk;
 import io.quorate.platform.threads.Pause;
@@ -16,146 +15,129 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
-/** Injects faults of each type. */
-public final class FaultInjector {
+/**
+ * Injects faults of each type.
+ *
+ * @param random determines the target and the duration
+ * @param excluded nodes that must not be targeted
+ */
+record FaultInjector(TortureEnvironment environment, SplittableRandom random, Set<String> excluded) {
     private static final Duration REPLACEMENT_TIMEOUT = Duration.ofSeconds(40);
     private static final long REMAINING_DISK_BYTES = TorturedCluster.DISK_RESERVE_BYTES / 2;
 
-    private final TorturedCluster cluster;
-    private final NetworkPartitions networkPartitions;
-    private final Optional<SmallDisk> smallDisk;
-    private final Violations violations;
-
-    public FaultInjector(
-            TorturedCluster cluster, Network network, Optional<SmallDisk> smallDisk, Violations violations) {
-
-        this.cluster = cluster;
-
-        this.networkPartitions = new NetworkPartitions(network);
-        this.smallDisk = smallDisk;
-        this.violations = violations;
-    }
-
-    /**
-     * Injects a fault.
-     *
-     * @param random determines the target and the duration
-     * @param excluded nodes that must not be targeted
-     */
-    ActiveFault inject(FaultType kind, SplittableRandom random, Set<String> excluded) {
+    ActiveFault inject(FaultType kind) {
+        NetworkPartitions partitions = new NetworkPartitions(environment.network(), random);
         return switch (kind) {
-            case KILL -> kill(random, worker(random, excluded));
-            case KILL_ALL -> killAll(random);
-            case KILL_CONTROLLER -> killController(random, activeController(random, excluded));
-            case PAUSE -> pause(random, worker(random, excluded));
-            case PAUSE_CONTROLLER -> pause(random, controller(random, excluded));
-            case LOSE_DISK -> loseDisk(random, worker(random, excluded));
-            case OLD_DISK -> restoreStaleDisk(random);
-            case RESTART -> restart(random, worker(random, excluded));
-            case CUT -> networkPartitions.begin(random, worker(random, excluded), activeController(random, excluded));
-            case FILL_DISK -> fillDisk(random, smallDisk.orElseThrow());
-            case TARGET_AWAY -> makeTargetUnavailable(random);
-            case SLOW_DISK ->
-                slowDisk(
-                        random, random.nextInt(4) == 0 ? activeController(random, excluded) : worker(random, excluded));
-            case PACKET_LOSS ->
-                networkPartitions.losePackets(random, worker(random, excluded).id());
+            case KILL -> kill(worker());
+            case KILL_ALL -> killAll();
+            case KILL_CONTROLLER -> killController(activeController());
+            case PAUSE -> pause(worker());
+            case PAUSE_CONTROLLER -> pause(controller());
+            case LOSE_DISK -> loseDisk(worker());
+            case OLD_DISK -> restoreStaleDisk();
+            case RESTART -> restart(worker());
+            case CUT -> partitions.begin(worker().id(), activeController().id());
+            case FILL_DISK -> fillDisk(environment.smallDisk().orElseThrow());
+            case TARGET_AWAY -> makeTargetUnavailable();
+            case SLOW_DISK -> slowDisk(random.nextInt(4) == 0 ? activeController() : worker());
+            case PACKET_LOSS -> partitions.losePackets(worker().id());
         };
     }
 
-    private NodeUnderTest worker(SplittableRandom random, Set<String> excluded) {
-        return oneOf(RunPlan.WORKERS, random, excluded);
+    private TorturedCluster cluster() {
+        return environment.cluster();
     }
 
-    private NodeUnderTest controller(SplittableRandom random, Set<String> excluded) {
-        NodeUnderTest active = activeController(random, excluded);
-        NodeUnderTest any = oneOf(RunPlan.CONTROLLERS, random, excluded);
+    private NodeUnderTest worker() {
+        return oneOf(RunPlan.WORKERS, excluded);
+    }
+
+    private NodeUnderTest controller() {
+        NodeUnderTest active = activeController();
+        NodeUnderTest any = oneOf(RunPlan.CONTROLLERS, excluded);
         return random.nextInt(3) > 0 ? active : any;
     }
 
-    private NodeUnderTest activeController(SplittableRandom random, Set<String> excluded) {
-        NodeUnderTest any = oneOf(RunPlan.CONTROLLERS, random, excluded);
-        return cluster.view()
+    private NodeUnderTest activeController() {
+        NodeUnderTest any = oneOf(RunPlan.CONTROLLERS, excluded);
+        return cluster()
+                .view()
                 .active()
                 .filter(id -> !excluded.contains(id))
-                .map(cluster::node)
+                .map(cluster()::node)
                 .orElse(any);
     }
 
-    private NodeUnderTest oneOf(List<String> ids, SplittableRandom random, Set<String> excluded) {
+    private NodeUnderTest oneOf(List<String> ids, Set<String> except) {
         List<String> candidates =
-                ids.stream().filter(id -> !excluded.contains(id)).toList();
-        return cluster.node(candidates.get(random.nextInt(candidates.size())));
+                ids.stream().filter(id -> !except.contains(id)).toList();
+        return cluster().node(candidates.get(random.nextInt(candidates.size())));
     }
 
-    private ActiveFault kill(SplittableRandom random, NodeUnderTest worker) {
+    private ActiveFault kill(NodeUnderTest worker) {
         boolean untilReplaced = random.nextBoolean();
         long millis = random.nextLong(500, 5_000);
-        long from = System.nanoTime();
         worker.kill();
         String what = "kill -9 of " + worker.id();
-        Set<String> affected = Set.of(worker.id());
-        return untilReplaced
-                ? new ActiveFault(
-                        what + " until it is replaced", affected, from, () -> awaitReplaced(worker.id()), worker::start)
-                : ActiveFault.timed(what, affected, from, millis, worker::start);
-    }
-
-    private void awaitReplaced(String worker) {
-        Polling.until(REPLACEMENT_TIMEOUT, () -> {
-            ClusterStatus status = cluster.view().status();
-            return status.isHealthy(0)
-                    && IntStream.range(0, RunPlan.PARTITIONS)
-                            .noneMatch(partition -> status.replicas(partition).contains(worker));
+        if (!untilReplaced) {
+            return ActiveFault.timed(what, millis, worker::start, worker.id());
+        }
+        return new ActiveFault(what + " until it is replaced", Set.of(worker.id()), () -> {
+            Polling.until(
+                    REPLACEMENT_TIMEOUT,
+                    () -> isReplaced(worker.id(), cluster().view().status()));
+            worker.start();
         });
     }
 
-    private ActiveFault killAll(SplittableRandom random) {
-        long millis = random.nextLong(100, 2_000);
-        cluster.killAll();
-        return ActiveFault.timed(
-                "kill -9 of all processes", Set.of(), ActiveFault.FROM_HEAL, millis, cluster::startAll);
+    private static boolean isReplaced(String worker, ClusterStatus status) {
+        return status.isHealthy(0)
+                && IntStream.range(0, RunPlan.PARTITIONS)
+                        .noneMatch(partition -> status.replicas(partition).contains(worker));
     }
 
-    private ActiveFault killController(SplittableRandom random, NodeUnderTest controller) {
+    private ActiveFault killAll() {
+        cluster().killAll();
+        return ActiveFault.timed("kill -9 of all processes", random.nextLong(100, 2_000), cluster()::startAll);
+    }
+
+    private ActiveFault killController(NodeUnderTest controller) {
         long millis = random.nextLong(500, 8_000);
-        long from = System.nanoTime();
         controller.kill();
         return ActiveFault.timed(
-                "kill -9 of the controller " + controller.id(), controller.id(), from, millis, controller::start);
+                "kill -9 of the controller " + controller.id(), millis, controller::start, controller.id());
     }
 
-    private ActiveFault pause(SplittableRandom random, NodeUnderTest node) {
+    private ActiveFault pause(NodeUnderTest node) {
         long millis = random.nextLong(300, random.nextBoolean() ? 1_500 : 8_000);
         node.pause();
-        return ActiveFault.timed("SIGSTOP of " + node.id(), node.id(), System.nanoTime(), millis, node::resume);
+        return ActiveFault.timed("SIGSTOP of " + node.id(), millis, node::resume, node.id());
     }
 
-    private ActiveFault loseDisk(SplittableRandom random, NodeUnderTest worker) {
+    private ActiveFault loseDisk(NodeUnderTest worker) {
         long millis = random.nextBoolean() ? 0 : random.nextLong(1_000, 9_000);
-        long from = System.nanoTime();
         worker.kill();
         worker.loseDisk();
-        return ActiveFault.timed("loss of the disk of " + worker.id(), worker.id(), from, millis, worker::start);
+        return ActiveFault.timed("loss of the disk of " + worker.id(), millis, worker::start, worker.id());
     }
 
     /**
      * Takes a snapshot of one worker's disk and kills a second worker, so that writes reach only the first and a third.
      * Then kills those two, and starts the first on its snapshot together with the second.
      */
-    private ActiveFault restoreStaleDisk(SplittableRandom random) {
-        NodeUnderTest restored = worker(random, Set.of());
-        NodeUnderTest lagging = worker(random, Set.of(restored.id()));
-        NodeUnderTest current = worker(random, Set.of(restored.id(), lagging.id()));
+    private ActiveFault restoreStaleDisk() {
+        NodeUnderTest restored = worker();
+        NodeUnderTest lagging = oneOf(RunPlan.WORKERS, Set.of(restored.id()));
+        NodeUnderTest current = oneOf(RunPlan.WORKERS, Set.of(restored.id(), lagging.id()));
         long writingMillis = random.nextLong(1_500, 2_500);
         long millis = random.nextLong(3_000, 6_000);
-        long from = System.nanoTime();
-        Runnable hold = () -> {
+        String what = "%s restored from a disk snapshot, with %s lagging and %s down for %.1f s"
+                .formatted(restored.id(), lagging.id(), current.id(), millis / 1e3);
+        return new ActiveFault(what, Set.of(restored.id(), lagging.id(), current.id()), () -> {
             restored.snapshotDisk();
             lagging.kill();
             Pause.millis(writingMillis);
@@ -165,64 +147,43 @@ public final class FaultInjector {
             restored.start();
             lagging.start();
             Pause.millis(millis);
-        };
-        String what = "%s restored from a disk snapshot, with %s lagging and %s down"
-                .formatted(restored.id(), lagging.id(), current.id());
-        return new ActiveFault(
-                what + ActiveFault.forDuration(millis),
-                Set.of(restored.id(), lagging.id(), current.id()),
-                from,
-                hold,
-                current::start);
+            current.start();
+        });
     }
 
-    private ActiveFault restart(SplittableRandom random, NodeUnderTest worker) {
+    private ActiveFault restart(NodeUnderTest worker) {
         long millis = random.nextLong(0, 3_000);
-        long from = System.nanoTime();
-        if (!worker.stop()) {
-            violations.violation(worker.id() + " did not shut down gracefully in time");
-        }
-        return ActiveFault.timed("graceful shutdown of " + worker.id(), worker.id(), from, millis, worker::start);
+        cluster().violations.require(worker.stop(), "%s did not shut down gracefully in time", worker.id());
+        return ActiveFault.timed("graceful shutdown of " + worker.id(), millis, worker::start, worker.id());
     }
 
-    private ActiveFault fillDisk(SplittableRandom random, SmallDisk disk) {
+    private ActiveFault fillDisk(SmallDisk disk) {
         boolean completely = random.nextBoolean();
-        long millis = random.nextLong(2_000, 6_000);
-        NodeUnderTest worker = cluster.node(RunPlan.SMALL_DISK_WORKER);
-        long from = System.nanoTime();
+        NodeUnderTest worker = cluster().node(RunPlan.SMALL_DISK_WORKER);
         if (completely) {
             worker.allowExit();
         }
         disk.fill(completely ? 0 : REMAINING_DISK_BYTES);
-        String how = completely ? " completely full" : " filled beyond its reserve";
-        return ActiveFault.timed("disk of " + worker.id() + how, worker.id(), from, millis, () -> {
+        Runnable heal = () -> {
             disk.free();
             worker.restartAfterAllowedExit();
-        });
+        };
+        String how = completely ? " completely full" : " filled beyond its reserve";
+        return ActiveFault.timed("disk of " + worker.id() + how, random.nextLong(2_000, 6_000), heal, worker.id());
     }
 
-    private static ActiveFault slowDisk(SplittableRandom random, NodeUnderTest node) {
+    private ActiveFault slowDisk(NodeUnderTest node) {
         Duration delay = random.nextInt(3) == 0 ? SlowSyncs.FOREVER : Duration.ofMillis(random.nextLong(50, 500));
         SlowSyncs slow = node.delaySyncs(delay);
         String how = delay.equals(SlowSyncs.FOREVER) ? " do not return" : " take " + delay.toMillis() + " ms";
-        return ActiveFault.timed(
-                "syncs of " + node.id() + how,
-                node.id(),
-                System.nanoTime(),
-                random.nextLong(5_000, 15_000),
-                slow::close);
+        return ActiveFault.timed("syncs of " + node.id() + how, random.nextLong(5_000, 15_000), slow::close, node.id());
     }
 
-    private ActiveFault makeTargetUnavailable(SplittableRandom random) {
-        long millis = random.nextLong(2_000, 15_000);
-        Path target = cluster.backupTarget();
+    private ActiveFault makeTargetUnavailable() {
+        Path target = cluster().plan.backupTarget();
         Path away = target.resolveSibling("backup-away");
         Unchecked.io(() -> Files.move(target, away));
-        return ActiveFault.timed(
-                "backup target unavailable",
-                Set.of(),
-                System.nanoTime(),
-                millis,
-                () -> Unchecked.io(() -> Files.move(away, target)));
+        Runnable heal = () -> Unchecked.io(() -> Files.move(away, target));
+        return ActiveFault.timed("backup target unavailable", random.nextLong(2_000, 15_000), heal);
     }
 }

@@ -15,8 +15,4 @@ import java.util.Map;
 public record FaultReport(
         String kind, String what, long lastedMillis, long wholeAfterMillis, Map<Integer, Long> unavailableMillis) {
     static final String TWO_AT_ONCE = "two at once";
-
-    public FaultReport {
-        unavailableMillis = Map.copyOf(unavailableMillis);
-    }
 }

@@ -2,12 +2,12 @@ package io.quorate.acceptance.torture.fault;
 
 import io.quorate.acceptance.harness.Polling;
 import io.quorate.acceptance.harness.Tasks;
-import io.quorate.acceptance.torture.client.Availability;
 import io.quorate.acceptance.torture.client.ClientWorkload;
+import io.quorate.acceptance.torture.client.MastersCheck;
 import io.quorate.acceptance.torture.cluster.FaultType;
 import io.quorate.acceptance.torture.cluster.RunPlan;
+import io.quorate.acceptance.torture.cluster.TortureEnvironment;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
-import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.platform.threads.Pause;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -48,38 +49,29 @@ public final class FaultScheduler {
             FaultType.CUT,
             FaultType.TARGET_AWAY);
 
-    private final FaultInjector faults;
+    private final TortureEnvironment environment;
     private final List<FaultType> kinds;
     private final TorturedCluster cluster;
     private final ClientWorkload workload;
-    private final Availability availability;
-    private final Violations violations;
     private final Consumer<String> events;
     private final List<FaultReport> reports = new ArrayList<>();
     private final Set<FaultType> injected = EnumSet.noneOf(FaultType.class);
 
-    public FaultScheduler(
-            FaultInjector faults,
-            Set<FaultType> kinds,
-            TorturedCluster cluster,
-            ClientWorkload workload,
-            Availability availability,
-            Violations violations,
-            Consumer<String> events) {
-        this.faults = faults;
-        this.kinds = kinds.stream().sorted().toList();
-        this.cluster = cluster;
+    public FaultScheduler(TortureEnvironment environment, ClientWorkload workload, Consumer<String> events) {
+        this.environment = environment;
+        this.cluster = environment.cluster();
+        this.kinds = cluster.plan.faults().stream()
+                .filter(kind -> !environment.unsupportedFaults().containsKey(kind))
+                .toList();
         this.workload = workload;
-        this.availability = availability;
-        this.violations = violations;
         this.events = events;
     }
 
     /** Injects faults until the time is up and each type has had its turn, or until the cluster fails to recover. */
-    public void run(long seed, Duration duration, Runnable afterRecovery) {
-        SplittableRandom seeds = new SplittableRandom(seed);
+    public void run() {
+        SplittableRandom seeds = new SplittableRandom(cluster.plan.seed);
         Deque<FaultType> next = new ArrayDeque<>();
-        long endNanos = System.nanoTime() + duration.toNanos();
+        long endNanos = System.nanoTime() + cluster.plan.faultDuration().toNanos();
         boolean healed = true;
         while (healed && !kinds.isEmpty() && (System.nanoTime() - endNanos < 0 || !injected.containsAll(kinds))) {
             SplittableRandom random = seeds.split();
@@ -91,7 +83,7 @@ public final class FaultScheduler {
             healed = Pause.millis(random.nextLong(MIN_INTERVAL_MILLIS, MAX_INTERVAL_MILLIS))
                     && injectAndRecover(next.removeFirst(), random);
             if (healed) {
-                afterRecovery.run();
+                new MastersCheck(cluster).run();
             }
         }
     }
@@ -99,7 +91,8 @@ public final class FaultScheduler {
     /** Injects one or two faults and returns whether the cluster became healthy afterwards. */
     private boolean injectAndRecover(FaultType kind, SplittableRandom random) {
         Map<Integer, String> leaders = cluster.view().status().leaders();
-        ActiveFault first = faults.inject(kind, random, Set.of());
+        long injectedNanos = System.nanoTime();
+        ActiveFault first = new FaultInjector(environment, random, Set.of()).inject(kind);
         events.accept(first.what());
         Optional<ActiveFault> second = second(kind, first, random);
         injected.add(kind);
@@ -107,15 +100,19 @@ public final class FaultScheduler {
         Set<String> affectedNodes = new TreeSet<>(first.affected());
         second.ifPresent(other -> affectedNodes.addAll(other.affected()));
         workload.avoid(affectedNodes);
-        holdAndHeal(first, second);
+        var overlapping = second.map(other -> Tasks.run(other.finish()));
+        first.finish().run();
+        overlapping.ifPresent(Tasks::join);
         long healedNanos = System.nanoTime();
         Optional<String> problem = cluster.awaitHealthy(HEALTHY_TIMEOUT);
         workload.avoid(Set.of());
         String what = first.what() + second.map(other -> " and " + other.what()).orElse("");
-        problem.ifPresent(text -> violations.violation("the cluster is not healthy %d s after the end of '%s': %s"
-                .formatted(HEALTHY_TIMEOUT.toSeconds(), what, text)));
+        problem.ifPresent(
+                text -> cluster.violations.violation("the cluster is not healthy %d s after the end of '%s': %s"
+                        .formatted(HEALTHY_TIMEOUT.toSeconds(), what, text)));
         long healthyNanos = System.nanoTime();
-        long fromNanos = first.fromNanos() == ActiveFault.FROM_HEAL ? healedNanos : first.fromNanos();
+        // While all nodes are down, none can respond.
+        long fromNanos = kind == FaultType.KILL_ALL ? healedNanos : injectedNanos;
         Set<Integer> affected = affected(leaders, affectedNodes);
         awaitWrites(affected, healedNanos);
         reports.add(new FaultReport(
@@ -125,18 +122,6 @@ public final class FaultScheduler {
                 (healthyNanos - healedNanos) / 1_000_000,
                 gapsMillis(affected, fromNanos)));
         return problem.isEmpty();
-    }
-
-    /** Holds each fault for its duration, then undoes it. */
-    private static void holdAndHeal(ActiveFault first, Optional<ActiveFault> second) {
-        var other = second.map(fault -> Tasks.run(() -> holdAndHeal(fault)));
-        holdAndHeal(first);
-        other.ifPresent(Tasks::join);
-    }
-
-    private static void holdAndHeal(ActiveFault fault) {
-        fault.hold().run();
-        fault.heal().run();
     }
 
     private Optional<ActiveFault> second(FaultType firstKind, ActiveFault first, SplittableRandom random) {
@@ -151,7 +136,7 @@ public final class FaultScheduler {
         }
         FaultType kind = candidates.get(random.nextInt(candidates.size()));
         Pause.millis(laterMillis);
-        ActiveFault second = faults.inject(kind, random, first.affected());
+        ActiveFault second = new FaultInjector(environment, random, first.affected()).inject(kind);
         injected.add(kind);
         events.accept("  and " + second.what());
         return Optional.of(second);
@@ -170,28 +155,35 @@ public final class FaultScheduler {
     }
 
     private void awaitWrites(Set<Integer> affected, long sinceNanos) {
-        boolean written = Polling.until(
-                WRITES_TIMEOUT,
-                () -> affected.stream().allMatch(partition -> availability.writtenSince(partition, sinceNanos)));
-        if (!written) {
-            violations.violation("no write to partitions "
-                    + affected.stream()
-                            .filter(partition -> !availability.writtenSince(partition, sinceNanos))
-                            .toList() + " succeeded within " + WRITES_TIMEOUT.toSeconds()
-                    + " s although the cluster is healthy");
-        }
+        Set<Integer> waiting = new TreeSet<>(affected);
+        boolean written = Polling.until(WRITES_TIMEOUT, () -> {
+            waiting.removeIf(partition -> workload.availability.writtenSince(partition, sinceNanos));
+            return waiting.isEmpty();
+        });
+        cluster.violations.require(
+                written,
+                "no write to partitions %s succeeded within %d s although the cluster is healthy",
+                waiting,
+                WRITES_TIMEOUT.toSeconds());
     }
 
     private Map<Integer, Long> gapsMillis(Set<Integer> affected, long fromNanos) {
         long nowNanos = System.nanoTime();
         return affected.stream()
                 .collect(Collectors.toMap(
-                        each -> each, each -> availability.longestGapNanos(each, fromNanos, nowNanos) / 1_000_000));
+                        each -> each,
+                        each -> workload.availability.longestGapNanos(each, fromNanos, nowNanos) / 1_000_000));
     }
 
-    /** Returns the fault types that have not been injected, either alone or together with another. */
-    public List<FaultType> notInjected() {
-        return kinds.stream().filter(kind -> !injected.contains(kind)).toList();
+    /** Returns the selected fault types that have not been injected, alone or together with another, with the reasons. */
+    public Map<String, String> notInjected() {
+        Map<String, String> reasons = new TreeMap<>();
+        cluster.plan.faults().stream()
+                .filter(kind -> !injected.contains(kind))
+                .forEach(kind -> reasons.put(
+                        kind.toString(),
+                        environment.unsupportedFaults().getOrDefault(kind, "the run ended before its turn")));
+        return reasons;
     }
 
     /** Returns the faults injected so far. */

@@ -1,33 +1,26 @@
 package io.quorate.acceptance.torture.fault;
 
-import io.quorate.acceptance.torture.cluster.NodeUnderTest;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.machine.Network;
 import java.util.List;
-import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.TreeSet;
 
 /** Injects network partitions and packet loss. */
-final class NetworkPartitions {
-    private final Network network;
+record NetworkPartitions(Network network, SplittableRandom random) {
+    private static final Group WORKERS = new Group("all workers", RunPlan.WORKERS);
+    private static final Group CONTROLLERS = new Group("all controllers", RunPlan.CONTROLLERS);
+    private static final Group ALL = new Group("all others", RunPlan.NODES);
 
-    NetworkPartitions(Network network) {
-        this.network = network;
-    }
+    /** The nodes that the target is isolated from. It may be among them. */
+    private record Group(String description, List<String> ids) {}
 
     /** The direction in which packets are dropped. */
-    private enum Direction {
-        BOTH("both directions"),
-        OUT("outwards"),
-        IN("inwards");
+    private record Direction(String description, boolean dropsSent, boolean dropsReceived) {}
 
-        private final String description;
-
-        Direction(String description) {
-            this.description = description;
-        }
-    }
+    private static final List<Direction> DIRECTIONS = List.of(
+            new Direction("both directions", true, true),
+            new Direction("outwards", true, false),
+            new Direction("inwards", false, true));
 
     /**
      * Isolates a node from some of the others.
@@ -35,71 +28,45 @@ final class NetworkPartitions {
      * @param worker the usual target
      * @param controller the target in one case out of five
      */
-    ActiveFault begin(SplittableRandom random, NodeUnderTest worker, NodeUnderTest controller) {
+    ActiveFault begin(String worker, String controller) {
         boolean targetsController = random.nextInt(5) == 0;
-        String victim = (targetsController ? controller : worker).id();
-        Direction direction = Direction.values()[random.nextInt(Direction.values().length)];
+        String victim = targetsController ? controller : worker;
+        Direction direction = any(DIRECTIONS);
         long millis = random.nextLong(500, random.nextBoolean() ? 3_000 : 12_000);
-        Others others = targetsController ? ofController(random, victim) : ofWorker(random, victim);
-        others.ids().forEach(other -> cut(victim, other, direction));
-        return ActiveFault.timed(
-                victim + " cut from " + others.description() + ", " + direction.description,
-                others.affectedWith(victim),
-                System.nanoTime(),
-                millis,
-                network::heal);
+        Group others = targetsController ? any(List.of(CONTROLLERS, WORKERS, ALL)) : ofWorker(victim);
+        for (String other : without(victim, others.ids())) {
+            if (direction.dropsSent()) {
+                network.cut(victim, other);
+            }
+            if (direction.dropsReceived()) {
+                network.cut(other, victim);
+            }
+        }
+        String what = victim + " cut from " + others.description() + ", " + direction.description();
+        // A partition between two nodes affects both.
+        return others.ids().size() == 1
+                ? ActiveFault.timed(
+                        what, millis, network::heal, victim, others.ids().getFirst())
+                : ActiveFault.timed(what, millis, network::heal, victim);
     }
 
-    ActiveFault losePackets(SplittableRandom random, String victim) {
+    ActiveFault losePackets(String victim) {
         network.losePackets(victim, RunPlan.NODES, 20);
         return ActiveFault.timed(
-                "20 % packet loss at " + victim,
-                victim,
-                System.nanoTime(),
-                random.nextLong(5_000, 20_000),
-                network::heal);
+                "20 % packet loss at " + victim, random.nextLong(5_000, 20_000), network::heal, victim);
     }
 
-    private void cut(String victim, String other, Direction direction) {
-        if (direction != Direction.IN) {
-            network.cut(victim, other);
+    private Group ofWorker(String victim) {
+        int choice = random.nextInt(4);
+        if (choice > 0) {
+            return List.of(WORKERS, CONTROLLERS, ALL).get(choice - 1);
         }
-        if (direction != Direction.OUT) {
-            network.cut(other, victim);
-        }
+        String other = any(without(victim, RunPlan.WORKERS));
+        return new Group(other, List.of(other));
     }
 
-    /** The nodes that the target is isolated from. */
-    private record Others(String description, List<String> ids) {
-        /** Returns the affected nodes. A partition between two nodes affects both. */
-        Set<String> affectedWith(String victim) {
-            Set<String> affected = new TreeSet<>(Set.of(victim));
-            if (ids.size() == 1) {
-                affected.addAll(ids);
-            }
-            return affected;
-        }
-    }
-
-    private Others ofWorker(SplittableRandom random, String victim) {
-        List<String> workers = without(victim, RunPlan.WORKERS);
-        return switch (random.nextInt(4)) {
-            case 0 -> {
-                String other = workers.get(random.nextInt(workers.size()));
-                yield new Others(other, List.of(other));
-            }
-            case 1 -> new Others("all workers", workers);
-            case 2 -> new Others("all controllers", RunPlan.CONTROLLERS);
-            default -> new Others("all others", without(victim, RunPlan.NODES));
-        };
-    }
-
-    private Others ofController(SplittableRandom random, String victim) {
-        return switch (random.nextInt(3)) {
-            case 0 -> new Others("all controllers", without(victim, RunPlan.CONTROLLERS));
-            case 1 -> new Others("all workers", RunPlan.WORKERS);
-            default -> new Others("all others", without(victim, RunPlan.NODES));
-        };
+    private <T> T any(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
     }
 
     private static List<String> without(String victim, List<String> ids) {

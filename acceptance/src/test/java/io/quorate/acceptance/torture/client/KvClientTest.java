@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -82,7 +83,7 @@ class KvClientTest {
         status = 500;
         body = "{}";
 
-        assertThat(kv.call("w1", "key", PUT)).isEqualTo(new Result.Unknown());
+        assertThat(kv.call(List.of("w1"), "key", PUT)).isEqualTo(new Result.Unknown());
 
         assertThat(kv.unexpectedResponses()).containsOnlyKeys("PUT 500 {}");
     }
@@ -95,7 +96,7 @@ class KvClientTest {
         }
         KvClient kv = new KvClient(id -> "http://127.0.0.1:" + nobody, http);
 
-        assertThat(kv.call("w1", "key", PUT)).isEqualTo(new Result.NotApplied());
+        assertThat(kv.call(List.of("w1"), "key", PUT)).isEqualTo(new Result.NotApplied());
     }
 
     @Test
@@ -110,14 +111,14 @@ class KvClientTest {
             });
             KvClient kv = new KvClient(id -> "http://127.0.0.1:" + socket.getLocalPort(), http);
 
-            assertThat(kv.call("w1", "key", PUT)).isEqualTo(new Result.Unknown());
+            assertThat(kv.call(List.of("w1"), "key", PUT)).isEqualTo(new Result.Unknown());
         }
     }
 
     private Result ending(int answered, String with, Call call) {
         status = answered;
         body = with;
-        return client().call("w1", "key", call);
+        return client().call(List.of("w1"), "key", call);
     }
 
     private static Result applied(boolean existed) {
