@@ -5,7 +5,6 @@ import io.quorate.cli.command.CommandGroup;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.platform.tls.InvalidCertificateException;
-import io.quorate.platform.tls.SystemTrustStore;
 import io.quorate.storage.backup.BackupException;
 import io.quorate.transfer.key.ElementSpool;
 import java.io.FileDescriptor;
@@ -39,7 +38,6 @@ public final class Main extends CommandGroup {
 
     public static void main(String[] arguments) {
         shortenNameCache();
-        SystemTrustStore.select();
         System.exit(run(new FileOutputStream(FileDescriptor.out), arguments));
     }
 
