@@ -33,9 +33,9 @@ import io.quorate.cli.command.key.WriteCommands;
 import io.quorate.cli.command.migrate.MigrateCommands;
 import io.quorate.cli.command.run.Down;
 import io.quorate.cli.command.run.Lab;
-import io.quorate.cli.command.run.NodeCommands;
+import io.quorate.cli.command.run.NodeCommand;
 import io.quorate.cli.command.run.RedisServer;
-import io.quorate.cli.command.run.ServerCommands;
+import io.quorate.cli.command.run.ServerCommand;
 import io.quorate.cli.command.run.SettingFlags;
 import io.quorate.cli.command.run.Simulate;
 import io.quorate.cli.command.run.TestHost;
@@ -51,17 +51,17 @@ import picocli.CommandLine;
 
 /** The top-level commands. Their groups and examples are in {@code help.txt}; see {@link CommandHelp}. */
 enum Subcommand {
-    SERVE(ServerCommands.Serve.class),
+    SERVE(ServerCommand.class, "Runs one node, with Redis on port 6379, until SIGTERM or Ctrl-C.", "It creates a cluster of its own, or joins the one that --join names."),
     REDIS_SERVER(RedisServer.class),
     UP(Up.class),
     DOWN(Down.class),
-    STOP(NodeCommands.Stop.class),
-    START(NodeCommands.Start.class),
-    KILL(NodeCommands.Kill.class),
-    PAUSE(NodeCommands.Pause.class),
-    RESUME(NodeCommands.Resume.class),
-    CONTROLLER(ServerCommands.Controller.class),
-    WORKER(ServerCommands.Worker.class),
+    STOP(NodeCommand.class, "Shuts down a node gracefully."),
+    START(NodeCommand.class, "Starts a stopped node."),
+    KILL(NodeCommand.class, "Kills a node (SIGKILL). Requires 'up --processes'."),
+    PAUSE(NodeCommand.class, "Pauses a node (SIGSTOP). Requires 'up --processes'."),
+    RESUME(NodeCommand.class, "Resumes a paused node (SIGCONT). Requires 'up --processes'."),
+    CONTROLLER(ServerCommand.Controller.class),
+    WORKER(ServerCommand.class, "Runs one worker in the foreground until SIGTERM or Ctrl-C."),
     PUT(WriteCommands.Put.class),
     GET(KeyCommands.Get.class),
     ADD(WriteCommands.Add.class),
@@ -108,9 +108,12 @@ enum Subcommand {
     VERSION(VersionCommand.class);
 
     private final Class<?> command;
+    private final List<String> description;
 
-    Subcommand(Class<?> command) {
+    /** @param description for a class that serves several commands, and therefore has none of its own */
+    Subcommand(Class<?> command, String... description) {
         this.command = command;
+        this.description = List.of(description);
     }
 
     private String commandName() {
@@ -133,6 +136,9 @@ enum Subcommand {
 
     void addTo(CommandLine root) {
         CommandLine line = new CommandLine(command);
+        if (!description.isEmpty()) {
+            line.setCommandName(commandName()).getCommandSpec().usageMessage().description(description.toArray(String[]::new));
+        }
         switch (this) {
             case SERVE -> SettingFlags.addTo(line.getCommandSpec(), Role.NODE);
             case REDIS_SERVER -> RedisServer.addOptions(line.getCommandSpec());

@@ -1,5 +1,6 @@
 package io.quorate.cli.command.access;
 
+import java.util.Locale;
 import io.quorate.cli.command.CommandGroup;
 import io.quorate.cli.command.PrintingCommand;
 import io.quorate.platform.failure.CommandFailedException;
@@ -61,11 +62,7 @@ public final class CertCommands extends CommandGroup {
                 "Issues a certificate for 'quorate serve' with ID NAME: DIR/tls.crt, DIR/tls.key and DIR/ca.crt.",
                 "A node started with TLS_DIR=DIR reloads the files when they change."
             })
-    static final class Node extends IssueCommand {
-        Node() {
-            super(Subject.Kind.NODE);
-        }
-    }
+    static final class Node extends IssueCommand {}
 
     @Command(
             name = "worker",
@@ -73,11 +70,7 @@ public final class CertCommands extends CommandGroup {
                 "Issues a certificate for the worker with ID NAME: DIR/tls.crt, DIR/tls.key and DIR/ca.crt.",
                 "A node started with TLS_DIR=DIR reloads the files when they change."
             })
-    static final class Worker extends IssueCommand {
-        Worker() {
-            super(Subject.Kind.WORKER);
-        }
-    }
+    static final class Worker extends IssueCommand {}
 
     @Command(
             name = "controller",
@@ -85,22 +78,14 @@ public final class CertCommands extends CommandGroup {
                 "Issues a certificate for the controller with ID NAME: DIR/tls.crt, DIR/tls.key and" + " DIR/ca.crt.",
                 "A node started with TLS_DIR=DIR reloads the files when they change."
             })
-    static final class Controller extends IssueCommand {
-        Controller() {
-            super(Subject.Kind.CONTROLLER);
-        }
-    }
+    static final class Controller extends IssueCommand {}
 
     @Command(
             name = "user",
             description = "Issues a client certificate for the user NAME: DIR/tls.crt, DIR/tls.key and DIR/ca.crt.")
-    static final class User extends IssueCommand {
-        User() {
-            super(Subject.Kind.USER);
-        }
-    }
+    static final class User extends IssueCommand {}
 
-    /** Issues a certificate for a node or a user. */
+    /** Issues a certificate for the kind of subject that the command is named after. */
     abstract static class IssueCommand extends PrintingCommand {
         private static final int MAX_DAYS = 3_650;
 
@@ -131,11 +116,7 @@ public final class CertCommands extends CommandGroup {
         @Option(names = "--replace", description = "Overwrites existing files, for example to renew a certificate.")
         private boolean replace;
 
-        private final Subject.Kind kind;
-
-        IssueCommand(Subject.Kind kind) {
-            this.kind = kind;
-        }
+        
 
         @Override
         public Integer call() throws CommandFailedException, InvalidCertificateException, GeneralSecurityException {
@@ -146,7 +127,8 @@ public final class CertCommands extends CommandGroup {
             if (!replace) {
                 files.requireNoCertificate("choose another directory, or add --replace.");
             }
-            Subject subject = new Subject(kind, name);
+            Subject.Kind kind = Subject.Kind.valueOf(spec.name().toUpperCase(Locale.ROOT));
+ Subject subject = new Subject(kind, name);
             CertificateAuthority issuer = new PemDirectory(authority).authority();
             CertificateAuthority.Issued issued = issuer.issue(subject, names, Duration.ofDays(days));
             files.write(issuer, issued);
