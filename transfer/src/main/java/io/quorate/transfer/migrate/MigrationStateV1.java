@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  */
 final class MigrationStateV1 {
     private final StateFile file;
-    private final SortedMap<String, String> values = new TreeMap<>();
+    private SortedMap<String, String> values = new TreeMap<>();
 
     MigrationStateV1(Path directory) throws IOException {
         file = new StateFile(
@@ -46,9 +46,16 @@ final class MigrationStateV1 {
     }
 
     synchronized void put(String name, Object value) throws IOException {
-        if (!value.toString().equals(values.put(name, value.toString()))) {
-            file.write(1, values);
+        if (!value.toString().equals(values.get(name))) {
+            write(new TreeMap<>(values), name, value);
         }
+    }
+
+    /** Changes the values only after the file, so that none is visible that a restart would lose. */
+    private void write(SortedMap<String, String> copy, String name, Object value) throws IOException {
+        copy.put(name, value.toString());
+        file.write(1, copy);
+        values = copy;
     }
 
     /** Returns the name that a value has in the current generation. */
@@ -58,8 +65,9 @@ final class MigrationStateV1 {
 
     synchronized void nextGeneration() throws IOException {
         String prefix = current("");
-        values.keySet().removeIf(name -> name.startsWith(prefix));
-        put("generation", Long.parseLong("0" + value("generation")) + 1);
+        SortedMap<String, String> kept = new TreeMap<>(values);
+kept.keySet().removeIf(name -> name.startsWith(prefix));
+write(kept, "generation", Long.parseLong("0" + value("generation")) + 1);
     }
 
     /** The databases of the target that belong to the migration. */

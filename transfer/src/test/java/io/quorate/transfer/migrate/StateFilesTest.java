@@ -46,6 +46,24 @@ class StateFilesTest {
     }
 
     @Test
+    void aChangeThatCannotBeWrittenHasNoEffect(@TempDir Path directory) throws IOException {
+        MigrationStateV1 state = new MigrationStateV1(directory);
+        state.put(state.current("0.start"), 5);
+        Files.delete(directory.resolve("state"));
+        Files.createDirectories(directory.resolve("state/obstacle"));
+
+        assertThatThrownBy(() -> state.put("cutover", "done")).isInstanceOf(IOException.class);
+        assertThat(state.isCutOver()).isFalse();
+        assertThatThrownBy(state::nextGeneration).isInstanceOf(IOException.class);
+        assertThat(state.value(state.current("0.start"))).isEqualTo("5");
+
+        Files.delete(directory.resolve("state/obstacle"));
+        Files.delete(directory.resolve("state"));
+        state.put("cutover", "done");
+        assertThat(new MigrationStateV1(directory).isCutOver()).isTrue();
+    }
+
+    @Test
     void theHistoryHasGoldenBytesAndOverwritesATornTail(@TempDir Path directory) throws IOException {
         Path path = Files.write(directory.resolve("history"), new byte[3]);
         DatabaseKey key = new DatabaseKey(1, Bytes.utf8("a"));
