@@ -1,5 +1,6 @@
 package io.quorate.node.cluster;
 
+import tools.jackson.databind.JsonNode;
 import io.quorate.platform.failure.CommandFailedException;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -68,12 +69,12 @@ final class ControlPort implements AutoCloseable {
         }
     }
 
-    private void serve(Socket socket) {
+    void serve(Socket socket) {
         try (socket) {
             socket.setSoTimeout(READ_MILLIS);
-            Request request = JsonMapper.shared().readValue(readLine(socket), Request.class);
+            JsonNode request = JsonMapper.shared().readTree(readLine(socket));
             boolean authenticated = MessageDigest.isEqual(
-                    request.token().getBytes(StandardCharsets.UTF_8), token.getBytes(StandardCharsets.UTF_8));
+                    request.path("token").asString("").getBytes(StandardCharsets.UTF_8), token.getBytes(StandardCharsets.UTF_8));
             if (authenticated) {
                 write(socket, respond(request));
             }
@@ -82,9 +83,9 @@ final class ControlPort implements AutoCloseable {
         }
     }
 
-    private Response respond(Request request) {
+    private Response respond(JsonNode request) {
         try {
-            return new Response(true, handler.handle(request.action(), request.id()));
+            return new Response(true, handler.handle(request.path("action").asString(""), request.path("id").asString("")));
         } catch (CommandFailedException rejected) {
             return new Response(false, String.valueOf(rejected.getMessage()));
         }

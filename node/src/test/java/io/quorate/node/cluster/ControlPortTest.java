@@ -1,5 +1,11 @@
 package io.quorate.node.cluster;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.nio.charset.StandardCharsets;
+import java.net.Socket;
+import java.net.ServerSocket;
+import java.net.InetAddress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -52,6 +58,20 @@ class ControlPortTest {
             assertThatThrownBy(() -> ControlPort.call(file, "down", "", TIMEOUT_MILLIS))
                     .isInstanceOf(CommandFailedException.class)
                     .hasMessageContaining("is not responding");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{}", "null", "{\"token\":null}", "[]", ""})
+    void anIncompleteRequestIsIgnored(String request) throws Exception {
+        try (ControlPort port = new ControlPort((action, id) -> action + " " + id);
+                ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+                Socket caller = new Socket(server.getInetAddress(), server.getLocalPort())) {
+            caller.getOutputStream().write((request + "\n").getBytes(StandardCharsets.UTF_8));
+
+            port.serve(server.accept());
+
+            assertThat(caller.getInputStream().read()).isEqualTo(-1);
         }
     }
 
