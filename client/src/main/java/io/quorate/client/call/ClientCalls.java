@@ -1,5 +1,9 @@
 package io.quorate.client.call;
 
+import io.quorate.client.protocol.WriteReply;
+import io.quorate.client.protocol.WriteReplies;
+import io.quorate.client.http.WireReply;
+import io.quorate.api.Revision;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Condition;
@@ -44,18 +48,7 @@ public final class ClientCalls {
 
     private ClientCalls() {}
 
-    /** A write without an idempotency key, which {@link SessionWrites} makes idempotent. */
-    private record SessionWrite(WireRequest request) implements ClientCall<WriteResult> {
-        @Override
-        public WriteResult run(Context context, Bytes key, Deadline deadline) {
-            return context.writes().write(key, request, deadline);
-        }
 
-        @Override
-        public WriteResult rejected(Refusal why) {
-            return new WriteResult.NotApplied(why);
-        }
-    }
 
     public static RoutedCall<ReadResult> read(Bytes key, ReadOptions options) {
         Retryable<ReadResult> call = new RetryableRead<>(
@@ -123,7 +116,7 @@ public final class ClientCalls {
         WireRequest request = KeyRequests.write(command, options);
         ClientCall<WriteResult> call = options.idempotencyKey()
                 .map(writeId -> idempotent(request, writeId))
-                .orElseGet(() -> new SessionWrite(request));
+                .orElseGet(() -> SessionWrites.Write.of(request));
         return new RoutedCall<>(command.key(), call, validateKey(command.key()));
     }
 
@@ -192,13 +185,38 @@ public final class ClientCalls {
         return commit(commands, WriteOptions.defaults().idempotencyKey(earlier.idempotencyKey()), /* resent= */ true);
     }
 
-    private static RoutedCall<CommitResult> commit(List<Command> commands, WriteOptions options, boolean resent) {
+    /** A batch that only reads is retried like a read, so the cluster records nothing for it. */
+    private static RoutedCall<CommitResult> commit(List<Command> given, WriteOptions options, boolean resent) {
+        List<Command> commands = List.copyOf(given);
         List<BatchItem> items =
                 commands.stream().<BatchItem>map(BatchItem.Write::new).toList();
         requireSize(items);
         WireRequest request = BatchRequests.batch(sendable(items), true).withAcks(options.acks());
-        CommitCall call = new CommitCall(request, List.copyOf(commands), options.idempotencyKey(), resent);
+        ClientCall<CommitResult> call;
+        if (options.idempotencyKey().isPresent()) {
+            RetryableWrite<CommitResult> write = RetryableWrite.commit(request, commands, options.idempotencyKey().get());
+            call = resent ? write.resent() : write;
+        } else if (items.stream().allMatch(ClientCalls::isGet)) {
+            call = new RetryableRead<>(request, Kind.LINEARIZABLE, response -> snapshot(commands, response), CommitResult.NotApplied::new);
+        } else {
+            call = new SessionWrites.Write<>(id -> RetryableWrite.commit(request, commands, id), CommitResult.NotApplied::new, ClientCalls::outcome);
+        }
         return new RoutedCall<>(items.get(0).key(), call, validate(items, request));
+    }
+
+    private static Optional<CommitResult> snapshot(List<Command> commands, WireReply.Response response) {
+        WriteReply<CommitResult> reply = WriteReplies.commit(commands, System.currentTimeMillis(), response);
+        return reply instanceof WriteReply.Final<CommitResult> done ? Optional.of(done.result()) : Optional.empty();
+    }
+
+    /** A session only distinguishes unknown outcomes, rejections, and outcomes that the cluster has recorded. */
+    private static WriteResult outcome(CommitResult result) {
+        if (result instanceof CommitResult.Unknown unknown) {
+            return new WriteResult.Unknown(unknown.idempotencyKey(), unknown.detail());
+        }
+        return result instanceof CommitResult.NotApplied refused
+                ? new WriteResult.NotApplied(refused.why())
+                : new WriteResult.ConditionFailed(Revision.NONE);
     }
 
     /** Omits the items if they are too large to send; {@link #validate} then rejects the call. */

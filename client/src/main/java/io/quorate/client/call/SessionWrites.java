@@ -84,40 +84,45 @@ final class SessionWrites {
         record Unavailable(Refusal why) implements WriteId {}
     }
 
-    /**
-     * Applies the write at most once.
-     *
-     * @param request has neither an idempotency key nor a session header
-     */
-    WriteResult write(Bytes key, WireRequest request, Deadline deadline) {
-        return write(
-                key, id -> RetryableWrite.of(request, id), WriteResult.NotApplied::new, result -> result, deadline);
-    }
+
 
     /**
-     * Applies a write with any type of result at most once.
+     * A write without an idempotency key.
      *
      * @param withId creates the call from a session header or an idempotency key
      * @param outcome returns the outcome of a single write that corresponds to a result
      */
-    <T> T write(
-            Bytes key,
-            Function<String, Retryable<T>> withId,
-            Function<Refusal, T> notApplied,
-            Function<T, WriteResult> outcome,
-            Deadline deadline) {
+    record Write<T>(Function<String, Retryable<T>> withId, Function<Refusal, T> notApplied, Function<T, WriteResult> outcome)
+            implements ClientCall<T> {
+        static Write<WriteResult> of(WireRequest request) {
+            return new Write<>(id -> RetryableWrite.of(request, id), WriteResult.NotApplied::new, result -> result);
+        }
+
+        @Override
+        public T run(Context context, Bytes key, Deadline deadline) {
+            return context.writes().write(key, this, deadline);
+        }
+
+        @Override
+        public T rejected(Refusal why) {
+            return notApplied.apply(why);
+        }
+    }
+
+    /** Applies the write at most once. */
+    <T> T write(Bytes key, Write<T> write, Deadline deadline) {
         Refusal ended = Refusal.unreached("No session was available for the write.");
         for (int attempt = 0; attempt < MAX_SESSION_RETRIES; attempt++) {
             WriteId id = allocateId(key, deadline);
             if (id instanceof WriteId.RandomKey) {
-                return retryLoop.run(key, withId.apply(UUID.randomUUID().toString()), deadline);
+                return retryLoop.run(key, write.withId().apply(UUID.randomUUID().toString()), deadline);
             }
             if (id instanceof WriteId.Unavailable unavailable) {
-                return notApplied.apply(unavailable.why());
+                return write.rejected(unavailable.why());
             }
             SessionSequence.Slot slot = ((WriteId.InSession) id).slot();
-            T result = retryLoop.run(key, withId.apply(slot.writeId()), deadline);
-            WriteResult known = outcome.apply(result);
+            T result = retryLoop.run(key, write.withId().apply(slot.writeId()), deadline);
+            WriteResult known = write.outcome().apply(result);
             slot.complete(known);
             if (!(known instanceof WriteResult.NotApplied rejected
                     && rejected.why().is(Problem.SESSION_ENDED))) {
@@ -126,7 +131,7 @@ final class SessionWrites {
             slot.session().retire();
             ended = rejected.why();
         }
-        return notApplied.apply(ended);
+        return write.rejected(ended);
     }
 
     private WriteId allocateId(Bytes key, Deadline deadline) {

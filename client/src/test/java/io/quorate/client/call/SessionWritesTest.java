@@ -90,7 +90,7 @@ class SessionWritesTest {
 
     private WriteResult add() {
         WireRequest request = KeyRequests.write(new Command.Add(KEY, 1));
-        return writes.write(KEY, request, Deadline.in(deadline, timing.nanoTime()));
+        return writes.write(KEY, SessionWrites.Write.of(request), Deadline.in(deadline, timing.nanoTime()));
     }
 
     private List<String> names() {
