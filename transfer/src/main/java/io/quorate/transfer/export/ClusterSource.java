@@ -32,7 +32,7 @@ import java.util.stream.Gatherers;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The keys with a prefix, in order and under their stored names, from a snapshot of each partition (ADR 86). */
-final class ClusterSource implements KeySource {
+public final class ClusterSource implements KeySource {
     private static final int PAGE_KEYS = 4_000;
 
     /** Each collection that a page does not include takes at least one request. */
@@ -62,6 +62,11 @@ final class ClusterSource implements KeySource {
     private final Pages pages;
     private String cursor;
     private Bytes lastKey = Bytes.EMPTY;
+
+    /** Reads all keys. */
+    public ClusterSource(ClusterReads reads) {
+        this(reads, Bytes.EMPTY, "", _ -> true, (_, _) -> {});
+    }
 
     /** @param cursor one that {@link Pages} has received, or empty to start at the first key */
     ClusterSource(ClusterReads reads, Bytes prefix, String cursor, Filter filter, Pages pages) {

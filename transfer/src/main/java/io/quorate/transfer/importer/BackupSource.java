@@ -18,7 +18,7 @@ import java.io.IOException;
 import java.util.Iterator;
 
 /** The keys of a backup that have a prefix, followed by their definitions. */
-record BackupSource(Replay replay, Bytes prefix, Warnings warnings) implements KeySource {
+public record BackupSource(Replay replay, Bytes prefix, Warnings warnings) implements KeySource {
     @Override
     public void copyTo(KeyTarget target) throws IOException, CommandFailedException {
         for (Iterator<KeyedRecord> records = replay.records(); records.hasNext(); ) {
@@ -26,7 +26,7 @@ record BackupSource(Replay replay, Bytes prefix, Warnings warnings) implements K
             int database = replay.isMarked(Databases.of(each.key())) ? Databases.of(each.key()) : 0;
             target.write(
                     "key " + each.key(),
-                    new Item.Key(database, read(each).named(Databases.clientKey(database, each.key()))));
+                    new Item.Key(database, read(replay, each).named(Databases.clientKey(database, each.key()))));
         }
         for (Item indexes : StoredIndexes.of(replay.indexes(), prefix, warnings::lose)) {
             target.write(indexes);
@@ -40,7 +40,8 @@ record BackupSource(Replay replay, Bytes prefix, Warnings warnings) implements K
         }
     }
 
-    private WholeKey read(KeyedRecord each) {
+    /** Returns one of the replay's records with its elements. */
+public static WholeKey read(Replay replay, KeyedRecord each) {
         if (CollectionType.of(each.record().value()).isEmpty()) {
             return WholeKey.of(each);
         }

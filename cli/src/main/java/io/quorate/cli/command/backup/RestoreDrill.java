@@ -1,5 +1,10 @@
 package io.quorate.cli.command.backup;
 
+import io.quorate.transfer.importer.BackupSource;
+import io.quorate.transfer.export.ClusterSource;
+import io.quorate.transfer.cluster.ClusterKeys;
+import io.quorate.transfer.key.WholeKey;
+import java.util.zip.CRC32C;
 import io.quorate.api.Bytes;
 import io.quorate.api.Element;
 import io.quorate.api.KeyedRecord;
@@ -65,25 +70,32 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
     /** Keys that expire within this time could expire during the comparison, so both sides skip them. */
     private static final Duration EXPIRY_MARGIN = Duration.ofHours(1);
 
-    private static final int PAGE_ELEMENTS = 10_000;
+    
 
     /** An order-independent checksum of the keys that do not expire before a time. */
     private static final class Checksum {
         private final long cutoffMillis;
+        
+        /** The hashes of the keys with a field that expires too soon. The cluster may have removed some fields, or all. */
+        private final Set<Long> skipped;
+
         private long keys;
         private long hashes;
 
-        Checksum(long cutoffMillis) {
-            this.cutoffMillis = cutoffMillis;
+        Checksum(long cutoffMillis, Set<Long> skipped) { this.cutoffMillis = cutoffMillis; this.skipped = skipped;
         }
 
-        void add(ListedKey key, LongSupplier hashOfElements) {
-            if (key.expiresMillis().orElse(Record.NEVER) >= cutoffMillis) {
-                Value value = key.value().orElseThrow();
-                long details = Objects.hash(key.revision(), key.expiresMillis(), value.contentType(), value.form());
-                long elements = key.collection().isPresent() ? hashOfElements.getAsLong() : 0;
-                keys++;
-                hashes += value.bytes().hash(key.key().hash(details + elements));
+        void add(WholeKey whole) {
+            try (whole) {
+                Record record = whole.record();
+                if (record.expiresMillis() >= cutoffMillis && !skipped.contains(whole.key().hash(0))) {
+                    Value value = record.value();
+                    CRC32C elements = new CRC32C();
+                    whole.elements().ifPresent(spool -> spool.addTo(elements));
+                    long details = Objects.hash(record.revision(), record.expiresMillis(), value.contentType(), value.form());
+                    keys++;
+                    hashes += value.bytes().hash(whole.key().hash(details + elements.getValue()));
+                }
             }
         }
     }
@@ -209,25 +221,23 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
     /** Compares keys, values, elements, revisions and expiry times with the backup, and returns the number of keys. */
     long compare(Catalog catalog) throws CommandFailedException {
         long cutoffMillis = Instant.now().plus(EXPIRY_MARGIN).toEpochMilli();
-        // The cluster may have removed fields of these hashes, or all of them.
+        
         Set<Long> skipped = new HashSet<>();
-        Checksum stored = new Checksum(cutoffMillis);
+        Checksum stored = new Checksum(cutoffMillis, skipped);
         try (Replay replay = Replay.ofAll(catalog, restorePoint.point(), Bytes.EMPTY)) {
             replay.records().forEachRemaining(each -> {
                 if (FieldTimes.of(each.record().value()).earliestMillis() <= cutoffMillis) {
                     skipped.add(each.key().hash(0));
                 } else {
-                    stored.add(listed(each), () -> hashOfElements(replay, each));
+                    stored.add(BackupSource.read(replay, each));
                 }
             });
         }
-        Checksum served = new Checksum(cutoffMillis);
+        Checksum served = new Checksum(cutoffMillis, skipped);
         try (QuorateClient client = client()) {
-            for (ListedKey key : client.list(ListOptions.of(Bytes.EMPTY).withValues())) {
-                if (!skipped.contains(key.key().hash(0))) {
-                    served.add(key, () -> hashOfElements(client, key.key()));
-                }
-            }
+            new ClusterSource(new ClusterKeys(client)).copyTo(item -> served.add(item.stored()));
+        } catch (IOException | RequestFailedException e) {
+            throw new CommandFailedException("The restore test failed: " + e.getMessage());
         }
         if (stored.keys != served.keys || stored.hashes != served.hashes) {
             throw new CommandFailedException("The restore test failed: the restored cluster differs from the backup's "
@@ -236,51 +246,13 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
         return stored.keys;
     }
 
-    /** A collection that cannot be read to its end has the hash of its beginning, which fails the comparison. */
-    private static long hashOfElements(QuorateClient client, Bytes key) {
-        long hash = 0;
-        Optional<String> cursor = Optional.empty();
-        while (client.elementsWithTtls(key, cursor, PAGE_ELEMENTS) instanceof ElementsResult.Page page) {
-            hash = hash(hash, page.elements());
-            cursor = page.cursor();
-            if (cursor.isEmpty()) {
-                break;
-            }
-        }
-        return hash;
-    }
 
-    private static long hashOfElements(Replay replay, KeyedRecord collection) {
-        long hash = 0;
-        long cursor = 0;
-        do {
-            Elements.Slice slice = Elements.read(replay.open(collection), cursor, PAGE_ELEMENTS);
-            hash = hash(hash, slice.elements());
-            cursor = slice.next();
-        } while (cursor != 0);
-        return hash;
-    }
 
-    private static long hash(long seed, List<Element> elements) {
-        long hash = seed;
-        for (Element element : elements) {
-            for (Bytes part : element.parts()) {
-                hash = part.hash(hash);
-            }
-        }
-        return hash;
-    }
 
-    private static ListedKey listed(KeyedRecord each) {
-        Record record = StoredCollection.summarize(each.record());
-        return new ListedKey(
-                each.key(),
-                Optional.of(record.value()),
-                record.revision(),
-                record.expiresMillis() == Record.NEVER
-                        ? OptionalLong.empty()
-                        : OptionalLong.of(record.expiresMillis()));
-    }
+
+
+
+
 
     @Override
     public void close() {
