@@ -51,7 +51,10 @@ import picocli.CommandLine;
 
 /** The top-level commands. Their groups and examples are in {@code help.txt}; see {@link CommandHelp}. */
 enum Subcommand {
-    SERVE(ServerCommand.class, "Runs one node, with Redis on port 6379, until SIGTERM or Ctrl-C.", "It creates a cluster of its own, or joins the one that --join names."),
+    SERVE(
+            ServerCommand.class,
+            "Runs one node, with Redis on port 6379, until SIGTERM or Ctrl-C.",
+            "It creates a cluster of its own, or joins the one that --join names."),
     REDIS_SERVER(RedisServer.class),
     UP(Up.class),
     DOWN(Down.class),
@@ -108,12 +111,12 @@ enum Subcommand {
     VERSION(VersionCommand.class);
 
     private final Class<?> command;
-    private final List<String> description;
+    private final String description;
 
     /** @param description for a class that serves several commands, and therefore has none of its own */
     Subcommand(Class<?> command, String... description) {
         this.command = command;
-        this.description = List.of(description);
+        this.description = String.join("\n", description);
     }
 
     private String commandName() {
@@ -137,7 +140,10 @@ enum Subcommand {
     void addTo(CommandLine root) {
         CommandLine line = new CommandLine(command);
         if (!description.isEmpty()) {
-            line.setCommandName(commandName()).getCommandSpec().usageMessage().description(description.toArray(String[]::new));
+            line.setCommandName(commandName())
+                    .getCommandSpec()
+                    .usageMessage()
+                    .description(description.split("\n"));
         }
         switch (this) {
             case SERVE -> SettingFlags.addTo(line.getCommandSpec(), Role.NODE);

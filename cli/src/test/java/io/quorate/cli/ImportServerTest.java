@@ -9,8 +9,10 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.AutoClose;
@@ -24,6 +26,7 @@ class ImportServerTest {
     private final ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
 
     private final CommandRun command = new CommandRun();
+    private final List<Thread> connections = new CopyOnWriteArrayList<>();
 
     ImportServerTest() throws IOException {}
 
@@ -70,6 +73,17 @@ class ImportServerTest {
         assertThat(command.errors.toString()).contains("{redis:3}h").doesNotContain("{redis:2}");
     }
 
+    @Test
+    void bothConnectionsAreClosedIfTheServerCannotBeInspected() throws InterruptedException {
+        Function<List<String>, String> failing = words -> words.contains("default") ? "-ERR" : reply(words, "*1 :-1");
+
+        assertThat(importFrom(failing, "--dry-run")).isNotZero();
+        assertThat(connections).hasSize(2);
+        for (Thread connection : connections) {
+            assertThat(connection.join(Duration.ofSeconds(10))).isTrue();
+        }
+    }
+
     private int importFrom(Function<List<String>, String> replies, String options) {
         Thread.startVirtualThread(() -> accept(replies));
         return command.run(new String[] {"import", "redis://127.0.0.1:" + server.getLocalPort()}, options.split(" "));
@@ -79,7 +93,9 @@ class ImportServerTest {
         try {
             while (!server.isClosed()) {
                 Socket socket = server.accept();
-                Thread.startVirtualThread(() -> serve(socket, replies));
+                Thread connection = Thread.ofVirtual().unstarted(() -> serve(socket, replies));
+                connections.add(connection);
+                connection.start();
             }
         } catch (IOException closed) { // The test has ended.
         }

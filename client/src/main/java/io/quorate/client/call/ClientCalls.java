@@ -1,9 +1,5 @@
 package io.quorate.client.call;
 
-import io.quorate.client.protocol.WriteReply;
-import io.quorate.client.protocol.WriteReplies;
-import io.quorate.client.http.WireReply;
-import io.quorate.api.Revision;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Condition;
@@ -13,6 +9,7 @@ import io.quorate.api.Lifetime;
 import io.quorate.api.Limits;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
+import io.quorate.api.Revision;
 import io.quorate.api.WriteRequest;
 import io.quorate.client.AtomicResult;
 import io.quorate.client.BatchItem;
@@ -29,12 +26,14 @@ import io.quorate.client.Refusal;
 import io.quorate.client.WriteOptions;
 import io.quorate.client.WriteResult;
 import io.quorate.client.call.RetryableRead.Kind;
+import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
 import io.quorate.client.protocol.BatchRequests;
 import io.quorate.client.protocol.KeyRequests;
 import io.quorate.client.protocol.ReadReplies;
 import io.quorate.client.protocol.SessionHeader;
-import io.quorate.client.timing.Deadline;
+import io.quorate.client.protocol.WriteReplies;
+import io.quorate.client.protocol.WriteReply;
 import io.quorate.client.transaction.CommitResult;
 import java.time.Duration;
 import java.util.List;
@@ -47,8 +46,6 @@ public final class ClientCalls {
     private static final int ITEM_SUFFIX_CHARS = 4;
 
     private ClientCalls() {}
-
-
 
     public static RoutedCall<ReadResult> read(Bytes key, ReadOptions options) {
         Retryable<ReadResult> call = new RetryableRead<>(
@@ -194,12 +191,17 @@ public final class ClientCalls {
         WireRequest request = BatchRequests.batch(sendable(items), true).withAcks(options.acks());
         ClientCall<CommitResult> call;
         if (options.idempotencyKey().isPresent()) {
-            RetryableWrite<CommitResult> write = RetryableWrite.commit(request, commands, options.idempotencyKey().get());
+            RetryableWrite<CommitResult> write = RetryableWrite.commit(
+                    request, commands, options.idempotencyKey().get());
             call = resent ? write.resent() : write;
         } else if (items.stream().allMatch(ClientCalls::isGet)) {
-            call = new RetryableRead<>(request, Kind.LINEARIZABLE, response -> snapshot(commands, response), CommitResult.NotApplied::new);
+            call = new RetryableRead<>(
+                    request, Kind.LINEARIZABLE, response -> snapshot(commands, response), CommitResult.NotApplied::new);
         } else {
-            call = new SessionWrites.Write<>(id -> RetryableWrite.commit(request, commands, id), CommitResult.NotApplied::new, ClientCalls::outcome);
+            call = new SessionWrites.Write<>(
+                    id -> RetryableWrite.commit(request, commands, id),
+                    CommitResult.NotApplied::new,
+                    ClientCalls::outcome);
         }
         return new RoutedCall<>(items.get(0).key(), call, validate(items, request));
     }

@@ -84,15 +84,14 @@ final class SessionWrites {
         record Unavailable(Refusal why) implements WriteId {}
     }
 
-
-
     /**
      * A write without an idempotency key.
      *
      * @param withId creates the call from a session header or an idempotency key
      * @param outcome returns the outcome of a single write that corresponds to a result
      */
-    record Write<T>(Function<String, Retryable<T>> withId, Function<Refusal, T> notApplied, Function<T, WriteResult> outcome)
+    record Write<T>(
+            Function<String, Retryable<T>> withId, Function<Refusal, T> notApplied, Function<T, WriteResult> outcome)
             implements ClientCall<T> {
         static Write<WriteResult> of(WireRequest request) {
             return new Write<>(id -> RetryableWrite.of(request, id), WriteResult.NotApplied::new, result -> result);

@@ -1,6 +1,5 @@
 package io.quorate.node.cluster;
 
-import tools.jackson.databind.JsonNode;
 import io.quorate.platform.failure.CommandFailedException;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -14,6 +13,7 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -74,7 +74,8 @@ final class ControlPort implements AutoCloseable {
             socket.setSoTimeout(READ_MILLIS);
             JsonNode request = JsonMapper.shared().readTree(readLine(socket));
             boolean authenticated = MessageDigest.isEqual(
-                    request.path("token").asString("").getBytes(StandardCharsets.UTF_8), token.getBytes(StandardCharsets.UTF_8));
+                    request.path("token").asString("").getBytes(StandardCharsets.UTF_8),
+                    token.getBytes(StandardCharsets.UTF_8));
             if (authenticated) {
                 write(socket, respond(request));
             }
@@ -85,7 +86,11 @@ final class ControlPort implements AutoCloseable {
 
     private Response respond(JsonNode request) {
         try {
-            return new Response(true, handler.handle(request.path("action").asString(""), request.path("id").asString("")));
+            return new Response(
+                    true,
+                    handler.handle(
+                            request.path("action").asString(""),
+                            request.path("id").asString("")));
         } catch (CommandFailedException rejected) {
             return new Response(false, String.valueOf(rejected.getMessage()));
         }

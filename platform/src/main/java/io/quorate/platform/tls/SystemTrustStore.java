@@ -44,7 +44,8 @@ public final class SystemTrustStore extends Provider {
         Optional<Path> file = Optional.ofNullable(System.getenv("SSL_CERT_FILE"))
                 .filter(name -> !name.isEmpty())
                 .map(Path::of)
-                .or(() -> BUNDLES.stream().map(Path::of).filter(Files::isReadable).findFirst())
+                .or(() ->
+                        BUNDLES.stream().map(Path::of).filter(Files::isReadable).findFirst())
                 .filter(Files::exists);
         if (file.isEmpty() || System.getProperty("javax.net.ssl.trustStore") != null) {
             return null;

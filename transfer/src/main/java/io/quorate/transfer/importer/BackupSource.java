@@ -41,7 +41,7 @@ public record BackupSource(Replay replay, Bytes prefix, Warnings warnings) imple
     }
 
     /** Returns one of the replay's records with its elements. */
-public static WholeKey read(Replay replay, KeyedRecord each) {
+    public static WholeKey read(Replay replay, KeyedRecord each) {
         if (CollectionType.of(each.record().value()).isEmpty()) {
             return WholeKey.of(each);
         }

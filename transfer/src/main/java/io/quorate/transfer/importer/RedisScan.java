@@ -26,6 +26,7 @@ import io.quorate.transfer.redis.RespClient;
 import io.quorate.transfer.redis.ServerKind;
 import io.quorate.transfer.redis.UnavailableException;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,13 +53,19 @@ final class RedisScan implements KeySource {
         this.warnings = warnings;
         this.mapping = mapping;
         this.unread = new TreeSet<>(mapping.targets().keySet());
+        List<RespClient> toClose = new ArrayList<>();
         try {
             redis = RespClient.open(server, ServerKind.REDIS);
+            toClose.add(redis);
             values = RespClient.open(server, ServerKind.REDIS);
+            toClose.add(values);
             collections = new RedisCollections(redis, asJson);
             inspectServer();
+            toClose.clear();
         } catch (CommandFailedException | UnavailableException e) {
             throw withAdvice(e);
+        } finally {
+            toClose.forEach(RespClient::close);
         }
     }
 

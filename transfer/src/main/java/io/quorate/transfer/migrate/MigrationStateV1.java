@@ -66,8 +66,8 @@ final class MigrationStateV1 {
     synchronized void nextGeneration() throws IOException {
         String prefix = current("");
         SortedMap<String, String> kept = new TreeMap<>(values);
-kept.keySet().removeIf(name -> name.startsWith(prefix));
-write(kept, "generation", Long.parseLong("0" + value("generation")) + 1);
+        kept.keySet().removeIf(name -> name.startsWith(prefix));
+        write(kept, "generation", Long.parseLong("0" + value("generation")) + 1);
     }
 
     /** The databases of the target that belong to the migration. */

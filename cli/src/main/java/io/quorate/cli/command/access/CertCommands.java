@@ -1,6 +1,5 @@
 package io.quorate.cli.command.access;
 
-import java.util.Locale;
 import io.quorate.cli.command.CommandGroup;
 import io.quorate.cli.command.PrintingCommand;
 import io.quorate.platform.failure.CommandFailedException;
@@ -13,6 +12,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -116,8 +116,6 @@ public final class CertCommands extends CommandGroup {
         @Option(names = "--replace", description = "Overwrites existing files, for example to renew a certificate.")
         private boolean replace;
 
-        
-
         @Override
         public Integer call() throws CommandFailedException, InvalidCertificateException, GeneralSecurityException {
             if (days < 1 || days > MAX_DAYS) {
@@ -128,7 +126,7 @@ public final class CertCommands extends CommandGroup {
                 files.requireNoCertificate("choose another directory, or add --replace.");
             }
             Subject.Kind kind = Subject.Kind.valueOf(spec.name().toUpperCase(Locale.ROOT));
- Subject subject = new Subject(kind, name);
+            Subject subject = new Subject(kind, name);
             CertificateAuthority issuer = new PemDirectory(authority).authority();
             CertificateAuthority.Issued issued = issuer.issue(subject, names, Duration.ofDays(days));
             files.write(issuer, issued);

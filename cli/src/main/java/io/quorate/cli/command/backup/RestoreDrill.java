@@ -1,22 +1,11 @@
 package io.quorate.cli.command.backup;
 
-import io.quorate.transfer.importer.BackupSource;
-import io.quorate.transfer.export.ClusterSource;
-import io.quorate.transfer.cluster.ClusterKeys;
-import io.quorate.transfer.key.WholeKey;
-import java.util.zip.CRC32C;
 import io.quorate.api.Bytes;
-import io.quorate.api.Element;
-import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.cli.command.ShutdownHook;
-import io.quorate.client.ElementsResult;
-import io.quorate.client.ListOptions;
-import io.quorate.client.ListedKey;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
-import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.FieldTimes;
 import io.quorate.http.controller.AdminApi;
 import io.quorate.node.access.Secrets;
@@ -32,13 +21,16 @@ import io.quorate.node.config.Setting;
 import io.quorate.node.config.Settings;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.files.DurableFiles;
-import io.quorate.redis.transfer.Elements;
 import io.quorate.storage.backup.BackupSecrets;
 import io.quorate.storage.backup.Catalog;
 import io.quorate.storage.backup.Replay;
 import io.quorate.storage.backup.RestorePoints;
 import io.quorate.transfer.admin.AdminClient;
 import io.quorate.transfer.admin.RequestFailedException;
+import io.quorate.transfer.cluster.ClusterKeys;
+import io.quorate.transfer.export.ClusterSource;
+import io.quorate.transfer.importer.BackupSource;
+import io.quorate.transfer.key.WholeKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -51,10 +43,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.LongSupplier;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,29 +61,31 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
     /** Keys that expire within this time could expire during the comparison, so both sides skip them. */
     private static final Duration EXPIRY_MARGIN = Duration.ofHours(1);
 
-    
-
     /** An order-independent checksum of the keys that do not expire before a time. */
     private static final class Checksum {
         private final long cutoffMillis;
-        
+
         /** The hashes of the keys with a field that expires too soon. The cluster may have removed some fields, or all. */
         private final Set<Long> skipped;
 
         private long keys;
         private long hashes;
 
-        Checksum(long cutoffMillis, Set<Long> skipped) { this.cutoffMillis = cutoffMillis; this.skipped = skipped;
+        Checksum(long cutoffMillis, Set<Long> skipped) {
+            this.cutoffMillis = cutoffMillis;
+            this.skipped = skipped;
         }
 
         void add(WholeKey whole) {
             try (whole) {
                 Record record = whole.record();
-                if (record.expiresMillis() >= cutoffMillis && !skipped.contains(whole.key().hash(0))) {
+                if (record.expiresMillis() >= cutoffMillis
+                        && !skipped.contains(whole.key().hash(0))) {
                     Value value = record.value();
                     CRC32C elements = new CRC32C();
                     whole.elements().ifPresent(spool -> spool.addTo(elements));
-                    long details = Objects.hash(record.revision(), record.expiresMillis(), value.contentType(), value.form());
+                    long details =
+                            Objects.hash(record.revision(), record.expiresMillis(), value.contentType(), value.form());
                     keys++;
                     hashes += value.bytes().hash(whole.key().hash(details + elements.getValue()));
                 }
@@ -221,7 +214,7 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
     /** Compares keys, values, elements, revisions and expiry times with the backup, and returns the number of keys. */
     long compare(Catalog catalog) throws CommandFailedException {
         long cutoffMillis = Instant.now().plus(EXPIRY_MARGIN).toEpochMilli();
-        
+
         Set<Long> skipped = new HashSet<>();
         Checksum stored = new Checksum(cutoffMillis, skipped);
         try (Replay replay = Replay.ofAll(catalog, restorePoint.point(), Bytes.EMPTY)) {
@@ -245,14 +238,6 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
         }
         return stored.keys;
     }
-
-
-
-
-
-
-
-
 
     @Override
     public void close() {

@@ -1,9 +1,5 @@
 package io.quorate.cli.command.run;
 
-import java.util.stream.Stream;
-import java.util.stream.LongStream;
-import java.util.stream.Gatherers;
-import java.util.LongSummaryStatistics;
 import io.quorate.cli.Build;
 import io.quorate.cli.command.PrintingCommand;
 import io.quorate.platform.failure.CommandFailedException;
@@ -22,12 +18,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -214,7 +214,9 @@ public final class Simulate extends PrintingCommand {
                         detections.add(found);
                     });
             if (file.isPresent()) {
-                Files.write(file.get(), lines); } return detections.contains(Optional.empty()) ? ExitCode.VIOLATION : ExitCode.OK;
+                Files.write(file.get(), lines);
+            }
+            return detections.contains(Optional.empty()) ? ExitCode.VIOLATION : ExitCode.OK;
         } catch (IOException e) {
             throw new CommandFailedException("Cannot update the recorded seeds: " + e.getMessage());
         }
@@ -239,7 +241,8 @@ public final class Simulate extends PrintingCommand {
         Coverage covered = new Coverage();
         long violations = LongStream.rangeClosed(range.first(), range.last())
                 .boxed()
-                .gather(Gatherers.mapConcurrent(MAX_PENDING, seed -> run(seed, bug).run()))
+                .gather(Gatherers.mapConcurrent(
+                        MAX_PENDING, seed -> run(seed, bug).run()))
                 .filter(report -> {
                     printResult(run(range.first() + events.getCount(), bug), report);
                     events.accept(report.events());
@@ -251,9 +254,15 @@ public final class Simulate extends PrintingCommand {
                 .count();
         double seconds = (System.nanoTime() - beginNanos) / 1e9;
         out.note("%d seeds in %.1f s: %.0f events per second, %.0f times real time"
-                .formatted(events.getCount(), seconds, events.getSum() / seconds, simulatedMillis.getSum() / 1e3 / seconds));
+                .formatted(
+                        events.getCount(),
+                        seconds,
+                        events.getSum() / seconds,
+                        simulatedMillis.getSum() / 1e3 / seconds));
         if (reportCoverage) {
-            CoverageTable.of(covered).forEach(out::note); } return violations > 0 ? ExitCode.VIOLATION : ExitCode.OK;
+            CoverageTable.of(covered).forEach(out::note);
+        }
+        return violations > 0 ? ExitCode.VIOLATION : ExitCode.OK;
     }
 
     private int runWithTrace(SeedRun run, Path file) throws CommandFailedException {
