@@ -64,7 +64,7 @@ final class UiKeysHandler {
                     NodeHttpClient.Request.get(
                             worker.address().http(), target, headers, settings.requestTimeoutMillis()),
                     exchange.guarded(response -> {
-                        page(response).ifPresentOrElse(pages::add, () -> unreachable.add(worker.worker()));
+                        response.read(JsonNode.class).flatMap(UiKeysHandler::page).ifPresentOrElse(pages::add, () -> unreachable.add(worker.worker()));
                         if (pages.size() + unreachable.size() == processes.size()) {
                             respond(exchange, query, KeyPages.merged(pages, keys.limit()), unreachable);
                         }
@@ -86,12 +86,7 @@ final class UiKeysHandler {
         KeyPages.respond(exchange, page, json -> ResponseJson.strings(json, "withoutAnswerOf", unreachable));
     }
 
-    private static Optional<KeyPage> page(NodeHttpClient.Result result) {
-        if (!(result instanceof NodeHttpClient.Result.Response response) || response.status() != 200) {
-            return Optional.empty();
-        }
-        try {
-            JsonNode document = JsonMapper.shared().readTree(response.body().toArray());
+    private static Optional<KeyPage> page(JsonNode document) { try {
             List<Bytes> keys = new ArrayList<>();
             for (JsonNode key : document.path("keys")) {
                 keys.add(

@@ -98,7 +98,7 @@ public final class ClusterMonitor {
                             ? "/stats"
                             : "/stats?loop=" + LoopId.of(worker).number(),
                     Map.of(),
-                    result -> MonitorJson.read(result, WorkerSample.class)
+                    result -> result.read(WorkerSample.class)
                             .map(sample -> new TrafficHistory.Received(sample, now())),
                     samples -> history.add(service.map().workers().keySet(), samples, now()));
         }
@@ -168,7 +168,7 @@ public final class ClusterMonitor {
                 processes,
                 _ -> "/activity",
                 exchange.forwardingHeaders(),
-                result -> MonitorJson.read(result, Activity.class),
+                result -> result.read(Activity.class),
                 exchange.guarded(responses -> {
                     List<String> unreported = processes.keySet().stream()
                             .filter(worker -> !responses.containsKey(worker))

@@ -65,11 +65,7 @@ public final class ControllerHealth {
 
     /** Parses a response to {@code GET /health}; empty unless it is from a controller. */
     public static Optional<Identity> read(NodeHttpClient.Result response) {
-        if (!(response instanceof NodeHttpClient.Result.Response received)) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(JsonMapper.shared().readTree(received.body().toArray()))
+        try { return response.parse(JsonNode.class)
                     .filter(health -> health.has("workers_count"))
                     .map(health -> new Identity(
                             health.path("id").asString(""),

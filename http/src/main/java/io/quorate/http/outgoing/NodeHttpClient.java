@@ -1,5 +1,7 @@
 package io.quorate.http.outgoing;
 
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.DeserializationFeature;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.codec.DecoderException;
 import io.quorate.api.Bytes;
@@ -34,6 +36,10 @@ import tools.jackson.databind.json.JsonMapper;
 public final class NodeHttpClient {
     /** Marks a request as already forwarded, so that the receiving controller does not forward it again. */
     public static final String FORWARDED = "Quorate-Forwarded";
+
+    private static final JsonMapper MAPPER = JsonMapper.builder()
+            .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+            .build();
 
     private static final int CONNECTIONS_PER_NODE = 16;
     private static final int MAX_WAITING = 256;
@@ -80,18 +86,25 @@ public final class NodeHttpClient {
     }
 
     public sealed interface Result {
+        /** Returns the JSON body, whatever the status; empty if there is no response, or if it is invalid. */
+        default <T> Optional<T> parse(Class<T> type) {
+            try {
+                return this instanceof Response response ? Optional.ofNullable(MAPPER.readValue(response.body().toArray(), type)) : Optional.empty();
+            } catch (JacksonException invalid) {
+                return Optional.empty();
+            }
+        }
+
+        /** Like {@link #parse}, but empty unless the status is 200. */
+        default <T> Optional<T> read(Class<T> type) {
+            return this instanceof Response response && response.status() == 200 ? parse(type) : Optional.empty();
+        }
+
         record Response(int status, MultiMap headers, Bytes body) implements Result {
             /** Returns the problem's detail as a suffix for the status, or an empty string if there is none. */
             public String detail() {
-                try {
-                    String text = JsonMapper.shared()
-                            .readTree(body.toArray())
-                            .path("detail")
-                            .asString("");
-                    return text.isEmpty() ? "" : ", " + ProblemException.abbreviate(text);
-                } catch (JacksonException unreadable) {
-                    return "";
-                }
+                String text = parse(JsonNode.class).map(json -> json.path("detail").asString("")).orElse("");
+                return text.isEmpty() ? "" : ", " + ProblemException.abbreviate(text);
             }
         }
 
