@@ -1,8 +1,9 @@
 package io.quorate.cli.command.key;
 
+import io.quorate.client.QuorateClient;
 import io.quorate.api.Command;
 import io.quorate.api.Problem;
-import io.quorate.cli.command.KeyClient;
+import io.quorate.cli.command.KeyCalls;
 import io.quorate.client.BatchItem;
 import io.quorate.client.BatchItemResult;
 import io.quorate.client.transaction.CommitResult;
@@ -52,7 +53,7 @@ public final class BatchCommand extends KeyClientCommand {
     private boolean atomic;
 
     @Override
-    void run(KeyClient client) throws CommandFailedException {
+    void run(QuorateClient client) throws CommandFailedException {
         ValueFile.Repeatable content = new ValueFile(file).repeatable();
         long requests = BatchInput.validate(content, atomic);
         if (idempotencyKey != null && requests > 1) {
@@ -81,9 +82,9 @@ public final class BatchCommand extends KeyClientCommand {
     }
 
     /** Returns the first failure. */
-    private Optional<RequestFailedException> sendIndependent(KeyClient client, List<BatchItem> items)
+    private Optional<RequestFailedException> sendIndependent(QuorateClient client, List<BatchItem> items)
             throws RequestFailedException {
-        List<BatchItemResult> results = client.batch(items, Optional.ofNullable(idempotencyKey));
+        List<BatchItemResult> results = KeyCalls.batch(client, items, Optional.ofNullable(idempotencyKey));
         Optional<RequestFailedException> firstFailure = Optional.empty();
         for (int i = 0; i < items.size(); i++) {
             ItemLine line = ItemLine.of(items.get(i), results.get(i));
@@ -93,9 +94,9 @@ public final class BatchCommand extends KeyClientCommand {
         return firstFailure;
     }
 
-    private Optional<RequestFailedException> sendAtomic(KeyClient client, List<Command> commands) {
+    private Optional<RequestFailedException> sendAtomic(QuorateClient client, List<Command> commands) {
         try {
-            CommitResult.Applied applied = client.commit(commands, Optional.ofNullable(idempotencyKey));
+            CommitResult.Applied applied = KeyCalls.commit(client, commands, Optional.ofNullable(idempotencyKey));
             for (int i = 0; i < commands.size(); i++) {
                 ItemLine line = ItemLine.of(commands.get(i), applied.items().get(i));
                 out.print(line.text(), line.json());

@@ -1,10 +1,11 @@
 package io.quorate.cli.command.key;
 
+import io.quorate.client.QuorateClient;
 import io.quorate.api.Bytes;
 import io.quorate.api.Element;
 import io.quorate.api.Problem;
 import io.quorate.api.json.ElementJson;
-import io.quorate.cli.command.KeyClient;
+import io.quorate.cli.command.KeyCalls;
 import io.quorate.cli.command.KeyText;
 import io.quorate.cli.command.Output;
 import io.quorate.client.ElementsResult.Page;
@@ -19,11 +20,11 @@ final class CollectionPrinter {
     private CollectionPrinter() {}
 
     /** Prints the first page and those after it. Fails at the end if they do not all have the same revision. */
-    static void print(KeyClient client, Bytes key, Page first, Output out) throws RequestFailedException {
+    static void print(QuorateClient client, Bytes key, Page first, Output out) throws RequestFailedException {
         Page page = first;
         print(key, page, out);
         while (page.cursor().isPresent() && !out.isClosed()) {
-            page = client.elements(key, page.cursor());
+            page = KeyCalls.elements(client, key, page.cursor());
             print(key, page, out);
         }
         if (!page.revision().equals(first.revision())) {

@@ -1,7 +1,8 @@
 package io.quorate.cli.command.key;
 
+import io.quorate.client.QuorateClient;
 import io.quorate.api.Command;
-import io.quorate.cli.command.KeyClient;
+import io.quorate.cli.command.KeyCalls;
 import io.quorate.cli.command.KeyText;
 import io.quorate.client.BatchItem;
 import io.quorate.client.BatchItemResult;
@@ -24,8 +25,8 @@ record ItemLine(String text, Map<String, Object> json, Optional<RequestFailedExc
     static ItemLine of(BatchItem item, BatchItemResult result) {
         try {
             return switch (result) {
-                case WriteResult write -> applied(item, KeyClient.applied(write));
-                case ReadResult read -> found(item, KeyClient.found(item.key(), read));
+                case WriteResult write -> applied(item, KeyCalls.applied(write));
+                case ReadResult read -> found(item, KeyCalls.found(item.key(), read));
             };
         } catch (RequestFailedException failure) {
             return failed(item, failure);

@@ -1,6 +1,6 @@
 package io.quorate.cli.command.key;
 
-import io.quorate.cli.command.KeyClient;
+import io.quorate.cli.command.KeyCalls;
 import io.quorate.cli.command.RemoteCommand;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
@@ -23,15 +23,15 @@ abstract class KeyClientCommand extends RemoteCommand {
     DatabaseOption database = new DatabaseOption();
 
     /** Sends the requests and prints the result. */
-    abstract void run(KeyClient client) throws CommandFailedException;
+    abstract void run(QuorateClient client) throws CommandFailedException;
 
     /** Runs the command with a client that has the default settings. */
     void run() throws CommandFailedException {
-        try (KeyClient client = new KeyClient(client(builder -> {
+        try (QuorateClient client = client(builder -> {
             if (transfersFile()) {
                 builder.deadline(FILE_TIMEOUT.multipliedBy(2)).attemptTimeout(FILE_TIMEOUT);
             }
-        }))) {
+        })) {
             run(client);
         }
     }

@@ -1,9 +1,10 @@
 package io.quorate.cli.command.key;
 
+import io.quorate.client.QuorateClient;
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.cli.command.AdminCommand;
-import io.quorate.cli.command.KeyClient;
+import io.quorate.cli.command.KeyCalls;
 import io.quorate.cli.command.KeyText;
 import io.quorate.cli.command.Terminal;
 import io.quorate.client.ElementsResult;
@@ -43,12 +44,12 @@ public final class KeyCommands {
         private @Nullable String file;
 
         @Override
-        void run(KeyClient client) throws CommandFailedException {
-            ReadResult result = client.read(keyBytes(), flags.options());
+        void run(QuorateClient client) throws CommandFailedException {
+            ReadResult result = client.get(keyBytes(), flags.options());
             if (file == null && result instanceof ReadResult.NotServed(Refusal why) && why.is(Problem.BAD_REQUEST)) {
                 CollectionPrinter.print(client, keyBytes(), firstPage(client, why), out);
             } else {
-                print(KeyClient.found(keyBytes(), result));
+                print(KeyCalls.found(keyBytes(), result));
             }
         }
 
@@ -58,9 +59,9 @@ public final class KeyCommands {
         }
 
         /** A read of a collection is a bad request. If the key turns out not to hold one, that error stands. */
-        private ElementsResult.Page firstPage(KeyClient client, Refusal ofRead) throws RequestFailedException {
+        private ElementsResult.Page firstPage(QuorateClient client, Refusal ofRead) throws RequestFailedException {
             try {
-                return client.elements(keyBytes(), Optional.empty());
+                return KeyCalls.elements(client, keyBytes(), Optional.empty());
             } catch (RequestFailedException failure) {
                 throw failure.exitCode() == ExitCode.USAGE ? RequestFailedException.notApplied(ofRead) : failure;
             }

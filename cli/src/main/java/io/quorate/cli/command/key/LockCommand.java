@@ -1,8 +1,9 @@
 package io.quorate.cli.command.key;
 
+import io.quorate.client.QuorateClient;
 import io.quorate.api.Lifetime;
 import io.quorate.api.LifetimeText;
-import io.quorate.cli.command.KeyClient;
+import io.quorate.cli.command.KeyCalls;
 import io.quorate.cli.command.ShutdownHook;
 import io.quorate.client.lock.Lease;
 import io.quorate.platform.failure.CommandFailedException;
@@ -67,10 +68,10 @@ public final class LockCommand extends KeyClientCommand {
     }
 
     @Override
-    void run(KeyClient client) throws CommandFailedException {
+    void run(QuorateClient client) throws CommandFailedException {
         Duration timeToLive = ttl == null ? Lease.DEFAULT_TTL : duration("--ttl", ttl);
         Duration wait = timeout == null ? ChronoUnit.FOREVER.getDuration() : duration("--timeout", timeout);
-        try (Lease lease = client.lock(name, timeToLive, wait)) {
+        try (Lease lease = KeyCalls.lock(client, name, timeToLive, wait)) {
             exitCode = new LockedProcess(lease, timeToLive).run(command);
         } catch (InterruptedException signal) {
             exitCode = ExitCode.FAILED;

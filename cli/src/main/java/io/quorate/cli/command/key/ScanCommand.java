@@ -1,7 +1,7 @@
 package io.quorate.cli.command.key;
 
 import io.quorate.api.Bytes;
-import io.quorate.cli.command.KeyClient;
+import io.quorate.cli.command.KeyCalls;
 import io.quorate.cli.command.KeyText;
 import io.quorate.cli.command.Terminal;
 import io.quorate.client.ListOptions;
@@ -75,7 +75,7 @@ public final class ScanCommand extends KeyClientCommand {
             super.run();
             return;
         }
-        try (KeyClient counter = new KeyClient(client(builder -> builder.deadline(COUNT_TIMEOUT)));
+        try (QuorateClient counter = client(builder -> builder.deadline(COUNT_TIMEOUT));
                 QuorateClient probe = client(_ -> {})) {
             Thread reports = Thread.ofVirtual().start(() -> report(probe));
             try {
@@ -87,7 +87,7 @@ public final class ScanCommand extends KeyClientCommand {
         }
     }
 
-    private long count(KeyClient counter, QuorateClient probe) throws RequestFailedException {
+    private long count(QuorateClient counter, QuorateClient probe) throws RequestFailedException {
         Bytes stored = database.storedKey(prefix);
         if (database.isGiven() && Databases.spansDatabases(stored)) {
             try {
@@ -101,7 +101,7 @@ public final class ScanCommand extends KeyClientCommand {
         boolean includesMarker = prefix.isEmpty()
                 && database.stored() > 0
                 && new DatabaseMarkers(probe, false).state(database.stored()) == DatabaseMarkers.State.MARKED;
-        return counter.count(stored) - (includesMarker ? 1 : 0);
+        return KeyCalls.count(counter, stored) - (includesMarker ? 1 : 0);
     }
 
     /**
@@ -124,7 +124,7 @@ public final class ScanCommand extends KeyClientCommand {
     }
 
     @Override
-    void run(KeyClient client) throws RequestFailedException {
+    void run(QuorateClient client) throws RequestFailedException {
         long printed = 0;
         try {
             int pageSize = limit == null ? ListOptions.PAGE_SIZE : (int) Math.min(limit, ListOptions.PAGE_SIZE);

@@ -4,7 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Value;
-import io.quorate.cli.command.KeyClient;
+import io.quorate.cli.command.KeyCalls;
 import io.quorate.cli.command.KeyText;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.WriteResult.Applied;
@@ -101,10 +101,10 @@ public final class WriteCommands {
         private @Nullable String ttl;
 
         @Override
-        void run(KeyClient client) throws CommandFailedException {
+        void run(QuorateClient client) throws CommandFailedException {
             Lifetime lifetime = ttl == null ? Lifetime.FOREVER : WriteFlags.parseTtl(ttl);
             Applied applied =
-                    client.write(new Command.Put(keyBytes(), value(), flags.condition(), lifetime), flags.options());
+                    KeyCalls.write(client, new Command.Put(keyBytes(), value(), flags.condition(), lifetime), flags.options());
             print("written, " + written(applied), json(key, applied), applied);
         }
 
@@ -142,8 +142,8 @@ public final class WriteCommands {
         private long amount;
 
         @Override
-        void run(KeyClient client) throws RequestFailedException {
-            Applied applied = client.write(new Command.Add(keyBytes(), amount, flags.condition()), flags.options());
+        void run(QuorateClient client) throws RequestFailedException {
+            Applied applied = KeyCalls.write(client, new Command.Add(keyBytes(), amount, flags.condition()), flags.options());
             String sum = applied.sum().isPresent() ? Long.toString(applied.sum().getAsLong()) : "";
             print(sum, json(key, applied), applied);
         }
@@ -159,9 +159,9 @@ public final class WriteCommands {
         private String ttl = "";
 
         @Override
-        void run(KeyClient client) throws RequestFailedException {
+        void run(QuorateClient client) throws RequestFailedException {
             Command expire = new Command.Retime(keyBytes(), WriteFlags.parseTtl(ttl), flags.condition());
-            Applied applied = client.write(expire, flags.options());
+            Applied applied = KeyCalls.write(client, expire, flags.options());
             print("changed, " + written(applied), json(key, applied), applied);
         }
     }
@@ -172,8 +172,8 @@ public final class WriteCommands {
             description = "Deletes a key; returns when the write quorum has the deletion on disk.")
     public static final class Del extends WriteCommand {
         @Override
-        void run(KeyClient client) throws RequestFailedException {
-            Applied applied = client.write(new Command.Delete(keyBytes(), flags.condition()), flags.options());
+        void run(QuorateClient client) throws RequestFailedException {
+            Applied applied = KeyCalls.write(client, new Command.Delete(keyBytes(), flags.condition()), flags.options());
             Map<String, Object> json = KeyText.json(Bytes.utf8(key));
             json.put("existed", applied.existed());
             json.put("revision", applied.revision().toString());

@@ -26,20 +26,13 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-/** Adapts {@link QuorateClient} for commands: every unsuccessful result becomes a {@link RequestFailedException}. */
-public final class KeyClient implements AutoCloseable {
+/** Calls of {@link QuorateClient} for commands: every unsuccessful result becomes a {@link RequestFailedException}. */
+public final class KeyCalls  {
     private static final int ELEMENTS_PER_PAGE = 10_000;
 
-    private final QuorateClient client;
+    private KeyCalls() {}
 
-    /** Takes ownership of the client. */
-    public KeyClient(QuorateClient client) {
-        this.client = client;
-    }
 
-    public ReadResult read(Bytes key, ReadOptions options) {
-        return client.get(key, options);
-    }
 
     /** Returns the value that was read, or throws if the key does not exist. */
     public static ReadResult.Found found(Bytes key, ReadResult result) throws RequestFailedException {
@@ -50,7 +43,7 @@ public final class KeyClient implements AutoCloseable {
         };
     }
 
-    public ElementsResult.Page elements(Bytes key, Optional<String> cursor) throws RequestFailedException {
+    public static ElementsResult.Page elements(QuorateClient client, Bytes key, Optional<String> cursor) throws RequestFailedException {
         return switch (client.elementsWithTtls(key, cursor, ELEMENTS_PER_PAGE)) {
             case ElementsResult.Page page -> page;
             case ElementsResult.Missing _ -> throw missing(key);
@@ -62,24 +55,22 @@ public final class KeyClient implements AutoCloseable {
         return RequestFailedException.notApplied(Problem.KEY_NOT_FOUND, "Key " + key + " does not exist.");
     }
 
-    public Listing list(ListOptions options) {
-        return client.list(options);
-    }
 
-    public long count(Bytes prefix) throws RequestFailedException {
+
+    public static long count(QuorateClient client, Bytes prefix) throws RequestFailedException {
         return switch (client.count(prefix)) {
             case CountResult.Counted(long count) -> count;
             case CountResult.NotServed(Refusal refusal) -> throw RequestFailedException.notApplied(refusal);
         };
     }
 
-    public List<BatchItemResult> batch(List<BatchItem> items, Optional<String> idempotencyKey)
+    public static List<BatchItemResult> batch(QuorateClient client, List<BatchItem> items, Optional<String> idempotencyKey)
             throws RequestFailedException {
         return rejectingInvalidArguments(
                 () -> idempotencyKey.isPresent() ? client.batch(items, idempotencyKey.get()) : client.batch(items));
     }
 
-    public CommitResult.Applied commit(List<Command> commands, Optional<String> idempotencyKey)
+    public static CommitResult.Applied commit(QuorateClient client, List<Command> commands, Optional<String> idempotencyKey)
             throws RequestFailedException {
         WriteOptions options = WriteOptions.defaults()
                 .idempotencyKey(idempotencyKey.orElseGet(() -> UUID.randomUUID().toString()));
@@ -95,7 +86,7 @@ public final class KeyClient implements AutoCloseable {
     }
 
     /** Acquires a lock, or throws after the timeout. */
-    public Lease lock(String name, Duration timeToLive, Duration timeout)
+    public static Lease lock(QuorateClient client, String name, Duration timeToLive, Duration timeout)
             throws RequestFailedException, InterruptedException {
         try {
             return rejectingInvalidArguments(() -> client.lock(name, timeToLive))
@@ -108,7 +99,7 @@ public final class KeyClient implements AutoCloseable {
     }
 
     /** Uses an idempotency key: a command writes only once, and a session would cost another round trip. */
-    public WriteResult.Applied write(Command command, WriteOptions options) throws RequestFailedException {
+    public static WriteResult.Applied write(QuorateClient client, Command command, WriteOptions options) throws RequestFailedException {
         WriteOptions idempotent = options.idempotencyKey().isPresent()
                 ? options
                 : options.idempotencyKey(UUID.randomUUID().toString());
@@ -151,8 +142,5 @@ public final class KeyClient implements AutoCloseable {
         }
     }
 
-    @Override
-    public void close() {
-        client.close();
-    }
+
 }
