@@ -11,8 +11,8 @@ import java.util.List;
  * @param groupName the cluster name; controllers with the same name and peers form one group
  * @param directory this controller's exclusive storage directory
  * @param bindHost the listen address for Raft traffic
- * @param snapshotEveryEntries the number of entries between snapshots, which compact the log; at least 1
- * @param electionTimeoutMillis at least 100; the actual timeout is randomized between one and two times this
+ * @param snapshotEveryEntries the number of entries between snapshots, which compact the log
+ * @param electionTimeoutMillis the actual timeout is randomized between one and two times this
  * @param joins whether an empty controller waits to be added to a running group instead of bootstrapping one
  * @param awaitsAll whether bootstrapping needs a reply from every peer, since an unreachable one may have the only log
  */
@@ -27,26 +27,11 @@ public record MetadataLogSettings(
         boolean joins,
         boolean awaitsAll) {
 
-    private static final int MIN_ELECTION_TIMEOUT_MILLIS = 100;
+    
 
     public MetadataLogSettings {
         peers = List.copyOf(peers);
-        if (peers.size() != 1 && peers.size() != 3 && peers.size() != 5) {
-            throw new IllegalArgumentException("A cluster must have 1, 3 or 5 controllers, not " + peers.size());
-        }
-        if (peers.stream().map(ControllerPeer::id).distinct().count() != peers.size()) {
-            throw new IllegalArgumentException("Two controllers have the same ID: " + peers);
-        }
-        if (peers.stream().noneMatch(peer -> peer.id().equals(controllerId))) {
-            throw new IllegalArgumentException("Controller " + controllerId + " is not one of " + peers);
-        }
-        if (snapshotEveryEntries < 1) {
-            throw new IllegalArgumentException("snapshotEveryEntries must be at least 1, not " + snapshotEveryEntries);
-        }
-        if (electionTimeoutMillis < MIN_ELECTION_TIMEOUT_MILLIS) {
-            throw new IllegalArgumentException("electionTimeoutMillis must be at least " + MIN_ELECTION_TIMEOUT_MILLIS
-                    + ", not " + electionTimeoutMillis);
-        }
+        
     }
 
     public ControllerPeer self() {
