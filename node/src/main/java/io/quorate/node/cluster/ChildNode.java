@@ -1,5 +1,6 @@
 package io.quorate.node.cluster;
 
+import io.quorate.node.config.Network;
 import io.quorate.node.config.Setting;
 import io.quorate.node.wiring.Service;
 import io.quorate.platform.failure.CommandFailedException;
@@ -51,7 +52,7 @@ final class ChildNode implements Service {
         child = null;
         NodeProcess running = existing.isPresent() ? existing.get() : spawn();
         process = running;
-        boolean listening = Signals.await(() -> stopping || !running.isAlive() || acceptsConnections(), START_TIMEOUT);
+        boolean listening = Signals.await(() -> stopping || !running.isAlive() || Network.isListening(cluster.reachableHost(), cluster.httpPort(id()), CONNECT_MILLIS), START_TIMEOUT);
         if (!running.isAlive()) {
             process = null;
             String lastLine = directory.lastLine();
@@ -95,14 +96,7 @@ final class ChildNode implements Service {
         }
     }
 
-    private boolean acceptsConnections() {
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(cluster.reachableHost(), cluster.httpPort(id())), CONNECT_MILLIS);
-            return true;
-        } catch (IOException notYet) {
-            return false;
-        }
-    }
+
 
     private void onExit(NodeProcess exited) {
         if (!stopping && clearIfCurrent(exited)) {

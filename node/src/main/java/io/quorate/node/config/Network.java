@@ -1,5 +1,6 @@
 package io.quorate.node.config;
 
+import java.net.Socket;
 import io.quorate.node.metadata.ControllerPeer;
 import io.quorate.platform.net.HostPort;
 import io.quorate.platform.text.Urls;
@@ -117,6 +118,15 @@ public record Network(
             return Optional.empty();
         } catch (IOException e) {
             return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    public static boolean isListening(String host, int port, int timeoutMillis) {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(host, port), timeoutMillis);
+            return true;
+        } catch (IOException unreachable) {
+            return false;
         }
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.node.wiring.controller;
 
+import io.quorate.node.config.Network;
 import io.quorate.core.access.Caller;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.MetadataCodec;
@@ -107,7 +108,7 @@ public record GroupRecovery(
             throw new StartupException("Controller " + survivor.id() + " is already a single-member group. Start it.");
         }
         for (ControllerPeer other : others) {
-            if (isListening(other.host(), other.port())) {
+            if (Network.isListening(other.host(), other.port(), CONNECT_MILLIS)) {
                 throw new StartupException("Controller " + other.id() + " is still running at " + other.address()
                         + ". If a majority remains, use 'quorate controller replace'; otherwise stop all"
                         + " controllers first.");
@@ -119,7 +120,7 @@ public record GroupRecovery(
     private static List<String> stopped(List<String> voters) throws StartupException {
         for (String url : voters) {
             if (HttpAddress.parse(url)
-                    .filter(address -> isListening(address.host(), address.port()))
+                    .filter(address -> Network.isListening(address.host(), address.port(), CONNECT_MILLIS))
                     .isPresent()) {
                 throw new StartupException(
                         "This node has no vote, and the one at " + url
@@ -129,12 +130,5 @@ public record GroupRecovery(
         return voters;
     }
 
-    private static boolean isListening(String host, int port) {
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(host, port), CONNECT_MILLIS);
-            return true;
-        } catch (IOException unreachable) {
-            return false;
-        }
-    }
+
 }
