@@ -1,5 +1,6 @@
 package io.quorate.node.access;
 
+import io.quorate.node.logging.LogSetup;
 import ch.qos.logback.core.AsyncAppenderBase;
 import ch.qos.logback.core.ContextBase;
 import ch.qos.logback.core.encoder.EchoEncoder;
@@ -51,30 +52,11 @@ public final class AuditFile {
 
     private AsyncAppenderBase<String> open() {
         ContextBase context = new ContextBase();
-        RollingFileAppender<String> appender = new RollingFileAppender<>();
-        FixedWindowRollingPolicy rotation = new FixedWindowRollingPolicy();
-        rotation.setContext(context);
-        rotation.setParent(appender);
-        rotation.setFileNamePattern(file + ".%i");
-        rotation.setMaxIndex(MAX_ROTATED_FILES);
-        SizeBasedTriggeringPolicy<String> limit = new SizeBasedTriggeringPolicy<>();
-        limit.setContext(context);
-        limit.setMaxFileSize(FILE_LIMIT);
-        EchoEncoder<String> encoder = new EchoEncoder<>();
-        encoder.setContext(context);
-        encoder.start();
-        appender.setContext(context);
-        appender.setFile(file.toString());
-        appender.setEncoder(encoder);
-        appender.setRollingPolicy(rotation);
-        appender.setTriggeringPolicy(limit);
-        rotation.start();
-        limit.start();
-        appender.start();
+        
         AsyncAppenderBase<String> started = new AsyncAppenderBase<>();
         started.setContext(context);
         started.setQueueSize(MAX_QUEUED);
-        started.addAppender(appender);
+        started.addAppender(LogSetup.rotated(context, file.toString(), new EchoEncoder<>(), FILE_LIMIT, MAX_ROTATED_FILES));
         started.start();
         return started;
     }

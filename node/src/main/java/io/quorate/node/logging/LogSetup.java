@@ -1,5 +1,6 @@
 package io.quorate.node.logging;
 
+import ch.qos.logback.core.Context;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
@@ -139,16 +140,21 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         } catch (IOException unusable) {
             // Reported by the command, which needs the directory too.
         }
-        RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>();
+        return rotated(context, file, encoder(), FILE_LIMIT, 1);
+    }
+
+    /** Returns a started appender that rotates its file at a size, and retains a number of rotated files. */
+    public static <E> Appender<E> rotated(Context context, String file, Encoder<E> encoder, FileSize size, int retained) {
+        RollingFileAppender<E> appender = new RollingFileAppender<>();
         FixedWindowRollingPolicy rolling = new FixedWindowRollingPolicy();
         rolling.setParent(appender);
         rolling.setFileNamePattern(file + ".%i");
-        rolling.setMaxIndex(1);
-        SizeBasedTriggeringPolicy<ILoggingEvent> limit = new SizeBasedTriggeringPolicy<>();
-        limit.setMaxFileSize(FILE_LIMIT);
+        rolling.setMaxIndex(retained);
+        SizeBasedTriggeringPolicy<E> limit = new SizeBasedTriggeringPolicy<>();
+        limit.setMaxFileSize(size);
         appender.setName("file");
         appender.setFile(file);
-        appender.setEncoder(started(context, encoder()));
+        appender.setEncoder(started(context, encoder));
         appender.setRollingPolicy(started(context, rolling));
         appender.setTriggeringPolicy(started(context, limit));
         return started(context, appender);
@@ -168,7 +174,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         return started(context, errors);
     }
 
-    private static <T extends ContextAware & LifeCycle> T started(LoggerContext context, T component) {
+    private static <T extends ContextAware & LifeCycle> T started(Context context, T component) {
         component.setContext(context);
         component.start();
         return component;
