@@ -1,5 +1,7 @@
 package io.quorate.platform.tls;
 
+import org.bouncycastle.openssl.PEMKeyPair;
+import java.util.Base64;
 import io.quorate.api.pem.PemFile;
 import io.quorate.platform.files.DurableFiles;
 import java.io.IOException;
@@ -66,7 +68,12 @@ public final class PemFiles {
             throw new InvalidCertificateException(file
                     + " contains an encrypted private key. Decrypt it with 'openssl pkey -in " + file + " -out NEW'.");
         }
-        byte[] encoded = isEncrypted ? decrypt(file, block, password.toCharArray()) : pkcs8(block);
+        // Bouncy Castle is stricter about the layout than PemFile, but only it reads the headers of an encrypted key.
+        String body = isEncrypted ? block.body() : "\n" + Base64.getEncoder().encodeToString(block.der()) + "\n";
+        byte[] encoded = block.label().equals("PRIVATE KEY") ? block.der() : pkcs8(block.label(), body, password.toCharArray());
+        if (isEncrypted && encoded.length == 0) {
+            throw new InvalidCertificateException(file + " cannot be decrypted. Check tls-key-file-pass.");
+        }
         for (String algorithm : ALGORITHMS) {
             try {
                 return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(encoded));
@@ -78,51 +85,28 @@ public final class PemFiles {
                 + "). It must be RSA, EC with a named curve, Ed25519 or Ed448.");
     }
 
-    /** The JDK lacks OpenSSL's traditional encryption, and some of the ciphers of PKCS #8. */
-    private static byte[] decrypt(Path file, PemFile.Block block, char[] password) throws InvalidCertificateException {
-        Provider provider = new BouncyCastleProvider();
-        String text = "-----BEGIN %1$s-----%2$s-----END %1$s-----".formatted(block.label(), block.body());
+    /**
+     * The key as PKCS #8, the only form that the JDK reads; empty if it is malformed. The JDK also lacks OpenSSL's traditional
+     * encryption, and some of the ciphers of PKCS #8.
+     */
+    private static byte[] pkcs8(String label, String body, char[] password) {
+        String text = "-----BEGIN %1$s-----%2$s-----END %1$s-----".formatted(label, body);
         try (PEMParser parser = new PEMParser(new StringReader(text))) {
-            Object parsed = parser.readObject();
-            PrivateKeyInfo key = parsed instanceof PEMEncryptedKeyPair traditional
-                    ? traditional
-                            .decryptKeyPair(new JcePEMDecryptorProviderBuilder()
-                                    .setProvider(provider)
-                                    .build(password))
-                            .getPrivateKeyInfo()
-                    : ((PKCS8EncryptedPrivateKeyInfo) parsed)
-                            .decryptPrivateKeyInfo(new JcePKCSPBEInputDecryptorProviderBuilder()
-                                    .setProvider(provider)
-                                    .build(password));
-            return key.getEncoded();
-        } catch (IOException | PKCSException | RuntimeException failed) {
-            throw new InvalidCertificateException(file + " cannot be decrypted. Check tls-key-file-pass.");
-        }
-    }
-
-    /** The key as PKCS #8, the only form that the JDK reads; empty if it is malformed. */
-    private static byte[] pkcs8(PemFile.Block block) {
-        byte[] der = block.der();
-        try {
-            return switch (block.label()) {
-                case "RSA PRIVATE KEY" ->
-                    new PrivateKeyInfo(
-                                    new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE), der)
-                            .getEncoded();
-                case "EC PRIVATE KEY" ->
-                    new PrivateKeyInfo(
-                                    new AlgorithmIdentifier(
-                                            X9ObjectIdentifiers.id_ecPublicKey,
-                                            ECPrivateKey.getInstance(der).getParametersObject()),
-                                    der)
-                            .getEncoded();
-                default -> der;
+            PrivateKeyInfo key = switch (parser.readObject()) {
+                case PEMEncryptedKeyPair traditional -> traditional
+                            .decryptKeyPair(new JcePEMDecryptorProviderBuilder().setProvider(new BouncyCastleProvider()).build(password))
+                            .getPrivateKeyInfo();
+                case PKCS8EncryptedPrivateKeyInfo encrypted -> encrypted.decryptPrivateKeyInfo(new JcePKCSPBEInputDecryptorProviderBuilder().setProvider(new BouncyCastleProvider()).build(password));
+                case Object plain -> ((PEMKeyPair) plain).getPrivateKeyInfo();
             };
-        } catch (IOException | RuntimeException malformed) {
+            return key.getEncoded();
+        } catch (IOException | PKCSException | RuntimeException malformed) {
             // Bouncy Castle reports malformed ASN.1 with several unchecked exceptions.
             return new byte[0];
         }
     }
+
+
 
     /** All certificates in a file, at least one. */
     public static List<X509Certificate> certificates(Path file) throws InvalidCertificateException {
