@@ -43,8 +43,8 @@ public final class CollectionExecutor {
     static final long MAX_ELEMENTS_BYTES =
             Math.max(MAX_JSON_BYTES, HeapLimits.AFFORDABLE_VALUE_BYTES * 4 / 3 + PAGE_BYTES);
 
-    private final WorkerService service;
-    private final HttpSettings settings;
+    final WorkerService service;
+final HttpSettings settings;
     private long inFlightBytes;
 
     public CollectionExecutor(WorkerService service, HttpSettings settings) {

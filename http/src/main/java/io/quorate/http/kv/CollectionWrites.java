@@ -40,7 +40,7 @@ import tools.jackson.databind.json.JsonMapper;
  * {@code PUT /collections/{key}}: replaces a key with a collection. A large one is sent in numbered parts, which are
  * assembled under {@link StagingKeys} and take the key's place with the last part.
  */
-public final class CollectionWrites {
+public record CollectionWrites(CollectionExecutor executor) {
 
     public static final String PREFIX = "/collections/";
     public static final List<String> PARAMETERS =
@@ -54,13 +54,9 @@ public final class CollectionWrites {
     private static final String USAGE = "The body must be {\"elements\":[…]} with up to " + MAX_ELEMENTS
             + " elements of one collection, such as {\"field\":\"a\",\"value\":\"1\"} for a hash.";
 
-    private final CollectionExecutor executor;
-    private final HttpSettings settings;
+    
 
-    public CollectionWrites(CollectionExecutor executor, HttpSettings settings) {
-        this.executor = executor;
-        this.settings = settings;
-    }
+
 
     public void handle(Exchange exchange) {
         Bytes key = RequestKeys.of(exchange.path(), PREFIX);
@@ -101,7 +97,7 @@ public final class CollectionWrites {
             throw ProblemException.badRequest(
                     "An edit takes no idempotency key, and its only condition is the element.");
         }
-        exchange.readBody(settings.maxJsonBodyBytes(), body -> {
+        exchange.readBody(executor.settings.maxJsonBodyBytes(), body -> {
             List<Element> elements = elements(body, 0, executor.maxValueBytes());
             if (elements.size() > 2) {
                 throw ProblemException.badRequest(
@@ -154,7 +150,7 @@ public final class CollectionWrites {
     private List<Element> elements(Bytes body, int part, int max) {
         JsonNode document;
         try {
-            document = body.length() > settings.maxJsonBodyBytes()
+            document = body.length() > executor.settings.maxJsonBodyBytes()
                     ? withFewNodes(body)
                     : JsonDocuments.only(body.asUtf8().orElse(""));
         } catch (MalformedJsonException | CharacterCodingException malformed) {

@@ -38,18 +38,14 @@ public final class KvHandler {
     private static final List<String> PUT_PARAMETERS =
             List.of("raw", WriteParameters.TTL, WriteParameters.W, WriteParameters.EXPLAIN);
 
-    private final WorkerService service;
-    private final HttpSettings settings;
     private final KvReads reads;
     private final CollectionExecutor executor;
-    private final LargeWrites largeWrites;
+    
 
     public KvHandler(WorkerService service, HttpSettings settings) {
-        this.service = service;
-        this.settings = settings;
         this.executor = new CollectionExecutor(service, settings);
-        this.reads = new KvReads(service, settings, executor);
-        this.largeWrites = new LargeWrites(service, settings, executor);
+        this.reads = new KvReads(executor);
+        
     }
 
     public void get(Exchange exchange) {
@@ -70,7 +66,7 @@ public final class KvHandler {
             var put = new Command.Put(
                     key, value, parameters.condition(), parameters.ttl().orElse(Lifetime.FOREVER));
             if (value.bytes().length() > Limits.MAX_VALUE_BYTES) {
-                largeWrites.put(exchange, parameters, put);
+                new LargeWrites(executor).put(exchange, parameters, put);
             } else {
                 write(exchange, parameters.request(put), outcome -> WriteResponses.put(exchange, key, outcome));
             }
@@ -141,7 +137,7 @@ public final class KvHandler {
     }
 
     private void write(Exchange exchange, WriteRequest request, Consumer<Outcome> respond) {
-        new WorkerCalls(service, settings, exchange)
+        new WorkerCalls(executor.service, executor.settings, exchange)
                 .write(request, TooFewAcks.checked(request, few -> few.respond(exchange), respond));
     }
 }

@@ -31,12 +31,10 @@ import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
 
 /** {@code GET} and {@code HEAD} of {@code /kv/{key}}. */
-final class KvReads {
+record KvReads(CollectionExecutor executor) {
     private static final long NANOS_PER_MICRO = 1_000;
 
-    private final WorkerService service;
-    private final HttpSettings settings;
-    private final CollectionExecutor executor;
+    
 
     /**
      * @param condition the If-Match precondition
@@ -71,11 +69,7 @@ final class KvReads {
         }
     }
 
-    KvReads(WorkerService service, HttpSettings settings, CollectionExecutor executor) {
-        this.executor = executor;
-        this.service = service;
-        this.settings = settings;
-    }
+
 
     void handle(Exchange exchange) {
         Bytes key = KvHandler.key(exchange);
@@ -84,8 +78,8 @@ final class KvReads {
         boolean explain = query.flag(WriteParameters.EXPLAIN);
         Condition condition = EntityTags.required(exchange.list(HttpHeaders.IF_MATCH));
         Read read = new Read(exchange, request, condition, query.bytes(ReadParameters.PATH), trace(key, explain));
-        service.as(exchange.caller())
-                .read(request, settings.requestTimeoutMillis(), exchange.guarded(outcome -> load(read, outcome)));
+        executor.service.as(exchange.caller())
+                .read(request, executor.settings.requestTimeoutMillis(), exchange.guarded(outcome -> load(read, outcome)));
     }
 
     /** A replica returns only the summary of a chunked string, and evaluates no path. The leader is then asked. */
@@ -122,10 +116,10 @@ final class KvReads {
     }
 
     private Optional<ReadTrace> trace(Bytes key, boolean requested) {
-        int partitions = service.map().partitions();
+        int partitions = executor.service.map().partitions();
         return requested && partitions > 0
                 ? Optional.of(new ReadTrace(
-                        service.status().worker(), service.map().partitioning().of(key), System.nanoTime()))
+                        executor.service.status().worker(), executor.service.map().partitioning().of(key), System.nanoTime()))
                 : Optional.empty();
     }
 

@@ -26,17 +26,11 @@ import java.util.function.Consumer;
  * under one of the {@link StagingKeys}. An ordinary atomic write then moves its root to the key, so that conditions,
  * idempotency and acknowledgements are those of any other write.
  */
-final class LargeWrites {
+record LargeWrites(CollectionExecutor executor) {
 
-    private final WorkerService service;
-    private final HttpSettings settings;
-    private final CollectionExecutor executor;
+    
 
-    LargeWrites(WorkerService service, HttpSettings settings, CollectionExecutor executor) {
-        this.service = service;
-        this.settings = settings;
-        this.executor = executor;
-    }
+
 
     void put(Exchange exchange, WriteParameters parameters, Command.Put put) {
         exchange.offload(() -> checksum(put.value().bytes()), () -> {}, sum -> stage(exchange, parameters, put, sum));
@@ -77,10 +71,10 @@ final class LargeWrites {
                 named.explain());
         Consumer<Outcome> respond = TooFewAcks.checked(
                 named, few -> few.respond(exchange), outcome -> WriteResponses.put(exchange, named.key(), outcome));
-        WorkerService asCaller = service.as(exchange.caller());
-        asCaller.write(move, settings.requestTimeoutMillis(), exchange.guarded(outcome -> {
+        WorkerService asCaller = executor.service.as(exchange.caller());
+        asCaller.write(move, executor.settings.requestTimeoutMillis(), exchange.guarded(outcome -> {
             // The staging key remains after a rejection or a replayed outcome. If this fails too, it expires.
-            asCaller.write(WriteRequest.of(unstage), settings.requestTimeoutMillis(), _ -> {});
+            asCaller.write(WriteRequest.of(unstage), executor.settings.requestTimeoutMillis(), _ -> {});
             respond.accept(ofPut(move, outcome));
         }));
     }

@@ -126,7 +126,7 @@ public final class WorkerHttp {
         var kv = new KvHandler(service, settings);
         var prefixes = new KvPrefixHandler(service, settings);
         var collections = new CollectionExecutor(service, settings);
-        var elements = new CollectionWrites(collections, settings);
+        var elements = new CollectionWrites(collections);
         var search = new SearchHandler(service, settings);
         return List.of(
                 get("/kv/{key}", AUTHENTICATED, kv::get),
