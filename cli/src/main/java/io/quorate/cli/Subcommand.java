@@ -140,10 +140,7 @@ enum Subcommand {
     void addTo(CommandLine root) {
         CommandLine line = new CommandLine(command);
         if (!description.isEmpty()) {
-            line.setCommandName(commandName())
-                    .getCommandSpec()
-                    .usageMessage()
-                    .description(description.split("\n"));
+            line.setCommandName(commandName()).getCommandSpec().usageMessage().description(description.split("\n"));
         }
         switch (this) {
             case SERVE -> SettingFlags.addTo(line.getCommandSpec(), Role.NODE);

@@ -6,6 +6,8 @@ import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.port.BackupService;
 import io.quorate.core.port.ControllerService;
+import io.quorate.core.port.ControllerService.ClusterView;
+import io.quorate.core.port.ControllerService.ControllerStatus;
 import io.quorate.core.port.Survival;
 import io.quorate.http.controller.AdminApi;
 import io.quorate.node.telemetry.Telemetry;
@@ -17,9 +19,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -107,15 +111,19 @@ class ManualMetricsTest {
         try (Telemetry telemetry = new Telemetry(new Software("1.2.3", 1))) {
             new ControllerMeters(telemetry.registry())
                     .update(Optional.of(new ControllerMetrics(
-                            4,
-                            4,
-                            64,
-                            0,
-                            0,
-                            0,
-                            1,
-                            1,
-                            0,
+                            new ControllerStatus(
+                                    "c1",
+                                    true,
+                                    Optional.of("c1"),
+                                    Optional.empty(),
+                                    4,
+                                    4,
+                                    new LinkedHashMap<>(),
+                                    Software.UNKNOWN,
+                                    1,
+                                    new TreeMap<>(),
+                                    false),
+                            new ClusterView(List.of(), 3, 2, 0, 0, 0, 1),
                             ControllerService.Maintenance.NONE,
                             BackupService.Status.NONE,
                             List.of(DEGRADED),

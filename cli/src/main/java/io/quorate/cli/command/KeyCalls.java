@@ -8,11 +8,8 @@ import io.quorate.client.BatchItem;
 import io.quorate.client.BatchItemResult;
 import io.quorate.client.CountResult;
 import io.quorate.client.ElementsResult;
-import io.quorate.client.ListOptions;
-import io.quorate.client.Listing;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateException;
-import io.quorate.client.ReadOptions;
 import io.quorate.client.ReadResult;
 import io.quorate.client.Refusal;
 import io.quorate.client.WriteOptions;
@@ -27,12 +24,10 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /** Calls of {@link QuorateClient} for commands: every unsuccessful result becomes a {@link RequestFailedException}. */
-public final class KeyCalls  {
+public final class KeyCalls {
     private static final int ELEMENTS_PER_PAGE = 10_000;
 
     private KeyCalls() {}
-
-
 
     /** Returns the value that was read, or throws if the key does not exist. */
     public static ReadResult.Found found(Bytes key, ReadResult result) throws RequestFailedException {
@@ -43,7 +38,8 @@ public final class KeyCalls  {
         };
     }
 
-    public static ElementsResult.Page elements(QuorateClient client, Bytes key, Optional<String> cursor) throws RequestFailedException {
+    public static ElementsResult.Page elements(QuorateClient client, Bytes key, Optional<String> cursor)
+            throws RequestFailedException {
         return switch (client.elementsWithTtls(key, cursor, ELEMENTS_PER_PAGE)) {
             case ElementsResult.Page page -> page;
             case ElementsResult.Missing _ -> throw missing(key);
@@ -55,8 +51,6 @@ public final class KeyCalls  {
         return RequestFailedException.notApplied(Problem.KEY_NOT_FOUND, "Key " + key + " does not exist.");
     }
 
-
-
     public static long count(QuorateClient client, Bytes prefix) throws RequestFailedException {
         return switch (client.count(prefix)) {
             case CountResult.Counted(long count) -> count;
@@ -64,13 +58,15 @@ public final class KeyCalls  {
         };
     }
 
-    public static List<BatchItemResult> batch(QuorateClient client, List<BatchItem> items, Optional<String> idempotencyKey)
+    public static List<BatchItemResult> batch(
+            QuorateClient client, List<BatchItem> items, Optional<String> idempotencyKey)
             throws RequestFailedException {
         return rejectingInvalidArguments(
                 () -> idempotencyKey.isPresent() ? client.batch(items, idempotencyKey.get()) : client.batch(items));
     }
 
-    public static CommitResult.Applied commit(QuorateClient client, List<Command> commands, Optional<String> idempotencyKey)
+    public static CommitResult.Applied commit(
+            QuorateClient client, List<Command> commands, Optional<String> idempotencyKey)
             throws RequestFailedException {
         WriteOptions options = WriteOptions.defaults()
                 .idempotencyKey(idempotencyKey.orElseGet(() -> UUID.randomUUID().toString()));
@@ -99,7 +95,8 @@ public final class KeyCalls  {
     }
 
     /** Uses an idempotency key: a command writes only once, and a session would cost another round trip. */
-    public static WriteResult.Applied write(QuorateClient client, Command command, WriteOptions options) throws RequestFailedException {
+    public static WriteResult.Applied write(QuorateClient client, Command command, WriteOptions options)
+            throws RequestFailedException {
         WriteOptions idempotent = options.idempotencyKey().isPresent()
                 ? options
                 : options.idempotencyKey(UUID.randomUUID().toString());
@@ -141,6 +138,4 @@ public final class KeyCalls  {
             throw RequestFailedException.badRequest(String.valueOf(invalid.getMessage()));
         }
     }
-
-
 }

@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Handles {@code GET /ui/api/keys}: the keys stored on one worker, or merged from all workers that are up. */
 final class UiKeysHandler {
@@ -64,7 +63,9 @@ final class UiKeysHandler {
                     NodeHttpClient.Request.get(
                             worker.address().http(), target, headers, settings.requestTimeoutMillis()),
                     exchange.guarded(response -> {
-                        response.read(JsonNode.class).flatMap(UiKeysHandler::page).ifPresentOrElse(pages::add, () -> unreachable.add(worker.worker()));
+                        response.read(JsonNode.class)
+                                .flatMap(UiKeysHandler::page)
+                                .ifPresentOrElse(pages::add, () -> unreachable.add(worker.worker()));
                         if (pages.size() + unreachable.size() == processes.size()) {
                             respond(exchange, query, KeyPages.merged(pages, keys.limit()), unreachable);
                         }
@@ -86,7 +87,8 @@ final class UiKeysHandler {
         KeyPages.respond(exchange, page, json -> ResponseJson.strings(json, "withoutAnswerOf", unreachable));
     }
 
-    private static Optional<KeyPage> page(JsonNode document) { try {
+    private static Optional<KeyPage> page(JsonNode document) {
+        try {
             List<Bytes> keys = new ArrayList<>();
             for (JsonNode key : document.path("keys")) {
                 keys.add(

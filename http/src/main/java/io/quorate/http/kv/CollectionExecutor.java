@@ -44,7 +44,7 @@ public final class CollectionExecutor {
             Math.max(MAX_JSON_BYTES, HeapLimits.AFFORDABLE_VALUE_BYTES * 4 / 3 + PAGE_BYTES);
 
     final WorkerService service;
-final HttpSettings settings;
+    final HttpSettings settings;
     private long inFlightBytes;
 
     public CollectionExecutor(WorkerService service, HttpSettings settings) {

@@ -15,7 +15,6 @@ import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.StagingKeys;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.HttpSettings;
 import io.quorate.http.message.KvHeaders;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.Problems;
@@ -53,10 +52,6 @@ public record CollectionWrites(CollectionExecutor executor) {
 
     private static final String USAGE = "The body must be {\"elements\":[…]} with up to " + MAX_ELEMENTS
             + " elements of one collection, such as {\"field\":\"a\",\"value\":\"1\"} for a hash.";
-
-    
-
-
 
     public void handle(Exchange exchange) {
         Bytes key = RequestKeys.of(exchange.path(), PREFIX);

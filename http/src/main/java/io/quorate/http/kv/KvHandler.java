@@ -40,12 +40,10 @@ public final class KvHandler {
 
     private final KvReads reads;
     private final CollectionExecutor executor;
-    
 
     public KvHandler(WorkerService service, HttpSettings settings) {
         this.executor = new CollectionExecutor(service, settings);
         this.reads = new KvReads(executor);
-        
     }
 
     public void get(Exchange exchange) {

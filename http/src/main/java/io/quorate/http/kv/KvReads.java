@@ -11,9 +11,7 @@ import io.quorate.api.ReadRequest;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
-import io.quorate.core.port.WorkerService;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.HttpSettings;
 import io.quorate.http.message.EntityTags;
 import io.quorate.http.message.KvHeaders;
 import io.quorate.http.message.MediaTypes;
@@ -33,8 +31,6 @@ import tools.jackson.core.JsonGenerator;
 /** {@code GET} and {@code HEAD} of {@code /kv/{key}}. */
 record KvReads(CollectionExecutor executor) {
     private static final long NANOS_PER_MICRO = 1_000;
-
-    
 
     /**
      * @param condition the If-Match precondition
@@ -69,8 +65,6 @@ record KvReads(CollectionExecutor executor) {
         }
     }
 
-
-
     void handle(Exchange exchange) {
         Bytes key = KvHandler.key(exchange);
         Query query = exchange.query(ReadParameters.PARAMETERS);
@@ -78,8 +72,12 @@ record KvReads(CollectionExecutor executor) {
         boolean explain = query.flag(WriteParameters.EXPLAIN);
         Condition condition = EntityTags.required(exchange.list(HttpHeaders.IF_MATCH));
         Read read = new Read(exchange, request, condition, query.bytes(ReadParameters.PATH), trace(key, explain));
-        executor.service.as(exchange.caller())
-                .read(request, executor.settings.requestTimeoutMillis(), exchange.guarded(outcome -> load(read, outcome)));
+        executor.service
+                .as(exchange.caller())
+                .read(
+                        request,
+                        executor.settings.requestTimeoutMillis(),
+                        exchange.guarded(outcome -> load(read, outcome)));
     }
 
     /** A replica returns only the summary of a chunked string, and evaluates no path. The leader is then asked. */
@@ -119,7 +117,9 @@ record KvReads(CollectionExecutor executor) {
         int partitions = executor.service.map().partitions();
         return requested && partitions > 0
                 ? Optional.of(new ReadTrace(
-                        executor.service.status().worker(), executor.service.map().partitioning().of(key), System.nanoTime()))
+                        executor.service.status().worker(),
+                        executor.service.map().partitioning().of(key),
+                        System.nanoTime()))
                 : Optional.empty();
     }
 

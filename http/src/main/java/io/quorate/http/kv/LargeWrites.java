@@ -13,7 +13,6 @@ import io.quorate.core.port.WorkerService;
 import io.quorate.core.redis.StagingKeys;
 import io.quorate.core.wire.ItemResultsV1;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.HttpSettings;
 import io.quorate.http.message.ProblemException;
 import io.quorate.redis.transfer.TransferCommands;
 import java.util.List;
@@ -27,10 +26,6 @@ import java.util.function.Consumer;
  * idempotency and acknowledgements are those of any other write.
  */
 record LargeWrites(CollectionExecutor executor) {
-
-    
-
-
 
     void put(Exchange exchange, WriteParameters parameters, Command.Put put) {
         exchange.offload(() -> checksum(put.value().bytes()), () -> {}, sum -> stage(exchange, parameters, put, sum));

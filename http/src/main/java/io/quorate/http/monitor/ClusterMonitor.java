@@ -98,8 +98,7 @@ public final class ClusterMonitor {
                             ? "/stats"
                             : "/stats?loop=" + LoopId.of(worker).number(),
                     Map.of(),
-                    result -> result.read(WorkerSample.class)
-                            .map(sample -> new TrafficHistory.Received(sample, now())),
+                    result -> result.read(WorkerSample.class).map(sample -> new TrafficHistory.Received(sample, now())),
                     samples -> history.add(service.map().workers().keySet(), samples, now()));
         }
     }

@@ -55,8 +55,8 @@ public record DatabaseCounts(boolean known, List<Size> databases) {
                         worker -> upstream.send(
                                 NodeHttpClient.Request.get(
                                         worker.address().http(), "/counts", Map.of(), TIMEOUT_MILLIS),
-                                result -> callback.accept(result.read(DatabaseCounts.class)
-                                        .orElse(UNKNOWN))),
+                                result -> callback.accept(
+                                        result.read(DatabaseCounts.class).orElse(UNKNOWN))),
                         () -> callback.accept(UNKNOWN));
     }
 

@@ -11,7 +11,6 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Queries the identity and software version of other controllers. Confined to one event loop. */
 public final class ControllerHealth {
@@ -65,7 +64,8 @@ public final class ControllerHealth {
 
     /** Parses a response to {@code GET /health}; empty unless it is from a controller. */
     public static Optional<Identity> read(NodeHttpClient.Result response) {
-        try { return response.parse(JsonNode.class)
+        try {
+            return response.parse(JsonNode.class)
                     .filter(health -> health.has("workers_count"))
                     .map(health -> new Identity(
                             health.path("id").asString(""),

@@ -1,7 +1,5 @@
 package io.quorate.http.outgoing;
 
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.DeserializationFeature;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.codec.DecoderException;
 import io.quorate.api.Bytes;
@@ -30,6 +28,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The HTTP client for requests between nodes. Each request completes exactly once. Confined to one event loop. */
@@ -89,7 +89,9 @@ public final class NodeHttpClient {
         /** Returns the JSON body, whatever the status; empty if there is no response, or if it is invalid. */
         default <T> Optional<T> parse(Class<T> type) {
             try {
-                return this instanceof Response response ? Optional.ofNullable(MAPPER.readValue(response.body().toArray(), type)) : Optional.empty();
+                return this instanceof Response response
+                        ? Optional.ofNullable(MAPPER.readValue(response.body().toArray(), type))
+                        : Optional.empty();
             } catch (JacksonException invalid) {
                 return Optional.empty();
             }
@@ -103,7 +105,9 @@ public final class NodeHttpClient {
         record Response(int status, MultiMap headers, Bytes body) implements Result {
             /** Returns the problem's detail as a suffix for the status, or an empty string if there is none. */
             public String detail() {
-                String text = parse(JsonNode.class).map(json -> json.path("detail").asString("")).orElse("");
+                String text = parse(JsonNode.class)
+                        .map(json -> json.path("detail").asString(""))
+                        .orElse("");
                 return text.isEmpty() ? "" : ", " + ProblemException.abbreviate(text);
             }
         }

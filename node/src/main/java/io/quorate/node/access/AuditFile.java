@@ -1,13 +1,10 @@
 package io.quorate.node.access;
 
-import io.quorate.node.logging.LogSetup;
 import ch.qos.logback.core.AsyncAppenderBase;
 import ch.qos.logback.core.ContextBase;
 import ch.qos.logback.core.encoder.EchoEncoder;
-import ch.qos.logback.core.rolling.FixedWindowRollingPolicy;
-import ch.qos.logback.core.rolling.RollingFileAppender;
-import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
 import ch.qos.logback.core.util.FileSize;
+import io.quorate.node.logging.LogSetup;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -52,11 +49,12 @@ public final class AuditFile {
 
     private AsyncAppenderBase<String> open() {
         ContextBase context = new ContextBase();
-        
+
         AsyncAppenderBase<String> started = new AsyncAppenderBase<>();
         started.setContext(context);
         started.setQueueSize(MAX_QUEUED);
-        started.addAppender(LogSetup.rotated(context, file.toString(), new EchoEncoder<>(), FILE_LIMIT, MAX_ROTATED_FILES));
+        started.addAppender(
+                LogSetup.rotated(context, file.toString(), new EchoEncoder<>(), FILE_LIMIT, MAX_ROTATED_FILES));
         started.start();
         return started;
     }

@@ -6,8 +6,6 @@ import io.quorate.node.wiring.Service;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.StartupException;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +50,11 @@ final class ChildNode implements Service {
         child = null;
         NodeProcess running = existing.isPresent() ? existing.get() : spawn();
         process = running;
-        boolean listening = Signals.await(() -> stopping || !running.isAlive() || Network.isListening(cluster.reachableHost(), cluster.httpPort(id()), CONNECT_MILLIS), START_TIMEOUT);
+        boolean listening = Signals.await(
+                () -> stopping
+                        || !running.isAlive()
+                        || Network.isListening(cluster.reachableHost(), cluster.httpPort(id()), CONNECT_MILLIS),
+                START_TIMEOUT);
         if (!running.isAlive()) {
             process = null;
             String lastLine = directory.lastLine();
@@ -95,8 +97,6 @@ final class ChildNode implements Service {
             environment.remove(setting.variable());
         }
     }
-
-
 
     private void onExit(NodeProcess exited) {
         if (!stopping && clearIfCurrent(exited)) {

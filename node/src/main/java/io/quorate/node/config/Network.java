@@ -1,12 +1,12 @@
 package io.quorate.node.config;
 
-import java.net.Socket;
 import io.quorate.node.metadata.ControllerPeer;
 import io.quorate.platform.net.HostPort;
 import io.quorate.platform.text.Urls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

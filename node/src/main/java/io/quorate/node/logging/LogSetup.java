@@ -1,6 +1,5 @@
 package io.quorate.node.logging;
 
-import ch.qos.logback.core.Context;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
@@ -12,6 +11,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.AppenderBase;
 import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.Context;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.rolling.FixedWindowRollingPolicy;
 import ch.qos.logback.core.rolling.RollingFileAppender;
@@ -144,7 +144,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     }
 
     /** Returns a started appender that rotates its file at a size, and retains a number of rotated files. */
-    public static <E> Appender<E> rotated(Context context, String file, Encoder<E> encoder, FileSize size, int retained) {
+    public static <E> Appender<E> rotated(
+            Context context, String file, Encoder<E> encoder, FileSize size, int retained) {
         RollingFileAppender<E> appender = new RollingFileAppender<>();
         FixedWindowRollingPolicy rolling = new FixedWindowRollingPolicy();
         rolling.setParent(appender);

@@ -27,11 +27,8 @@ public record MetadataLogSettings(
         boolean joins,
         boolean awaitsAll) {
 
-    
-
     public MetadataLogSettings {
         peers = List.copyOf(peers);
-        
     }
 
     public ControllerPeer self() {

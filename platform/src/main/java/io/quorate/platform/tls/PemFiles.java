@@ -1,7 +1,5 @@
 package io.quorate.platform.tls;
 
-import org.bouncycastle.openssl.PEMKeyPair;
-import java.util.Base64;
 import io.quorate.api.pem.PemFile;
 import io.quorate.platform.files.DurableFiles;
 import java.io.IOException;
@@ -13,25 +11,21 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyStore;
 import java.security.PrivateKey;
-import java.security.Provider;
 import java.security.Signature;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.EdECKey;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.Base64;
 import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509KeyManager;
-import org.bouncycastle.asn1.DERNull;
-import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
-import org.bouncycastle.asn1.sec.ECPrivateKey;
-import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
-import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.bouncycastle.openssl.PEMEncryptedKeyPair;
+import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.jcajce.JcePEMDecryptorProviderBuilder;
 import org.bouncycastle.pkcs.PKCS8EncryptedPrivateKeyInfo;
@@ -70,7 +64,8 @@ public final class PemFiles {
         }
         // Bouncy Castle is stricter about the layout than PemFile, but only it reads the headers of an encrypted key.
         String body = isEncrypted ? block.body() : "\n" + Base64.getEncoder().encodeToString(block.der()) + "\n";
-        byte[] encoded = block.label().equals("PRIVATE KEY") ? block.der() : pkcs8(block.label(), body, password.toCharArray());
+        byte[] encoded =
+                block.label().equals("PRIVATE KEY") ? block.der() : pkcs8(block.label(), body, password.toCharArray());
         if (isEncrypted && encoded.length == 0) {
             throw new InvalidCertificateException(file + " cannot be decrypted. Check tls-key-file-pass.");
         }
@@ -93,10 +88,16 @@ public final class PemFiles {
         String text = "-----BEGIN %1$s-----%2$s-----END %1$s-----".formatted(label, body);
         try (PEMParser parser = new PEMParser(new StringReader(text))) {
             PrivateKeyInfo key = switch (parser.readObject()) {
-                case PEMEncryptedKeyPair traditional -> traditional
-                            .decryptKeyPair(new JcePEMDecryptorProviderBuilder().setProvider(new BouncyCastleProvider()).build(password))
+                case PEMEncryptedKeyPair traditional ->
+                    traditional
+                            .decryptKeyPair(new JcePEMDecryptorProviderBuilder()
+                                    .setProvider(new BouncyCastleProvider())
+                                    .build(password))
                             .getPrivateKeyInfo();
-                case PKCS8EncryptedPrivateKeyInfo encrypted -> encrypted.decryptPrivateKeyInfo(new JcePKCSPBEInputDecryptorProviderBuilder().setProvider(new BouncyCastleProvider()).build(password));
+                case PKCS8EncryptedPrivateKeyInfo encrypted ->
+                    encrypted.decryptPrivateKeyInfo(new JcePKCSPBEInputDecryptorProviderBuilder()
+                            .setProvider(new BouncyCastleProvider())
+                            .build(password));
                 case Object plain -> ((PEMKeyPair) plain).getPrivateKeyInfo();
             };
             return key.getEncoded();
@@ -105,8 +106,6 @@ public final class PemFiles {
             return new byte[0];
         }
     }
-
-
 
     /** All certificates in a file, at least one. */
     public static List<X509Certificate> certificates(Path file) throws InvalidCertificateException {

@@ -1,11 +1,11 @@
 package io.quorate.cli.command.key;
 
-import io.quorate.client.QuorateClient;
 import io.quorate.api.Command;
 import io.quorate.api.Problem;
 import io.quorate.cli.command.KeyCalls;
 import io.quorate.client.BatchItem;
 import io.quorate.client.BatchItemResult;
+import io.quorate.client.QuorateClient;
 import io.quorate.client.transaction.CommitResult;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;

@@ -1,6 +1,5 @@
 package io.quorate.cli.command.key;
 
-import io.quorate.client.QuorateClient;
 import io.quorate.api.Bytes;
 import io.quorate.api.Element;
 import io.quorate.api.Problem;
@@ -9,6 +8,7 @@ import io.quorate.cli.command.KeyCalls;
 import io.quorate.cli.command.KeyText;
 import io.quorate.cli.command.Output;
 import io.quorate.client.ElementsResult.Page;
+import io.quorate.client.QuorateClient;
 import io.quorate.transfer.admin.RequestFailedException;
 import java.util.List;
 import java.util.Map;

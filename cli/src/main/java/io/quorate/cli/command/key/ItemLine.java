@@ -1,6 +1,5 @@
 package io.quorate.cli.command.key;
 
-import io.quorate.client.QuorateClient;
 import io.quorate.api.Command;
 import io.quorate.cli.command.KeyCalls;
 import io.quorate.cli.command.KeyText;

@@ -1,6 +1,5 @@
 package io.quorate.cli.command.key;
 
-import io.quorate.cli.command.KeyCalls;
 import io.quorate.cli.command.RemoteCommand;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;

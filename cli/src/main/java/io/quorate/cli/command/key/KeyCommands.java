@@ -1,6 +1,5 @@
 package io.quorate.cli.command.key;
 
-import io.quorate.client.QuorateClient;
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.cli.command.AdminCommand;
@@ -8,6 +7,7 @@ import io.quorate.cli.command.KeyCalls;
 import io.quorate.cli.command.KeyText;
 import io.quorate.cli.command.Terminal;
 import io.quorate.client.ElementsResult;
+import io.quorate.client.QuorateClient;
 import io.quorate.client.ReadResult;
 import io.quorate.client.Refusal;
 import io.quorate.platform.failure.CommandFailedException;

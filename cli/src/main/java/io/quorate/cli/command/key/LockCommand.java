@@ -1,10 +1,10 @@
 package io.quorate.cli.command.key;
 
-import io.quorate.client.QuorateClient;
 import io.quorate.api.Lifetime;
 import io.quorate.api.LifetimeText;
 import io.quorate.cli.command.KeyCalls;
 import io.quorate.cli.command.ShutdownHook;
+import io.quorate.client.QuorateClient;
 import io.quorate.client.lock.Lease;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;

@@ -103,8 +103,8 @@ public final class WriteCommands {
         @Override
         void run(QuorateClient client) throws CommandFailedException {
             Lifetime lifetime = ttl == null ? Lifetime.FOREVER : WriteFlags.parseTtl(ttl);
-            Applied applied =
-                    KeyCalls.write(client, new Command.Put(keyBytes(), value(), flags.condition(), lifetime), flags.options());
+            Applied applied = KeyCalls.write(
+                    client, new Command.Put(keyBytes(), value(), flags.condition(), lifetime), flags.options());
             print("written, " + written(applied), json(key, applied), applied);
         }
 
@@ -143,7 +143,8 @@ public final class WriteCommands {
 
         @Override
         void run(QuorateClient client) throws RequestFailedException {
-            Applied applied = KeyCalls.write(client, new Command.Add(keyBytes(), amount, flags.condition()), flags.options());
+            Applied applied =
+                    KeyCalls.write(client, new Command.Add(keyBytes(), amount, flags.condition()), flags.options());
             String sum = applied.sum().isPresent() ? Long.toString(applied.sum().getAsLong()) : "";
             print(sum, json(key, applied), applied);
         }
@@ -173,7 +174,8 @@ public final class WriteCommands {
     public static final class Del extends WriteCommand {
         @Override
         void run(QuorateClient client) throws RequestFailedException {
-            Applied applied = KeyCalls.write(client, new Command.Delete(keyBytes(), flags.condition()), flags.options());
+            Applied applied =
+                    KeyCalls.write(client, new Command.Delete(keyBytes(), flags.condition()), flags.options());
             Map<String, Object> json = KeyText.json(Bytes.utf8(key));
             json.put("existed", applied.existed());
             json.put("revision", applied.revision().toString());

@@ -7,6 +7,8 @@ import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.quorate.core.cluster.LoopId;
+import io.quorate.core.cluster.Software;
+import io.quorate.core.port.ControllerService.WorkerView;
 import io.quorate.core.port.Survival;
 import io.quorate.core.port.Survival.Failures;
 import io.quorate.http.controller.AdminApi;
@@ -83,21 +85,33 @@ public final class ControllerMeters {
         add(
                 "quorate.workers.registered",
                 "Registered workers, whether up or down.",
-                ControllerMetrics::workersRegistered);
-        add("quorate.workers.up", "Workers that are sending heartbeats.", ControllerMetrics::workersUp);
-        add("quorate.partitions", "Partitions in the cluster.", ControllerMetrics::partitions);
+                now -> now.status().workersRegistered());
+        add(
+                "quorate.workers.up",
+                "Workers that are sending heartbeats.",
+                now -> now.status().workersUp());
+        add(
+                "quorate.partitions",
+                "Partitions in the cluster.",
+                now -> now.view().partitions().size());
         add(
                 "quorate.partitions.under.replicated",
                 "Partitions with too few healthy replicas.",
-                ControllerMetrics::underReplicated);
-        add("quorate.partitions.leaderless", "Partitions without a serving leader.", ControllerMetrics::leaderless);
+                now -> now.view().underReplicated());
+        add(
+                "quorate.partitions.leaderless",
+                "Partitions without a serving leader.",
+                now -> now.view().leaderless());
         add(
                 "quorate.partitions.busy",
                 "Partitions with far more than their share of the commands.",
                 now -> now.workers().stream()
                         .mapToInt(worker -> worker.busy().size())
                         .sum());
-        add("quorate.partitions.moving", "Partitions whose replicas are being moved.", ControllerMetrics::moving);
+        add(
+                "quorate.partitions.moving",
+                "Partitions whose replicas are being moved.",
+                now -> now.view().moving());
     }
 
     private void addSurvivalMeters(String guarantee, Function<Survival, Failures> failures) {
@@ -131,16 +145,25 @@ public final class ControllerMeters {
         add(
                 "quorate.clock.skew.seconds",
                 "Largest clock difference between a worker and this controller.",
-                now -> now.clockSkewMillis() / 1e3);
+                now -> now.workers().stream()
+                        .filter(worker -> worker.status() == WorkerView.Status.UP)
+                        .mapToDouble(worker -> Math.abs(worker.clockSkewMillis()) / 1e3)
+                        .max()
+                        .orElse(0));
         add(
                 "quorate.warnings",
                 "Conditions that persist until an operator acts; 'quorate status' lists them.",
                 now -> now.maintenance().warnings().size());
-        add("quorate.controllers", "Members of the controller group.", ControllerMetrics::controllers);
+        add(
+                "quorate.controllers",
+                "Members of the controller group.",
+                now -> now.status().controllers().size());
         add(
                 "quorate.controllers.up",
                 "Controllers that responded to the last probe.",
-                ControllerMetrics::controllersUp);
+                now -> now.status().controllers().values().stream()
+                        .filter(software -> !software.equals(Software.UNKNOWN))
+                        .count());
         add(
                 "quorate.workers.draining",
                 "Workers that are being drained and still hold replicas.",

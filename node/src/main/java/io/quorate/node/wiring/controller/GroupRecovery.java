@@ -1,11 +1,11 @@
 package io.quorate.node.wiring.controller;
 
-import io.quorate.node.config.Network;
 import io.quorate.core.access.Caller;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.MetadataCodec;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.node.access.AuditLog;
+import io.quorate.node.config.Network;
 import io.quorate.node.config.Role;
 import io.quorate.node.directory.DataDirectory;
 import io.quorate.node.directory.LegacyLayout;
@@ -19,8 +19,6 @@ import io.quorate.node.wiring.SettingsCopy;
 import io.quorate.platform.failure.StartupException;
 import io.quorate.platform.net.HttpAddress;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -129,6 +127,4 @@ public record GroupRecovery(
         }
         return voters;
     }
-
-
 }
