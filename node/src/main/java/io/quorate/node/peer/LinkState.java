@@ -3,7 +3,7 @@ package io.quorate.node.peer;
 /** The state of the outgoing connection to a peer. */
 public sealed interface LinkState {
     /** The handshake succeeded and messages can flow. */
-    record Connected(PeerIdentity identity, int protocolVersion) implements LinkState {}
+    record Connected(PeerIdentity identity) implements LinkState {}
 
     /**
      * The connection was lost, discarding its queue, or an attempt failed for a reason not listed below.

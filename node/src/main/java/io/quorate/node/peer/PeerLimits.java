@@ -38,6 +38,9 @@ public final class PeerLimits {
     /** The number of distinct log lines tracked to suppress repetitions. */
     public static final int MAX_THROTTLED_LINES = 64;
 
+    /** The TCP connect timeout. */
+    public static final int CONNECT_TIMEOUT_MILLIS = 2_000;
+
     /** How long a graceful close waits for the queue to drain. */
     public static final long CLOSE_GRACE_MILLIS = 500;
 

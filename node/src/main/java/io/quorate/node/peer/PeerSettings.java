@@ -6,8 +6,6 @@ package io.quorate.node.peer;
  * <p>Idle time is counted in ticks of the event loop rather than by a clock, so that a node that was itself paused does
  * not time out its peers.
  *
- * @param versions the supported protocol versions
- * @param connectTimeoutMillis the TCP connect timeout
  * @param minBackoffMillis the minimum reconnect delay
  * @param maxBackoffMillis the maximum reconnect delay
  * @param tickMillis the interval between keepalive checks
@@ -17,8 +15,6 @@ package io.quorate.node.peer;
  * @param maxQueuedBytes the send queue limit of a connection, above which messages are dropped
  */
 public record PeerSettings(
-        ProtocolVersions versions,
-        int connectTimeoutMillis,
         int minBackoffMillis,
         int maxBackoffMillis,
         int tickMillis,
@@ -26,7 +22,6 @@ public record PeerSettings(
         int silentAfterTicks,
         int handshakeTicks,
         long maxQueuedBytes) {
-    private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
     private static final int MIN_BACKOFF_MILLIS = 10;
     private static final int MAX_BACKOFF_MILLIS = 1_000;
     private static final int EAGER_BACKOFF_MILLIS = 100;
@@ -36,7 +31,7 @@ public record PeerSettings(
     private static final int HANDSHAKE_TICKS = 2;
 
     public PeerSettings {
-        if (connectTimeoutMillis <= 0 || tickMillis <= 0 || pingAfterTicks <= 0 || handshakeTicks <= 0) {
+        if (tickMillis <= 0 || pingAfterTicks <= 0 || handshakeTicks <= 0) {
             throw new IllegalArgumentException("Peer link timeouts must be positive");
         }
         if (minBackoffMillis <= 0 || maxBackoffMillis < minBackoffMillis) {
@@ -50,33 +45,19 @@ public record PeerSettings(
 
     /** The defaults: ping after 2 to 4 s without sending, disconnect after 6 to 8 s without receiving. */
     public static PeerSettings standard() {
-        return standard(PeerLimits.MAX_QUEUED_BYTES);
+        return standard(PeerLimits.MAX_QUEUED_BYTES, false);
     }
+
 
     /**
-     * Returns these settings with frequent reconnects. A node of {@code quorate serve} that has lost its disk learns from
-     * them, within the short time for which it listens, that it must not create a cluster.
+     * The production settings with a smaller send queue.
+     *
+     * @param isEager whether reconnects are frequent. A node of {@code quorate serve} that has lost its disk learns from
+     *     them, within the short time for which it listens, that it must not create a cluster.
      */
-    public PeerSettings eager() {
+    public static PeerSettings standard(long maxQueuedBytes, boolean isEager) {
         return new PeerSettings(
-                versions,
-                connectTimeoutMillis,
-                minBackoffMillis,
-                EAGER_BACKOFF_MILLIS,
-                tickMillis,
-                pingAfterTicks,
-                silentAfterTicks,
-                handshakeTicks,
-                maxQueuedBytes);
-    }
-
-    /** The production settings with a smaller send queue. */
-    public static PeerSettings standard(long maxQueuedBytes) {
-        return new PeerSettings(
-                ProtocolVersions.CURRENT,
-                CONNECT_TIMEOUT_MILLIS,
-                MIN_BACKOFF_MILLIS,
-                MAX_BACKOFF_MILLIS,
+                MIN_BACKOFF_MILLIS, isEager ? EAGER_BACKOFF_MILLIS : MAX_BACKOFF_MILLIS,
                 TICK_MILLIS,
                 PING_AFTER_TICKS,
                 READ_TIMEOUT_TICKS,

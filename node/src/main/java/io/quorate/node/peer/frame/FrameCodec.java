@@ -14,12 +14,12 @@ import java.util.zip.CRC32C;
  *      6     4  CRC32C of bytes 0 to 5 and the payload
  *     10        payload
  * </pre>
- *
- * <p>Handshake frames always carry {@link #HANDSHAKE_VERSION}; all others carry the negotiated version.
  */
 public final class FrameCodec {
     public static final int HEADER_BYTES = 10;
-    public static final int HANDSHAKE_VERSION = 1;
+    
+    /** The only version of the protocol. New messages depend on the feature level instead. */
+    public static final int VERSION = 1;
 
     static final int KIND_OFFSET = 4;
     static final int VERSION_OFFSET = 5;
@@ -39,13 +39,13 @@ public final class FrameCodec {
         return sizeBytes;
     }
 
-    public static void encode(Frame frame, int version, ByteBuf out) {
+    public static void encode(Frame frame, ByteBuf out) {
         int length = frame.payload().length();
         out.ensureWritable(HEADER_BYTES + length);
         int start = out.writerIndex();
         out.writeInt(length);
         out.writeByte(frame.kind().code());
-        out.writeByte(version);
+        out.writeByte(VERSION);
         int body = start + HEADER_BYTES;
         frame.payload().putTo(out.internalNioBuffer(body, length));
         CRC32C checksum = new CRC32C();

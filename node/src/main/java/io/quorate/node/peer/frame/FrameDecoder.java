@@ -32,16 +32,14 @@ public final class FrameDecoder {
     private Buffer chunk = Buffer.buffer();
     private int position;
 
-    private int version = FrameCodec.HANDSHAKE_VERSION;
     private int maxPayloadBytes;
 
     public FrameDecoder(int maxHandshakeBytes) {
         maxPayloadBytes = maxHandshakeBytes;
     }
 
-    /** Sets the expected version and the payload limit for all following frames. */
-    public void handshakeDone(int agreedVersion, int maxBytes) {
-        version = agreedVersion;
+    /** Sets the payload limit for all following frames. */
+    public void handshakeDone(int maxBytes) {
         maxPayloadBytes = maxBytes;
     }
 
@@ -105,9 +103,9 @@ public final class FrameDecoder {
         if (kind().isEmpty()) {
             return Optional.of(new Decoded.Invalid("unknown kind " + unsigned(FrameCodec.KIND_OFFSET)));
         }
-        if (unsigned(FrameCodec.VERSION_OFFSET) != version) {
+        if (unsigned(FrameCodec.VERSION_OFFSET) != FrameCodec.VERSION) {
             return Optional.of(
-                    new Decoded.Invalid("version is " + unsigned(FrameCodec.VERSION_OFFSET) + ", expected " + version));
+                    new Decoded.Invalid("version is " + unsigned(FrameCodec.VERSION_OFFSET) + ", expected " + FrameCodec.VERSION));
         }
         return Optional.empty();
     }

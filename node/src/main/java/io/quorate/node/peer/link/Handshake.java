@@ -1,7 +1,6 @@
 package io.quorate.node.peer.link;
 
 import io.quorate.node.peer.PeerIdentity;
-import io.quorate.node.peer.ProtocolVersions;
 import io.quorate.node.peer.RejectReason;
 
 /** The handshake messages that precede all other traffic on a connection. */
@@ -9,10 +8,11 @@ sealed interface Handshake {
     /**
      * Sent by the initiator.
      *
-     * @param versions the protocol versions that it supports
+     * @param minVersion the oldest protocol version that it supports
+     * @param maxVersion the newest
      * @param targetId the node that it expects to reach
      */
-    record Hello(ProtocolVersions versions, PeerIdentity self, String targetId) implements Handshake {}
+    record Hello(int minVersion, int maxVersion, PeerIdentity self, String targetId) implements Handshake {}
 
     /**
      * The acceptor's positive reply.

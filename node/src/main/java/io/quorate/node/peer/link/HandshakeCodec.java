@@ -7,7 +7,6 @@ import io.quorate.core.wire.MalformedException;
 import io.quorate.node.peer.PeerIdentity;
 import io.quorate.node.peer.PeerLimits;
 import io.quorate.node.peer.PeerRole;
-import io.quorate.node.peer.ProtocolVersions;
 import io.quorate.node.peer.RejectReason;
 import io.quorate.node.peer.frame.Frame;
 import io.quorate.node.peer.link.Handshake.Hello;
@@ -22,7 +21,7 @@ import java.util.UUID;
  * Encodes the payloads of handshake frames. Integers are big-endian; sizes are in bytes.
  * <pre>
  * HELLO      magic (4), min version (1), max version (1), identity, target ID (string)
- * WELCOME    magic (4), negotiated version (1), identity
+ * WELCOME    magic (4), chosen version (1), identity
  * REJECTION  magic (4), reason (1), detail (string)
  * identity   has cluster (1), cluster UUID or zeros (16), role (1), disk UUID (16), incarnation (8), ID (string)
  * string     length (2), UTF-8
@@ -47,9 +46,9 @@ final class HandshakeCodec {
         ByteWriter out = new ByteWriter();
         out.fixed32(MAGIC);
         Frame.Kind kind = switch (handshake) {
-            case Hello(ProtocolVersions versions, PeerIdentity self, String targetId) -> {
-                out.u8(versions.min());
-                out.u8(versions.max());
+            case Hello(int minVersion, int maxVersion, PeerIdentity self, String targetId) -> {
+                out.u8(minVersion);
+                out.u8(maxVersion);
                 writeIdentity(out, self);
                 writeText(out, targetId);
                 yield Frame.Kind.HELLO;
@@ -74,14 +73,14 @@ final class HandshakeCodec {
         try {
             return in.fixed32() == MAGIC ? Optional.of(readBody(frame.kind(), in)) : Optional.empty();
         } catch (MalformedException | IllegalArgumentException malformed) {
-            // The constructors of ProtocolVersions and PeerIdentity validate their arguments.
+            // The constructor of PeerIdentity validates its arguments.
             return Optional.empty();
         }
     }
 
     private static Handshake readBody(Frame.Kind kind, ByteReader in) {
         return switch (kind) {
-            case HELLO -> new Hello(new ProtocolVersions(in.u8(), in.u8()), readIdentity(in), readId(in));
+            case HELLO -> new Hello(in.u8(), in.u8(), readIdentity(in), readId(in));
             case WELCOME -> new Welcome(in.u8(), readIdentity(in));
             case REJECTION -> {
                 int code = in.u8();

@@ -1,14 +1,13 @@
 package io.quorate.node.peer.link;
+import io.quorate.node.peer.frame.FrameCodec;
 
 import io.quorate.node.peer.PeerIdentity;
 import io.quorate.node.peer.PeerRole;
-import io.quorate.node.peer.ProtocolVersions;
 import io.quorate.node.peer.RejectReason;
 import io.quorate.node.peer.link.Handshake.Hello;
 import io.quorate.node.peer.link.Handshake.Rejection;
 import io.quorate.node.peer.link.Handshake.Welcome;
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /** The checks that each side of a handshake performs. */
 final class HandshakeRules {
@@ -20,13 +19,13 @@ final class HandshakeRules {
      * @param connected the peer that is already connected under the initiator's ID, if any
      */
     static Handshake respond(
-            Hello hello, PeerIdentity self, ProtocolVersions versions, Optional<PeerIdentity> connected) {
-        OptionalInt version = versions.newestCommon(hello.versions());
-        if (version.isEmpty()) {
+            Hello hello, PeerIdentity self, Optional<PeerIdentity> connected) {
+        if (FrameCodec.VERSION < hello.minVersion() || FrameCodec.VERSION > hello.maxVersion()) {
+ String offered = hello.minVersion() == hello.maxVersion() ? "version " + hello.minVersion() : "versions " + hello.minVersion() + " to " + hello.maxVersion();
             return new Rejection(
                     RejectReason.INCOMPATIBLE_VERSION,
-                    describe(self) + " supports protocol " + versions + ", but " + describe(hello.self()) + " supports "
-                            + hello.versions() + "; upgrade one release at a time");
+                    describe(self) + " supports protocol version " + FrameCodec.VERSION + ", but " + describe(hello.self()) + " supports "
+                            + offered + "; upgrade one release at a time");
         }
         if (!self.mayShareClusterWith(hello.self())) {
             return otherCluster(self, hello.self());
@@ -39,7 +38,7 @@ final class HandshakeRules {
         if (connected.isPresent() && !hello.self().replaces(connected.get())) {
             return duplicate(hello.self(), connected.get());
         }
-        return new Welcome(version.getAsInt(), self);
+        return new Welcome(FrameCodec.VERSION, self);
     }
 
     /** Returns the initiator's reason to reject a welcome, or empty if it is acceptable. */
@@ -52,12 +51,10 @@ final class HandshakeRules {
             return Optional.of(new Rejection(
                     RejectReason.WRONG_TARGET, describe(peer) + " responded instead of " + sent.targetId()));
         }
-        if (welcome.version() < sent.versions().min()
-                || welcome.version() > sent.versions().max()) {
+        if (welcome.version() != FrameCodec.VERSION) {
             return Optional.of(new Rejection(
                     RejectReason.INCOMPATIBLE_VERSION,
-                    describe(peer) + " chose protocol version " + welcome.version() + ", outside the offered "
-                            + sent.versions()));
+                    describe(peer) + " chose protocol version " + welcome.version() + ", outside the offered version " + FrameCodec.VERSION));
         }
         return Optional.empty();
     }

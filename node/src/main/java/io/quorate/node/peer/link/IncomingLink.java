@@ -96,7 +96,7 @@ final class IncomingLink implements PeerConnection.Listener {
         peer = Optional.of(initiator);
         all.established(this, initiator);
         Future<Void> _ = connection.sendHandshake(welcome);
-        connection.establish(welcome.version());
+        connection.establish();
         LOG.debug(
                 "Peer {} connected from {}, incarnation {}",
                 initiator.id(),

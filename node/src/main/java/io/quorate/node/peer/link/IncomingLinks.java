@@ -42,7 +42,7 @@ final class IncomingLinks {
         Optional<PeerIdentity> present =
                 Optional.ofNullable(byPeer.get(hello.self().id())).flatMap(IncomingLink::peer);
         return HandshakeRules.respond(
-                hello, environment.self().get(), environment.settings().versions(), present);
+                hello, environment.self().get(), present);
     }
 
     /** Makes this the peer's current link and closes any previous one. */

@@ -44,8 +44,6 @@ final class MemoryTransport implements Transport {
         receiver = newReceiver;
     }
 
-    @Override
-    public void versionNegotiated(int version) {}
 
     @Override
     public Future<Void> write(List<Frame> frames) {

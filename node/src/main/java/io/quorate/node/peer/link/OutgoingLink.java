@@ -1,4 +1,5 @@
 package io.quorate.node.peer.link;
+import io.quorate.node.peer.frame.FrameCodec;
 
 import io.netty.channel.ConnectTimeoutException;
 import io.quorate.api.Bytes;
@@ -169,7 +170,7 @@ final class OutgoingLink {
             return;
         }
         Hello hello =
-                new Hello(environment.settings().versions(), environment.self().get(), peerId);
+                new Hello(FrameCodec.VERSION, FrameCodec.VERSION, environment.self().get(), peerId);
         PeerConnection connection = new PeerConnection(environment, transport, queue, new ConnectionListener());
         state = new State.Handshaking(connection, hello);
         Future<Void> _ = connection.sendHandshake(hello);
@@ -231,9 +232,9 @@ final class OutgoingLink {
     private void up(State.Handshaking handshake, Welcome welcome) {
         ticksUp = 0;
         state = new State.Up(handshake.connection(), welcome.self());
-        handshake.connection().establish(welcome.version());
+        handshake.connection().establish();
         LOG.info("{} connected to {} at {}", self(), peerId, address);
-        report(new LinkState.Connected(welcome.self(), welcome.version()));
+        report(new LinkState.Connected(welcome.self()));
     }
 
     private void rejected(State.Handshaking handshake, Rejection rejection) {

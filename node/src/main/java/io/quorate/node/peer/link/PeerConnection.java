@@ -96,9 +96,9 @@ final class PeerConnection implements Transport.Receiver {
         lost(rejection.reason() + ", " + rejection.detail());
     }
 
-    /** Completes the handshake and starts sending the queue in the negotiated version. */
-    void establish(int agreedVersion) {
-        transport.versionNegotiated(agreedVersion);
+    /** Completes the handshake and starts sending the queue. */
+    void establish() {
+        transport.handshakeDone();
         established = true;
         wake();
     }

@@ -28,7 +28,7 @@ import java.util.random.RandomGenerator;
  *
  * <p>Each direction has its own connection: a node sends requests on the one that it opened ({@link OutgoingLink}) and
  * replies on the one that the peer opened ({@link IncomingLink}), so simultaneous connects need no tie-break. A {@link
- * Handshake} checks the cluster, node ID and incarnation and negotiates the protocol version. {@link PeerConnection}
+ * Handshake} checks the protocol version, cluster, node ID and incarnation. {@link PeerConnection}
  * then batches frames and sends pings over a {@link Transport}.
  *
  * <p>All of a node's links run on one event loop, without locks. Delivery is at most once, and ordered without gaps
@@ -67,7 +67,7 @@ public final class TcpPeerNetwork implements PeerNetwork {
         }
         LinkEnvironment environment = new LinkEnvironment(vertx, context, settings, self, events, new LogThrottle());
         TcpPeerLinks links =
-                new TcpPeerLinks(environment, new Transports(vertx, context, settings, tls, inMemory), random);
+                new TcpPeerLinks(environment, new Transports(vertx, context, tls, inMemory), random);
         return listen.map(address -> listen(environment, links, address)).orElse(Future.succeededFuture(links));
     }
 

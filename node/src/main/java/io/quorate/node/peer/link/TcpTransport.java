@@ -25,7 +25,6 @@ final class TcpTransport implements Transport {
     private final NetSocketInternal socket;
     private final PeerTls tls;
     private final FrameDecoder decoder = new FrameDecoder(PeerLimits.MAX_HANDSHAKE_BYTES);
-    private int version = FrameCodec.HANDSHAKE_VERSION;
     private boolean open = true;
     private String closeReason = PeerConnection.CLOSED_BY_PEER;
 
@@ -81,9 +80,8 @@ final class TcpTransport implements Transport {
     }
 
     @Override
-    public void versionNegotiated(int agreedVersion) {
-        version = agreedVersion;
-        decoder.handshakeDone(agreedVersion, PeerLimits.MAX_FRAME_BYTES);
+    public void handshakeDone() {
+        decoder.handshakeDone(PeerLimits.MAX_FRAME_BYTES);
     }
 
     @Override
@@ -92,7 +90,7 @@ final class TcpTransport implements Transport {
             return Future.succeededFuture();
         }
         ByteBuf out = socket.channelHandlerContext().alloc().directBuffer(FrameCodec.sizeBytes(frames));
-        frames.forEach(frame -> FrameCodec.encode(frame, version, out));
+        frames.forEach(frame -> FrameCodec.encode(frame, out));
         return socket.writeMessage(out);
     }
 

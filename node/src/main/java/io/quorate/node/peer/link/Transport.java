@@ -24,8 +24,8 @@ interface Transport {
     /** Starts receiving. Called once, in the event loop iteration in which the transport opened. */
     void start(Receiver receiver);
 
-    /** Sets the protocol version of all frames after the handshake. */
-    void versionNegotiated(int version);
+    /** Lifts the size limit of the handshake. */
+    default void handshakeDone() {}
 
     /** Writes the frames together; the future completes when the transport can accept more. */
     Future<Void> write(List<Frame> frames);

@@ -1,6 +1,6 @@
 package io.quorate.node.peer.link;
 
-import io.quorate.node.peer.PeerSettings;
+import io.quorate.node.peer.PeerLimits;
 import io.quorate.node.peer.PeerTls;
 import io.quorate.platform.net.HostPort;
 import io.quorate.platform.net.HostResolver;
@@ -30,18 +30,16 @@ final class Transports {
     private final PeerTls tls;
     private final LocalMap<String, LocalPeer> localPeers;
     private final boolean inMemory;
-    private final int connectTimeoutMillis;
 
-    Transports(Vertx vertx, Context context, PeerSettings settings, PeerTls tls, boolean inMemory) {
+    Transports(Vertx vertx, Context context, PeerTls tls, boolean inMemory) {
         this.context = context;
         this.tls = tls;
         this.client = vertx.createNetClient(new NetClientOptions()
                 .setTcpNoDelay(true)
-                .setConnectTimeout(settings.connectTimeoutMillis())
+                .setConnectTimeout(PeerLimits.CONNECT_TIMEOUT_MILLIS)
                 .setReconnectAttempts(0));
         this.localPeers = vertx.sharedData().getLocalMap(LOCAL_PEERS);
         this.inMemory = inMemory;
-        this.connectTimeoutMillis = settings.connectTimeoutMillis();
     }
 
     Future<Transport> open(String peerId, HostPort address) {
@@ -52,7 +50,7 @@ final class Transports {
                             context,
                             address.host(),
                             address.port(),
-                            connectTimeoutMillis,
+                            PeerLimits.CONNECT_TIMEOUT_MILLIS,
                             ip -> tls.dial(peerId, address, options -> connect(address, ip, options)))
                     .map(socket -> new TcpTransport(socket, tls));
         }

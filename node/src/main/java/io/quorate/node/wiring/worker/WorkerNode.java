@@ -193,8 +193,7 @@ final class WorkerNode implements Supervisor.Instance {
     }
 
     private Future<Void> bind() {
-        PeerSettings standard = PeerSettings.standard(options.memory().workBytes() / PEER_QUEUE_DIVISOR);
-        PeerSettings settings = options.node().hasBothRoles() ? standard.eager() : standard;
+        PeerSettings settings = PeerSettings.standard(options.memory().workBytes() / PEER_QUEUE_DIVISOR, options.node().hasBothRoles());
         HostPort address =
                 new HostPort(options.network().host(), options.network().peerPort());
         return new TcpPeerNetwork(vertx, settings, RandomGenerator.getDefault(), secure.peers())

@@ -9,25 +9,23 @@ import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
 public class FrameCodecTest {
-    public static byte[] encoded(Frame frame, int version) {
+    public static byte[] encoded(Frame frame) {
         ByteBuf out = Unpooled.buffer();
-        FrameCodec.encode(frame, version, out);
+        FrameCodec.encode(frame, out);
         byte[] bytes = new byte[out.readableBytes()];
         out.readBytes(bytes);
         return bytes;
     }
 
-    private static String hex(Frame frame, int version) {
-        return HexFormat.of().formatHex(encoded(frame, version));
+    private static String hex(Frame frame) {
+        return HexFormat.of().formatHex(encoded(frame));
     }
 
     @Test
     void aFrameMatchesTheGoldenBytes() {
-        assertThat(hex(new Frame(Frame.Kind.REQUEST, Bytes.utf8("quorate")), 1))
+        assertThat(hex(new Frame(Frame.Kind.REQUEST, Bytes.utf8("quorate"))))
                 .isEqualTo("00000007" + "05" + "01" + "4c8ce8d4" + "71756f72617465");
-        assertThat(hex(new Frame(Frame.Kind.REPLY, Bytes.utf8("quorate")), 2))
-                .isEqualTo("00000007" + "06" + "02" + "8e676394" + "71756f72617465");
-        assertThat(hex(new Frame(Frame.Kind.PING, Bytes.EMPTY), 1)).isEqualTo("00000000" + "04" + "01" + "ebcb9e55");
+        assertThat(hex(new Frame(Frame.Kind.PING, Bytes.EMPTY))).isEqualTo("00000000" + "04" + "01" + "ebcb9e55");
     }
 
     @Test
@@ -48,10 +46,10 @@ public class FrameCodecTest {
         Frame frame = new Frame(Frame.Kind.REQUEST, Bytes.utf8("x"));
         ByteBuf direct = Unpooled.directBuffer(4);
         direct.writeInt(7);
-        FrameCodec.encode(frame, 1, direct);
+        FrameCodec.encode(frame, direct);
         byte[] bytes = new byte[FrameCodec.sizeBytes(frame)];
         direct.getBytes(4, bytes);
-        assertThat(bytes).isEqualTo(encoded(frame, 1));
+        assertThat(bytes).isEqualTo(encoded(frame));
         assertThat(direct.readInt()).isEqualTo(7);
         direct.release();
     }

@@ -26,7 +26,7 @@ class FrameDecoderTest {
 
     private static Buffer stream() {
         Buffer stream = Buffer.buffer();
-        FRAMES.forEach(frame -> stream.appendBytes(FrameCodecTest.encoded(frame, 1)));
+        FRAMES.forEach(frame -> stream.appendBytes(FrameCodecTest.encoded(frame)));
         return stream;
     }
 
@@ -88,7 +88,7 @@ class FrameDecoderTest {
 
     @Test
     void everyFlippedBitIsDetected() {
-        byte[] good = FrameCodecTest.encoded(FRAMES.getFirst(), 1);
+        byte[] good = FrameCodecTest.encoded(FRAMES.getFirst());
         for (int bit = 0; bit < good.length * 8; bit++) {
             byte[] flipped = good.clone();
             flipped[bit / 8] ^= (byte) (1 << (bit % 8));
@@ -100,14 +100,14 @@ class FrameDecoderTest {
 
     @Test
     void aChecksumMismatchIsReported() {
-        byte[] bytes = FrameCodecTest.encoded(FRAMES.getFirst(), 1);
+        byte[] bytes = FrameCodecTest.encoded(FRAMES.getFirst());
         bytes[bytes.length - 1] ^= 1;
         assertThat(badReason(decode(decoder, Buffer.buffer(bytes)))).contains("checksum");
     }
 
     @Test
     void nothingIsReadAfterABadFrame() {
-        byte[] bytes = FrameCodecTest.encoded(FRAMES.getFirst(), 1);
+        byte[] bytes = FrameCodecTest.encoded(FRAMES.getFirst());
         bytes[bytes.length - 1] ^= 1;
         decode(decoder, Buffer.buffer(bytes).appendBuffer(stream()));
         assertThat(badReason(decode(decoder, stream()))).contains("checksum");
@@ -115,7 +115,7 @@ class FrameDecoderTest {
 
     @Test
     void anOversizedFrameIsRejectedFromItsHeader() {
-        decoder.handshakeDone(1, MAX_FRAME_BYTES);
+        decoder.handshakeDone( MAX_FRAME_BYTES);
         ByteBuffer header = ByteBuffer.allocate(FrameCodec.HEADER_BYTES)
                 .putInt(MAX_FRAME_BYTES + 1)
                 .put((byte) Frame.Kind.REQUEST.code())
@@ -125,18 +125,18 @@ class FrameDecoderTest {
 
     @Test
     void aFrameOfTheLargestSizeIsRead() {
-        decoder.handshakeDone(1, MAX_FRAME_BYTES);
+        decoder.handshakeDone( MAX_FRAME_BYTES);
         byte[] payload = new byte[MAX_FRAME_BYTES];
         new Random(1).nextBytes(payload);
         Frame largest = new Frame(Frame.Kind.REQUEST, Bytes.wrap(payload));
-        assertThat(decode(decoder, Buffer.buffer(FrameCodecTest.encoded(largest, 1))))
+        assertThat(decode(decoder, Buffer.buffer(FrameCodecTest.encoded(largest))))
                 .containsExactly(new Decoded.Complete(largest));
     }
 
     @Test
     void beforeTheHandshakeOnlySmallFramesAreRead() {
         Frame large = new Frame(Frame.Kind.HELLO, Bytes.wrap(new byte[MAX_HANDSHAKE_BYTES + 1]));
-        assertThat(badReason(decode(decoder, Buffer.buffer(FrameCodecTest.encoded(large, 1)))))
+        assertThat(badReason(decode(decoder, Buffer.buffer(FrameCodecTest.encoded(large)))))
                 .contains("length of 4097 bytes");
     }
 
@@ -153,9 +153,9 @@ class FrameDecoderTest {
     }
 
     @Test
-    void aFrameOfANonNegotiatedVersionIsRejected() {
-        decoder.handshakeDone(2, MAX_FRAME_BYTES);
-        assertThat(badReason(decode(decoder, stream()))).contains("version is 1, expected 2");
+    void aFrameOfAnotherVersionIsRejected() {
+        assertThat(badReason(decode(decoder, Buffer.buffer(new byte[] {0, 0, 0, 0, 5, 2, 0, 0, 0, 0}))))
+                .contains("version is 2, expected 1");
     }
 
     @Test

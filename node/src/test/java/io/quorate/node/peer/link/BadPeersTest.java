@@ -11,7 +11,6 @@ import io.quorate.node.peer.PeerNetwork;
 import io.quorate.node.peer.PeerRole;
 import io.quorate.node.peer.PeerSettings;
 import io.quorate.node.peer.PeerTls;
-import io.quorate.node.peer.ProtocolVersions;
 import io.quorate.node.peer.RejectReason;
 import io.quorate.node.peer.frame.Frame;
 import io.quorate.node.peer.frame.FrameCodecTest;
@@ -53,7 +52,7 @@ class BadPeersTest {
     }
 
     private static byte[] request(String text) {
-        return FrameCodecTest.encoded(new Frame(Frame.Kind.REQUEST, Bytes.utf8(text)), 1);
+        return FrameCodecTest.encoded(new Frame(Frame.Kind.REQUEST, Bytes.utf8(text)));
     }
 
     @Test
@@ -101,7 +100,7 @@ class BadPeersTest {
     @Test
     void aReplyOnAnIncomingConnectionClosesIt() {
         try (RawPeer w3 = RawPeer.linked(w2.address(), worker("w3"), "w2")) {
-            w3.send(FrameCodecTest.encoded(new Frame(Frame.Kind.REPLY, Bytes.utf8("wrong way")), 1));
+            w3.send(FrameCodecTest.encoded(new Frame(Frame.Kind.REPLY, Bytes.utf8("wrong way"))));
             w3.awaitClosed();
         }
         assertThat(w2.messages()).isEmpty();
@@ -136,7 +135,7 @@ class BadPeersTest {
         try (CapturedLog log = new CapturedLog(IncomingLink.class);
                 RawPeer w9 = RawPeer.dial(w2.address())) {
             w9.send(FrameCodecTest.encoded(
-                    HandshakeCodec.encode(new Handshake.Hello(ProtocolVersions.CURRENT, stranger, "w2")), 1));
+                    HandshakeCodec.encode(new Handshake.Hello(1, 1, stranger, "w2"))));
             Handshake response = HandshakeCodec.decode(w9.next()).orElseThrow();
             assertThat(((Handshake.Rejection) response).reason()).isEqualTo(RejectReason.OTHER_CLUSTER);
             w9.awaitClosed();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.node.peer.PeerIdentity;
 import io.quorate.node.peer.PeerRole;
-import io.quorate.node.peer.ProtocolVersions;
 import io.quorate.node.peer.RejectReason;
 import io.quorate.node.peer.frame.Frame;
 import io.quorate.node.peer.link.Handshake.Hello;
@@ -24,8 +23,8 @@ class HandshakeCodecTest {
     private static final PeerIdentity FRESH =
             new PeerIdentity(Optional.empty(), "zürich", PeerRole.CONTROLLER, DISK, -1);
     private static final List<Handshake> HANDSHAKES = List.of(
-            new Hello(new ProtocolVersions(1, 2), WORKER, "w2"),
-            new Hello(new ProtocolVersions(200, 255), FRESH, "w2"),
+            new Hello(1, 2, WORKER, "w2"),
+            new Hello(200, 255, FRESH, "w2"),
             new Welcome(2, WORKER),
             new Welcome(1, FRESH),
             new Rejection(RejectReason.WRONG_TARGET, "this is worker w3"),
@@ -40,7 +39,7 @@ class HandshakeCodecTest {
     void theHandshakeMatchesTheGoldenBytes() {
         String worker = "01" + "00112233445566778899aabbccddeeff" + "01" + "ffeeddccbbaa99887766554433221100"
                 + "0000000000000102" + "0002" + "7731";
-        assertThat(hex(new Hello(new ProtocolVersions(1, 2), WORKER, "w2")))
+        assertThat(hex(new Hello(1, 2, WORKER, "w2")))
                 .isEqualTo("5152544d" + "01" + "02" + worker + "0002" + "7732");
         assertThat(hex(new Welcome(2, WORKER))).isEqualTo("5152544d" + "02" + worker);
         assertThat(hex(new Welcome(2, FRESH)))

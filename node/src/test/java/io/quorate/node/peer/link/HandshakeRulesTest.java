@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.node.peer.PeerIdentity;
 import io.quorate.node.peer.PeerRole;
-import io.quorate.node.peer.ProtocolVersions;
 import io.quorate.node.peer.RejectReason;
 import io.quorate.node.peer.link.Handshake.Hello;
 import io.quorate.node.peer.link.Handshake.Rejection;
@@ -15,9 +14,6 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class HandshakeRulesTest {
-    private static final ProtocolVersions OLD = new ProtocolVersions(3, 4);
-    private static final ProtocolVersions NEW = new ProtocolVersions(4, 5);
-    private static final ProtocolVersions NEWEST = new ProtocolVersions(5, 6);
     private static final PeerIdentity W2 = worker("w2");
 
     private static PeerIdentity in(Optional<UUID> cluster, UUID disk, long incarnation) {
@@ -25,7 +21,7 @@ class HandshakeRulesTest {
     }
 
     private static Handshake response(PeerIdentity initiator, Optional<PeerIdentity> present) {
-        return HandshakeRules.respond(new Hello(OLD, initiator, "w2"), W2, OLD, present);
+        return HandshakeRules.respond(new Hello(1, 1, initiator, "w2"), W2, present);
     }
 
     private static RejectReason reason(Handshake response) {
@@ -33,24 +29,20 @@ class HandshakeRulesTest {
     }
 
     @Test
-    void overlappingVersionsNegotiateTheNewestCommonOne() {
-        assertThat(HandshakeRules.respond(new Hello(OLD, worker("w1"), "w2"), W2, NEW, Optional.empty()))
-                .isEqualTo(new Welcome(4, W2));
-        assertThat(HandshakeRules.respond(new Hello(NEW, worker("w1"), "w2"), W2, OLD, Optional.empty()))
-                .isEqualTo(new Welcome(4, W2));
-        assertThat(HandshakeRules.respond(new Hello(NEW, worker("w1"), "w2"), W2, NEW, Optional.empty()))
-                .isEqualTo(new Welcome(5, W2));
+    void aNewerNodeThatOffersThisVersionIsAccepted() {
+        assertThat(HandshakeRules.respond(new Hello(1, 2, worker("w1"), "w2"), W2, Optional.empty()))
+                .isEqualTo(new Welcome(1, W2));
     }
 
     @Test
-    void disjointVersionsAreRejectedInBothDirections() {
-        assertThat(reason(HandshakeRules.respond(new Hello(OLD, worker("w1"), "w2"), W2, NEWEST, Optional.empty())))
+    void aNodeThatOffersOnlyOtherVersionsIsRejected() {
+        assertThat(reason(HandshakeRules.respond(new Hello(0, 0, worker("w1"), "w2"), W2, Optional.empty())))
                 .isEqualTo(RejectReason.INCOMPATIBLE_VERSION);
-        assertThat(HandshakeRules.respond(new Hello(NEWEST, worker("w1"), "w2"), W2, OLD, Optional.empty()))
+        assertThat(HandshakeRules.respond(new Hello(2, 3, worker("w1"), "w2"), W2, Optional.empty()))
                 .isEqualTo(new Rejection(
                         RejectReason.INCOMPATIBLE_VERSION,
-                        "worker w2 supports protocol versions 3 to 4, but worker w1 supports versions 5"
-                                + " to 6; upgrade one release at a time"));
+                        "worker w2 supports protocol version 1, but worker w1 supports versions 2"
+                                + " to 3; upgrade one release at a time"));
     }
 
     @Test
@@ -63,13 +55,13 @@ class HandshakeRulesTest {
     void aNodeWithoutAClusterIsAcceptedInBothDirections() {
         PeerIdentity fresh = in(Optional.empty(), new UUID(1, 1), 1);
         assertThat(response(fresh, Optional.empty())).isInstanceOf(Welcome.class);
-        assertThat(HandshakeRules.respond(new Hello(OLD, W2, "w1"), fresh, OLD, Optional.empty()))
+        assertThat(HandshakeRules.respond(new Hello(1, 1, W2, "w1"), fresh, Optional.empty()))
                 .isInstanceOf(Welcome.class);
     }
 
     @Test
     void aHelloForAnotherNodeIsRejected() {
-        Handshake response = HandshakeRules.respond(new Hello(OLD, worker("w1"), "w3"), W2, OLD, Optional.empty());
+        Handshake response = HandshakeRules.respond(new Hello(1, 1, worker("w1"), "w3"), W2, Optional.empty());
         assertThat(response)
                 .isEqualTo(new Rejection(
                         RejectReason.WRONG_TARGET, "this is worker w2, not w3; the address is stale or wrong"));
@@ -88,16 +80,16 @@ class HandshakeRulesTest {
 
     @Test
     void theInitiatorValidatesTheWelcome() {
-        Hello sent = new Hello(OLD, worker("w1"), "w2");
-        assertThat(HandshakeRules.validate(new Welcome(4, W2), sent)).isEmpty();
-        assertThat(HandshakeRules.validate(new Welcome(5, W2), sent).map(Rejection::reason))
-                .contains(RejectReason.INCOMPATIBLE_VERSION);
+        Hello sent = new Hello(1, 1, worker("w1"), "w2");
+        assertThat(HandshakeRules.validate(new Welcome(1, W2), sent)).isEmpty();
         assertThat(HandshakeRules.validate(new Welcome(2, W2), sent).map(Rejection::reason))
                 .contains(RejectReason.INCOMPATIBLE_VERSION);
-        assertThat(HandshakeRules.validate(new Welcome(4, worker("w3")), sent).map(Rejection::reason))
+        assertThat(HandshakeRules.validate(new Welcome(0, W2), sent).map(Rejection::reason))
+                .contains(RejectReason.INCOMPATIBLE_VERSION);
+        assertThat(HandshakeRules.validate(new Welcome(1, worker("w3")), sent).map(Rejection::reason))
                 .contains(RejectReason.WRONG_TARGET);
         PeerIdentity stranger = new PeerIdentity(Optional.of(new UUID(9, 9)), "w2", PeerRole.WORKER, new UUID(1, 1), 1);
-        assertThat(HandshakeRules.validate(new Welcome(4, stranger), sent).map(Rejection::reason))
+        assertThat(HandshakeRules.validate(new Welcome(1, stranger), sent).map(Rejection::reason))
                 .contains(RejectReason.OTHER_CLUSTER);
     }
 }

@@ -30,7 +30,7 @@ class PeerConnectionTest {
                 FrameQueue queue = new FrameQueue();
                 PeerConnection connection =
                         new PeerConnection(environment(loop), new RecordingTransport(), queue, new SilentListener());
-                connection.establish(1);
+                connection.establish();
                 for (Frame frame : frames) {
                     assertThat(queue.offer(frame, PeerLimits.MAX_QUEUED_BYTES)).isTrue();
                     connection.wake();
@@ -71,8 +71,6 @@ class PeerConnectionTest {
         @Override
         public void start(Receiver receiver) {}
 
-        @Override
-        public void versionNegotiated(int version) {}
 
         @Override
         public void close() {}

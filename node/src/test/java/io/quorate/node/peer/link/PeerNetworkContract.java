@@ -47,7 +47,7 @@ abstract class PeerNetworkContract {
     void theInitiatorIsNotifiedOfThePeersIdentity() {
         TestPeer w2 = peer(worker("w2"));
         TestPeer w1 = peer(worker("w1")).linkedTo(w2);
-        assertThat(w1.changes).containsExactly(new Change("w2", new LinkState.Connected(worker("w2"), 1)));
+        assertThat(w1.changes).containsExactly(new Change("w2", new LinkState.Connected(worker("w2"))));
         assertThat(w2.changes).isEmpty();
     }
 
@@ -142,7 +142,7 @@ abstract class PeerNetworkContract {
         w2.close();
         new TestPeer(loop, worker("w2", 2)).open(network, Optional.of(address));
         w1.await(LinkState.Connected.class, "w2", 2);
-        assertThat(w1.changes.getLast()).isEqualTo(new Change("w2", new LinkState.Connected(worker("w2", 2), 1)));
+        assertThat(w1.changes.getLast()).isEqualTo(new Change("w2", new LinkState.Connected(worker("w2", 2))));
     }
 
     @Test

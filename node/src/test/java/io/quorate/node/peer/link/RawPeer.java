@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.node.peer.PeerIdentity;
 import io.quorate.node.peer.PeerLimits;
-import io.quorate.node.peer.ProtocolVersions;
 import io.quorate.node.peer.frame.Frame;
 import io.quorate.node.peer.frame.FrameCodecTest;
 import io.quorate.node.peer.frame.FrameDecoder;
@@ -58,8 +57,8 @@ final class RawPeer implements AutoCloseable {
         try {
             RawPeer peer = new RawPeer(server.accept());
             peer.next();
-            peer.send(FrameCodecTest.encoded(HandshakeCodec.encode(new Handshake.Welcome(1, self)), 1));
-            peer.decoder.handshakeDone(1, PeerLimits.MAX_FRAME_BYTES);
+            peer.send(FrameCodecTest.encoded(HandshakeCodec.encode(new Handshake.Welcome(1, self))));
+            peer.decoder.handshakeDone( PeerLimits.MAX_FRAME_BYTES);
             return peer;
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
@@ -70,9 +69,9 @@ final class RawPeer implements AutoCloseable {
     static RawPeer linked(HostPort address, PeerIdentity self, String targetId) {
         RawPeer peer = dial(address);
         peer.send(FrameCodecTest.encoded(
-                HandshakeCodec.encode(new Handshake.Hello(ProtocolVersions.CURRENT, self, targetId)), 1));
+                HandshakeCodec.encode(new Handshake.Hello(1, 1, self, targetId))));
         assertThat(peer.next().kind()).isEqualTo(Frame.Kind.WELCOME);
-        peer.decoder.handshakeDone(1, PeerLimits.MAX_FRAME_BYTES);
+        peer.decoder.handshakeDone( PeerLimits.MAX_FRAME_BYTES);
         return peer;
     }
 

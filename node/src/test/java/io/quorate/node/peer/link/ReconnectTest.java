@@ -10,7 +10,6 @@ import io.quorate.node.peer.PeerLimits;
 import io.quorate.node.peer.PeerNetwork;
 import io.quorate.node.peer.PeerSettings;
 import io.quorate.node.peer.PeerTls;
-import io.quorate.node.peer.ProtocolVersions;
 import io.quorate.node.peer.frame.Frame;
 import io.quorate.node.peer.link.TestPeer.Change;
 import io.quorate.platform.net.HostPort;
@@ -37,8 +36,6 @@ class ReconnectTest {
 
     private TestPeer slowToRetry(String id, int tickMillis, HostPort listen) {
         PeerSettings settings = new PeerSettings(
-                ProtocolVersions.CURRENT,
-                2_000,
                 NEVER_MILLIS,
                 NEVER_MILLIS,
                 tickMillis,

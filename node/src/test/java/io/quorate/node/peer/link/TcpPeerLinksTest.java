@@ -14,7 +14,6 @@ import io.quorate.node.peer.PeerNetwork;
 import io.quorate.node.peer.PeerRole;
 import io.quorate.node.peer.PeerSettings;
 import io.quorate.node.peer.PeerTls;
-import io.quorate.node.peer.ProtocolVersions;
 import io.quorate.node.peer.RejectReason;
 import io.quorate.node.peer.frame.Frame;
 import io.quorate.node.peer.frame.FrameCodecTest;
@@ -60,15 +59,15 @@ class TcpPeerLinksTest {
         loop.close();
     }
 
-    private PeerNetwork network(ProtocolVersions versions, int tickMillis) {
-        return network(versions, tickMillis, MANY_TICKS);
+    private PeerNetwork network(int tickMillis) {
+        return network(tickMillis, MANY_TICKS);
     }
 
-    private PeerNetwork network(ProtocolVersions versions, int tickMillis, int handshakeTicks) {
+    private PeerNetwork network(int tickMillis, int handshakeTicks) {
         return new TcpPeerNetwork(
                 loop.vertx(),
                 new PeerSettings(
-                        versions, 2_000, 10, 1_000, tickMillis, 2, 5, handshakeTicks, PeerLimits.MAX_QUEUED_BYTES),
+                        10, 1_000, tickMillis, 2, 5, handshakeTicks, PeerLimits.MAX_QUEUED_BYTES),
                 new Random(1),
                 new PeerTls(Optional.empty(), false),
                 inMemory);
@@ -76,7 +75,7 @@ class TcpPeerLinksTest {
 
     private TestPeer peer(String id, int tickMillis) {
         return new TestPeer(loop, worker(id))
-                .open(network(ProtocolVersions.CURRENT, tickMillis), Optional.of(ANY_PORT));
+                .open(network(tickMillis), Optional.of(ANY_PORT));
     }
 
     private static Bytes number(int n) {
@@ -198,7 +197,7 @@ class TcpPeerLinksTest {
     @Tag("slow")
     void aConnectionThatIsAliveButDeliversAlmostNothingIsReplaced() throws IOException {
         Bytes payload = Bytes.wrap(new byte[1 << 20]);
-        byte[] ping = FrameCodecTest.encoded(new Frame(Frame.Kind.PING, Bytes.EMPTY), 1);
+        byte[] ping = FrameCodecTest.encoded(new Frame(Frame.Kind.PING, Bytes.EMPTY));
         TestPeer w1 = peer("w1", 10 * SHORT_TICK_MILLIS);
         try (ServerSocket server = RawPeer.listen()) {
             loop.run(() -> w1.links().addresses(Map.of("slow", RawPeer.addressOf(server))));
@@ -226,7 +225,7 @@ class TcpPeerLinksTest {
     @Test
     void aConnectionWithoutAHandshakeTimesOut() throws IOException {
         TestPeer w2 = new TestPeer(loop, worker("w2"))
-                .open(network(ProtocolVersions.CURRENT, SHORT_TICK_MILLIS, 3), Optional.of(ANY_PORT));
+                .open(network(SHORT_TICK_MILLIS, 3), Optional.of(ANY_PORT));
         try (RawPeer mute = RawPeer.dial(w2.address());
                 ServerSocket server = RawPeer.listen()) {
             mute.awaitClosed();
@@ -237,32 +236,16 @@ class TcpPeerLinksTest {
         }
     }
 
-    @Test
-    void anOlderAndANewerNodeNegotiateACommonVersion() {
-        TestPeer newer = new TestPeer(loop, worker("newer"))
-                .open(network(new ProtocolVersions(2, 3), NO_TICK_MILLIS), Optional.of(ANY_PORT));
-        TestPeer older = new TestPeer(loop, worker("older"))
-                .open(network(new ProtocolVersions(1, 2), NO_TICK_MILLIS), Optional.of(ANY_PORT))
-                .linkedTo(newer);
-        newer.linkedTo(older);
-        assertThat(older.changes.getFirst().state()).isEqualTo(new LinkState.Connected(worker("newer"), 2));
-        assertThat(newer.changes.getFirst().state()).isEqualTo(new LinkState.Connected(worker("older"), 2));
-        older.request("newer", "old style");
-        newer.awaitMessages(1);
-        newer.request("older", "understood");
-        older.awaitMessages(1);
-    }
 
     @Test
-    void disjointVersionsAreRejected() {
-        TestPeer newest = new TestPeer(loop, worker("newest"))
-                .open(network(new ProtocolVersions(3, 4), NO_TICK_MILLIS), Optional.of(ANY_PORT));
-        TestPeer oldest = new TestPeer(loop, worker("oldest"))
-                .open(network(new ProtocolVersions(1, 2), NO_TICK_MILLIS), Optional.empty());
-        oldest.dial(newest);
-        oldest.await(LinkState.Rejected.class, "newest", 1);
-        assertThat(((LinkState.Rejected) oldest.changes.getFirst().state()).reason())
-                .isEqualTo(RejectReason.INCOMPATIBLE_VERSION);
+    void aPeerWithOnlyNewerVersionsIsRejected() throws IOException {
+        TestPeer w2 = peer("w2", NO_TICK_MILLIS);
+        try (RawPeer newer = RawPeer.dial(w2.address())) {
+            newer.send(FrameCodecTest.encoded(HandshakeCodec.encode(new Handshake.Hello(2, 3, worker("w1"), "w2"))));
+            assertThat(HandshakeCodec.decode(newer.next()).orElseThrow())
+                    .isInstanceOfSatisfying(Handshake.Rejection.class, rejection -> assertThat(rejection.reason()).isEqualTo(RejectReason.INCOMPATIBLE_VERSION));
+            newer.awaitClosed();
+        }
     }
 
     @Test
@@ -271,14 +254,14 @@ class TcpPeerLinksTest {
                 Optional.empty(), "w1", PeerRole.WORKER, worker("w1").diskUuid(), 1);
         TestPeer w2 = peer("w2", NO_TICK_MILLIS);
         TestPeer w1 = new TestPeer(loop, fresh)
-                .open(network(ProtocolVersions.CURRENT, NO_TICK_MILLIS), Optional.of(ANY_PORT));
+                .open(network(NO_TICK_MILLIS), Optional.of(ANY_PORT));
         w2.linkedTo(w1);
         w1.become(worker("w1"));
         loop.run(() -> w2.links().addresses(Map.of()));
         w2.dial(w1);
         w2.await(LinkState.Connected.class, "w1", 2);
-        assertThat(w2.changes.getFirst().state()).isEqualTo(new LinkState.Connected(fresh, 1));
-        assertThat(w2.changes.getLast().state()).isEqualTo(new LinkState.Connected(worker("w1"), 1));
+        assertThat(w2.changes.getFirst().state()).isEqualTo(new LinkState.Connected(fresh));
+        assertThat(w2.changes.getLast().state()).isEqualTo(new LinkState.Connected(worker("w1")));
     }
 
     @Test
@@ -292,7 +275,7 @@ class TcpPeerLinksTest {
     void aPortInUseIsReportedWithAdvice() throws IOException {
         try (ServerSocket taken = RawPeer.listen()) {
             HostPort address = RawPeer.addressOf(taken);
-            PeerNetwork network = network(ProtocolVersions.CURRENT, NO_TICK_MILLIS);
+            PeerNetwork network = network(NO_TICK_MILLIS);
             TestPeer late = new TestPeer(loop, worker("w1"));
             assertThatThrownBy(() -> late.open(network, Optional.of(address)))
                     .hasRootCauseInstanceOf(IOException.class)
@@ -303,7 +286,7 @@ class TcpPeerLinksTest {
 
     @Test
     void anAddressIsFreeOnceCloseHasFinished() {
-        PeerNetwork network = network(ProtocolVersions.CURRENT, NO_TICK_MILLIS);
+        PeerNetwork network = network(NO_TICK_MILLIS);
         TestPeer w1 = new TestPeer(loop, worker("w1")).open(network, Optional.of(ANY_PORT));
         Optional<HostPort> address = Optional.of(w1.address());
         Future<PeerLinks> reopened = loop.on(() -> {
