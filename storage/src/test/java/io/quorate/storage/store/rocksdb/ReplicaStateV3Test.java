@@ -11,7 +11,6 @@ import io.quorate.core.port.Expiries.Due;
 import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.storage.store.ReplicaState;
-import io.quorate.storage.store.ReplicaStateV2;
 import io.quorate.storage.store.ReplicaStateV3;
 import io.quorate.storage.store.StoreFormat;
 import io.quorate.storage.store.StoreOpenException;
@@ -27,7 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Golden bytes of the store formats. */
-class ReplicaStateV2Test {
+class ReplicaStateV3Test {
     private static final ReplicaState STATE = state(7);
     private static final String SAME_IN_BOTH = "00000005" + "00000011" + "00000003" + "01" + "0000000000000009"
             + "0000000000000008" + "00000000000003e8" + "0000018bcfe56800";
@@ -43,7 +42,7 @@ class ReplicaStateV2Test {
 
     @Test
     void theMetaRecordMatchesTheGoldenBytes() {
-        assertThat(hex(ReplicaStateV2.encode(STATE))).isEqualTo(GOLDEN);
+        assertThat(hex(ReplicaStateV3.encode(STATE))).isEqualTo(GOLDEN);
         assertThat(ReplicaStateV3.decode(bytes(GOLDEN))).isEqualTo(STATE);
     }
 
